@@ -1,6 +1,7 @@
 //! The checker's own history of all partitions, built with full knowledge of the cluster: the committed records, and
 //! which of them Kafka may lose.
 
+mod dropped_polls;
 pub(crate) mod numbering;
 pub(crate) mod offsets;
 pub(crate) mod partition;
@@ -17,7 +18,9 @@ use crate::script::{Script, levels_of};
 use numbering::SequenceTracker;
 use offsets::GroupOffsets;
 pub(crate) use partition::PartitionHistory;
-use partitura_engine::base::{BrokerId, EventId, GroupId, LeaderEpoch, NodeId, NodeSet, Offset, PartitionId};
+use partitura_engine::base::{
+    BrokerId, ErrorCode, EventId, GroupId, LeaderEpoch, NodeId, NodeSet, Offset, PartitionId,
+};
 use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of};
 use partitura_engine::setup::Setup;
@@ -42,6 +45,8 @@ pub(super) struct History {
     reset_past_start: BTreeSet<PartitionId>,
     /// The groups that have restored state from a stale leader, which lacked committed records.
     short_restores: BTreeSet<GroupId>,
+    /// For each group, the most committed records that its members may have dropped at a heartbeat.
+    dropped_at_heartbeats: BTreeMap<GroupId, u64>,
     changes: Vec<ChangedReplica>,
     transactions: Transactions,
     numbering: SequenceTracker,
@@ -64,6 +69,7 @@ impl History {
             emptied: BTreeSet::new(),
             reset_past_start: BTreeSet::new(),
             short_restores: BTreeSet::new(),
+            dropped_at_heartbeats: BTreeMap::new(),
             changes: Vec::new(),
             transactions: Transactions::new(&levels_of(Feature::Transaction, setup)),
             numbering: SequenceTracker::default(),
@@ -299,6 +305,13 @@ impl History {
             ) => {
                 self.reset_past_start.insert(partition);
             }
+            (
+                Fact::CoordinatorRefused {
+                    api: Api::Heartbeat,
+                    error: ErrorCode::RebalanceInProgress,
+                },
+                NodeId::Consumer(number),
+            ) => self.note_rebalance_at_heartbeat(world, number),
             (Fact::TopicConfigured { topic }, _) => {
                 let known_at = world.authoritative_image().offset;
                 for (id, partition) in &mut self.partitions {

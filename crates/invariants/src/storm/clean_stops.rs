@@ -22,8 +22,9 @@ pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String>
         return None;
     }
     let balance = focus.balance()?;
+    let max_unread = max_skipped_by_failed_commits(focus) + checker.history().max_dropped_at_heartbeats(group);
     let is_wrong = checker.applies("clean-stops-lose-nothing", waiver(focus, checker))
-        && (balance.lost > 0 || balance.never_read > max_skipped_by_failed_commits(focus));
+        && (balance.lost > 0 || balance.never_read > max_unread);
     is_wrong.then(|| format!("{group} has lost records, or left them unread: {balance:?}"))
 }
 
