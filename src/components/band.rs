@@ -37,32 +37,3 @@ pub fn Band(props: &BandProps) -> Html {
         </section>
     }
 }
-
-#[derive(PartialEq, Properties)]
-pub struct BandViewProps {
-    /// The view's class, and its `data-testid`.
-    pub name: &'static str,
-    /// The view's name for screen readers.
-    pub label: &'static str,
-    /// A heading for screen readers only.
-    pub heading: &'static str,
-    pub children: Html,
-}
-
-/// A view that consists of bands. It fills the available space, and scrolls.
-#[partitura_component::component]
-pub fn BandView(props: &BandViewProps) -> Html {
-    html! {
-        <section
-            class={classes!("band-view", props.name)}
-            role="group"
-            aria-label={props.label}
-            data-picture=""
-            data-testid={props.name}
-            tabindex="0"
-        >
-            <h2 class="visually-hidden">{ props.heading }</h2>
-            { props.children.clone() }
-        </section>
-    }
-}

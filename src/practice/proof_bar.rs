@@ -34,11 +34,7 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
         PracticeSection::Practice => "Back to the question",
         PracticeSection::CheatSheet => "Back to the cheat sheet",
     };
-    let class = classes!(
-        "proof",
-        has_few.then_some("few"),
-        question.is_about_share_groups().then_some("of-shares")
-    );
+    let class = classes!("proof", has_few.then_some("few"));
     html! {
         <aside {class} ref={bar} aria-label="What to look for" tabindex="-1">
             <a class="strong" href={way_back.to_string()}>{ back }</a>

@@ -9,11 +9,6 @@ use yew::prelude::*;
 /// The margin above and below a highlighted element, for its label, in CSS pixels.
 const MARGIN: i32 = 26;
 
-/// Renders a highlight overlay that covers its nearest positioned ancestor.
-pub fn mark_area(name: &str) -> Html {
-    html! { <MarkArea name={name.to_owned()} /> }
-}
-
 /// Renders a highlight overlay for each named rectangle, relative to the nearest positioned ancestor.
 pub fn mark_areas(areas: &[MarkBounds]) -> Html {
     let area = |(index, (name, rect)): (usize, &MarkBounds)| {

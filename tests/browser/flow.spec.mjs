@@ -71,7 +71,6 @@ test("the other views are one click away, and a strip leads to its log", async (
     ["head-lanes", "brokers"],
     ["head-consumers", "groups"],
     ["to-retries", "retries"],
-    ["to-queue", "queue"],
     ["to-clients", "clients"],
   ]) {
     await id(page, thing).click();

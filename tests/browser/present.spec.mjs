@@ -93,8 +93,6 @@ test("type has 1/40 of the height with two runs side by side, and in the views w
   for (const [link, picture] of [
     ["stop-the-world;at=30;room=groups", '[data-layer="lane-P0"]'],
     ["retry-topics;at=25;room=retries;room.record=kite:7", ".journey"],
-    ["empty-cluster;rate=5;queue.workers=3;at=10;room=queue", ".q-work"],
-    ["queue-or-stream;step=4;room=queue", ".q-share"],
   ]) {
     await visit(page, `./#v1;scenario=${link}`);
     await expect(page.locator(`.slide ${picture}`).first()).toBeVisible();

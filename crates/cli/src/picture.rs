@@ -15,7 +15,7 @@ const SIDES: RangeInclusive<u32> = 200..=10_000;
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example: partitura picture broker-dies --step 3 > failover.svg
 
-Exit status: 0 on success, 2 if the input is invalid or the step's view is a table.")]
+Exit status: 0 on success, 2 if the input is invalid.")]
 pub(crate) struct Args {
     /// Built-in lesson name or lesson file
     #[arg(value_name = "LESSON")]

@@ -792,11 +792,7 @@ fn picture_writes_a_whole_svg_in_each_theme_and_at_each_size() {
 }
 
 #[test]
-fn picture_refuses_a_table_a_missing_step_and_a_wrong_size() {
-    let lesson = include_str!("../../../scenarios/queue-or-stream.toml");
-    let lesson = lesson.replace(r#"view = "other-brokers""#, r#"view = "queue""#);
-    let lesson = Temporary::new("table.toml", lesson);
-    assert!(refused(&["picture", lesson.path()]).contains("its view, Queue, is a table"));
+fn picture_refuses_a_missing_step_and_a_wrong_size() {
     assert!(refused(&["picture", "retention", "--step", "9"]).contains("its steps are 1 to 4"));
     assert!(refused(&["picture", "retention", "--size", "big"]).contains("390x320"));
 }

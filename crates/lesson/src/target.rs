@@ -53,7 +53,7 @@ pub enum Target {
     View(&'static str),
     /// `part db`: a card in the view *System*, by the name of a system, a topic, a group or a region.
     Part(String),
-    /// `share groups`: the records that share groups have acquired, in the view *Queue*.
+    /// `share groups`: the first share group, which *Flow* then shows instead of the consumer group.
     ShareGroups,
     /// `record match-7:12`: the twelfth record about match-7, shown in the view *Retries*.
     Record(String, u32),
@@ -336,7 +336,7 @@ const WORDS: [(&str, Target); 14] = [
     ("view retries", Target::View("retries")),
     ("view system", Target::View("system")),
     ("view log", Target::View("log")),
-    ("view queue", Target::View("queue")),
+    ("view flow", Target::View("flow")),
     ("share groups", Target::ShareGroups),
 ];
 
@@ -396,7 +396,8 @@ impl FromStr for Target {
     fn from_str(text: &str) -> Result<Self, String> {
         let text = text.trim();
         // Older files, also inside links, say `room` for `view`.
-        let renamed = text.strip_prefix("room ").map(|name| format!("view {name}"));
+        let view = text.strip_prefix("room ").or(text.strip_prefix("view "));
+        let renamed = view.map(|name| format!("view {}", crate::ViewId::current_name(name)));
         if let Some((_, target)) = WORDS
             .iter()
             .find(|(word, _)| *word == renamed.as_deref().unwrap_or(text))

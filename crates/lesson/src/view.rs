@@ -8,7 +8,7 @@ use partitura_format::joined;
 
 /// Reads the name of a view.
 pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {
-    let name = value.line()?;
+    let name = ViewId::current_name(value.line()?);
     let names = || ViewId::of_the_run().map(ViewId::name);
     names().find(|view| *view == name).ok_or_else(|| {
         let wrong = decimal::shorten(name);
@@ -67,7 +67,7 @@ mod tests {
             &["highlight = ['view log', 'broker 1']", "highlight = ['room queue']"],
         )
         .unwrap();
-        assert_eq!([0, 1].map(|step| lesson.view_of(step)), ["log", "queue"].map(Some));
+        assert_eq!([0, 1].map(|step| lesson.view_of(step)), ["log", "flow"].map(Some));
         assert_eq!(lesson.steps[0].highlight.len(), 1);
     }
 

@@ -19,8 +19,6 @@ partitura_format::table! {
         Groups = ["groups", "Groups"],
         /// Retry topics, the DLQ and blocked partitions.
         Retries = ["retries", "Retries"],
-        /// The same records on a work queue, in the topic and in share groups.
-        Queue = ["queue", "Queue"],
         /// What each broker has in its memory and on its disk.
         Disks = ["disks", "Disks"],
         /// Everything that depends on a client's identity: its quota, its transactional id, and its zone.
@@ -53,7 +51,7 @@ impl ViewId {
     pub fn main_view(self) -> Self {
         match self {
             Self::Disks => Self::Brokers,
-            Self::Keys | Self::Groups | Self::Retries | Self::Queue | Self::Clients => Self::Flow,
+            Self::Keys | Self::Groups | Self::Retries | Self::Clients => Self::Flow,
             _ if Self::MAIN.contains(&self) => self,
             _ => Self::System,
         }
@@ -81,13 +79,21 @@ impl ViewId {
 
     /// Finds a view by its name in links.
     pub fn named(name: &str) -> Result<Self, String> {
+        let name = Self::current_name(name);
         let found = Self::ALL.into_iter().find(|view_id| view_id.name() == name);
-        // Older links and lessons call the view *Brokers* `score`.
-        let found = found.or((name == "score").then_some(Self::Brokers));
         found.ok_or_else(|| {
             let names: Vec<&str> = Self::ALL.iter().map(|view_id| view_id.name()).collect();
             format!("the view must be one of {}; it is left out", names.join(", "))
         })
+    }
+
+    /// Translates a view's name in older links and lessons to the name of the view that has replaced it.
+    pub(crate) fn current_name(name: &str) -> &str {
+        match name {
+            "score" => Self::Brokers.name(),
+            "queue" => Self::Flow.name(),
+            _ => name,
+        }
     }
 
     /// The views that a lesson can open.

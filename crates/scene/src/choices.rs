@@ -13,8 +13,6 @@ pub struct Choices {
     pub key: Option<String>,
     /// A record to follow.
     pub record: Option<RecordName>,
-    /// The share group that the view *Flow* shows instead of the consumer group.
-    pub share_group: Option<String>,
     /// The partition whose replicas the view *Brokers* shows, instead of the overview.
     pub replicas: Option<u16>,
     /// The selected element in the view *Brokers*, whose events are listed. It keeps its position.

@@ -79,7 +79,7 @@ fn view(shown: &ReadPanelModel) -> Html {
         return only("No broker knows what a real client has processed. Flow shows what it has fetched.");
     }
     if shown.has_only_share_groups {
-        return only("Only share groups read this topic. Queue shows the state of each record.");
+        return only("Only share groups read this topic. Flow shows what their members work on.");
     }
     html! {
         <div class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">

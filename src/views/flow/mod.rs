@@ -34,6 +34,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
             if page.has_picture_tools() && !has_only_real_producers(world) {
                 <FlowTools
                     share_groups={share_groups.map(|group| group.name.clone()).collect::<Vec<_>>()}
+                    chosen_group={page.run(side).selection().group.clone()}
                     dead_letters={world.retries().dead}
                     has_poison={page.run(side).value(Setting::POISON) != "none"}
                 />

@@ -3,19 +3,19 @@
 
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
-use crate::views::drawing::PictureChoices;
 use partitura_engine::setup::Setting;
-use partitura_engine::sim::Command;
+use partitura_engine::sim::{Command, Selection};
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use yewdux::use_store;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct FlowToolsProps {
     pub share_groups: Vec<String>,
+    /// The group that the user has chosen, which may be a share group.
+    pub chosen_group: Option<String>,
     pub dead_letters: u64,
     /// Whether some records fail at every attempt.
     pub has_poison: bool,
@@ -24,7 +24,6 @@ pub(super) struct FlowToolsProps {
 #[partitura_component::component]
 pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     let context = use_run(Pace::Still);
-    let (picture, dispatch) = use_store::<PictureChoices>();
     let key = context
         .read()
         .layout
@@ -57,10 +56,13 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             .text(format!("{} ›", view.title()))
     };
     let share_group = |name: &String| {
-        let is_shown = picture.choices.share_group.as_ref() == Some(name);
-        let chosen = name.clone();
-        let show = dispatch
-            .reduce_mut_callback(move |picture| picture.choices.share_group = (!is_shown).then(|| chosen.clone()));
+        let is_shown = props.chosen_group.as_ref() == Some(name);
+        let group = if is_shown { None } else { Some(name.clone()) };
+        let show = context.on_change(move |page, _| {
+            let topic = page.playback.run().selection().topic.clone();
+            let group = group.clone();
+            page.execute(Intent::Show(Selection { topic, group }));
+        });
         let toggle = button("quiet", "show-share-group").title("Show this share group on the same lanes");
         toggle.pressed(is_shown).on(show).text(format!("Share group {name}"))
     };
@@ -93,7 +95,6 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
                 { button("quiet", "flow-redrive").title("Redrive the DLQ").on(redrive).text("Redrive") }
             }
             { detail(ViewId::Retries, "Make records fail, and see what retries cost") }
-            { detail(ViewId::Queue, "The same records on a work queue and in share groups") }
             { detail(ViewId::Clients, "Quotas, transactional ids, and traffic between zones") }
         </div>
     }

@@ -83,12 +83,6 @@ impl InterviewQuestion {
     pub fn lesson(&self) -> Option<&str> {
         self.link.split(';').find_map(|part| part.strip_prefix("scenario="))
     }
-
-    /// Whether the run is about a share group.
-    #[must_use]
-    pub fn is_about_share_groups(&self) -> bool {
-        self.expect.first().is_some_and(|one| one.observe.starts_with("share_"))
-    }
 }
 
 /// The level of a job.

@@ -24,7 +24,7 @@ pub struct Highlights {
     pub timeline: bool,
     /// Whether the step highlights the clock of virtual time.
     pub clock: bool,
-    /// Whether the step highlights the share groups in the view *Queue*.
+    /// Whether the step is about a share group, which *Flow* then shows.
     pub share_groups: bool,
     /// The record that is followed in the view of the retries.
     pub record: Option<RecordName>,

@@ -238,7 +238,7 @@ pub(super) fn failed_records_menu(world: Focus) -> Menu {
 }
 
 /// Returns the entries that open the views with more detail about a group.
-fn details() -> [Entry; 4] {
+fn details() -> [Entry; 3] {
     let open = |view: ViewId, note| entry(view.title(), note, MenuAction::OpenView(view.into()));
     [
         Entry {
@@ -249,7 +249,6 @@ fn details() -> [Entry; 4] {
             )
         },
         open(ViewId::Retries, "Retry topics, the DLQ and blocked partitions."),
-        open(ViewId::Queue, "The same records in a work queue and in share groups."),
         open(ViewId::Clients, "Quotas, transactional ids, and traffic between zones."),
     ]
 }

@@ -272,31 +272,6 @@ const DISKS: [Section; 1] = [section(
     ],
 )];
 
-const QUEUE: [Section; 3] = [
-    section(
-        "Work queue",
-        &[
-            Setting::QUEUE_WORKERS,
-            Setting::QUEUE_VISIBILITY_TIMEOUT_MS,
-            Setting::QUEUE_MAX_RECEIVES,
-        ],
-    ),
-    section(
-        "Groups on the topic",
-        &[Setting::CONSUMERS, Setting::MORE_GROUPS, Setting::PROCESSING_MS],
-    ),
-    section(
-        "Share groups",
-        &[
-            Setting::SHARE_GROUPS,
-            Setting::SHARE_ACKNOWLEDGEMENT_MODE,
-            Setting::SHARE_AUTO_OFFSET_RESET,
-            Setting::GROUP_SHARE_RECORD_LOCK_DURATION_MS,
-            Setting::GROUP_SHARE_DELIVERY_COUNT_LIMIT,
-        ],
-    ),
-];
-
 const CLIENTS: [Section; 3] = [
     section(
         "Quotas",
@@ -380,7 +355,6 @@ fn own(view_id: ViewId) -> &'static [Section] {
         ViewId::Log => &LOG,
         ViewId::Groups => &GROUPS,
         ViewId::Retries => &RETRIES,
-        ViewId::Queue => &QUEUE,
         ViewId::Disks => &DISKS,
         ViewId::Clients => &CLIENTS,
         _ => &[],
@@ -411,6 +385,5 @@ mod tests {
         assert_eq!(first(ViewId::System), Some("brokers"));
         assert_eq!(first(ViewId::Groups), Some("consumers"));
         assert_eq!(first(ViewId::Retries), Some("poison"));
-        assert_eq!(first(ViewId::Queue), Some("queue.workers"));
     }
 }

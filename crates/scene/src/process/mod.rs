@@ -4,7 +4,6 @@ pub mod history;
 mod labels;
 mod look;
 
-use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
@@ -75,16 +74,6 @@ impl From<ProcessState> for ProcessStatus {
             ProcessState::DiskLost => Self::DiskLost,
             ProcessState::PoweredOff => Self::PoweredOff,
             ProcessState::Removed => Self::Removed,
-        }
-    }
-}
-
-impl From<WorkerState> for ProcessStatus {
-    fn from(worker: WorkerState) -> Self {
-        match worker {
-            WorkerState::Working => Self::Working,
-            WorkerState::Idle => Self::Idle,
-            WorkerState::Down => Self::Crashed,
         }
     }
 }

@@ -11,7 +11,6 @@ pub mod keys;
 pub mod log;
 pub(crate) mod other_brokers;
 pub(crate) mod outbox;
-pub mod queue;
 pub(crate) mod regions;
 pub mod retries;
 pub(crate) mod schemas;

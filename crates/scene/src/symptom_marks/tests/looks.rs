@@ -8,7 +8,6 @@ use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
 use crate::views::groups::scene::ChartHistory;
 use crate::views::log::scene::LogScene;
-use crate::views::queue::QueueScene;
 use crate::views::retries::scene::RetriesScene;
 use partitura_draw::{Ink, Shape};
 use partitura_lesson::ViewId;
@@ -35,7 +34,6 @@ pub(super) const VIEWS: &[(&str, Alarm)] = &[
     }),
     ("Groups", groups),
     ("Retries", |moment| worst(&moment.retries().columns[0].mark)),
-    ("Queue", |moment| of_topic(&moment.queue().topic.marks)),
     ("Disks", |moment| {
         badges(&drawing(moment.playback, ViewId::Disks, (1000.0, 600.0)))
     }),
@@ -82,11 +80,6 @@ impl Moment<'_> {
     fn retries(&self) -> RetriesScene {
         let shown = &self.shown;
         RetriesScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_symptoms(), None)
-    }
-
-    pub(super) fn queue(&self) -> QueueScene {
-        let shown = &self.shown;
-        QueueScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_symptoms())
     }
 }
 

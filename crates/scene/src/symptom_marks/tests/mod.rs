@@ -154,7 +154,6 @@ fn stuck_records_are_marked_at_their_partition_and_their_producers() {
     let waiting = moment.shown.symptoms.waiting_for(1);
     let label = format!("{waiting} wait in producers");
     assert!(waiting > 300);
-    assert_eq!(moment.queue().topic.marks.partitions[&1].label, label);
     assert_eq!(moment.log().topics[0].marks.partitions[&1].label, label);
     let system = moment.system();
     let description = |part: &str| system.hotspot(&format!("part-{part}")).description.clone();
@@ -164,20 +163,11 @@ fn stuck_records_are_marked_at_their_partition_and_their_producers() {
 }
 
 #[test]
-fn without_brokers_the_records_stay_and_the_consumers_wait() {
+fn without_brokers_the_consumers_wait() {
     let crashes = format!("{UNEVEN};{}", at(10, "crash:b1 crash:b2 crash:b3"));
-    let before = play(&crashes, 10);
     let playback = play(&crashes, 40);
-    let before = moment(&before);
     let moment = moment(&playback);
-    let queue = moment.queue().topic;
     let groups = moment.groups();
-    assert_eq!((queue.kept, before.queue().topic.kept), (170, 170));
-    assert_eq!(
-        queue.rows[1].cells.iter().flatten().count(),
-        crate::views::queue::topic::CELLS
-    );
-    assert_eq!(queue.marks.title.unwrap().label, "595 wait in producers");
     assert_eq!(groups.mark.unwrap().label, "595 wait in producers");
     assert_eq!(groups.metrics[0].note, "no coordinator");
     let past = moment.past();

@@ -140,7 +140,6 @@ fn group(flow: &Flow, left: f64, right: f64) -> Head {
     if let Some(group) = &flow.share_group {
         return Head {
             name: group.id.clone(),
-            leads: Some((ViewId::Queue, "The share group beside a work queue")),
             ..Head::new("consumers", left, right, "Share group ")
         };
     }

@@ -117,12 +117,7 @@ impl<'r> Flow<'r> {
 /// Returns the share group that the user has chosen, or the first one if the step or the run is about share groups.
 fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
     let mut all = sheet.world.share_groups();
-    let chosen = sheet
-        .request
-        .choices
-        .share_group
-        .as_ref()
-        .filter(|_| !sheet.style.is_simplified);
+    let chosen = sheet.run.selection().group.as_ref();
     let is_needed = sheet.shown.pointed.share_groups || sheet.world.has_only_share_groups();
     let index = all.iter().position(|group| Some(&group.id) == chosen);
     let index = index.or((is_needed && !all.is_empty()).then_some(0))?;

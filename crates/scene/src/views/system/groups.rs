@@ -4,6 +4,7 @@ use super::card::{Card, CardRow, Heading, RowKind};
 use super::graph::real_outputs;
 use super::layout::STORE;
 use super::topics::{click, longest_log, positions};
+use crate::destination::Destination;
 use crate::drawing::{Click, ConsumerLook};
 use crate::process::ProcessStatus;
 use crate::rates::utilization;
@@ -18,7 +19,7 @@ use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::command::Region;
 use partitura_engine::observe::{ShareGroupView, ShareMemberView};
-use partitura_engine::sim::Focus;
+use partitura_engine::sim::{Focus, Selection};
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
 use partitura_run::symptom::Severity;
@@ -170,9 +171,13 @@ pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
         ConsumerLook::new(Some(member.node), status, !member.partitions.is_empty())
     };
     draw_members(card, group.members.iter().map(member).collect(), card.body);
+    let flow = Destination::Flow(Selection {
+        topic: Some(card.focus.topic().name.clone()),
+        group: Some(group.id.clone()),
+    });
     card.frame(Heading {
         facts: vec![counted(group.members.len() as u64, "member")],
-        ..Heading::new(&group.id, "share group", Click::to(ViewId::Queue.into()))
+        ..Heading::new(&group.id, "share group", Click::to(flow))
     });
 }
 

@@ -176,7 +176,7 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
 
         let (id, click) = match look.node {
             Some(NodeId::Consumer(number)) => (format!("consumer-{number}"), Click::on(Target::Consumer(number))),
-            Some(node) => (format!("member-{}", node.number()), Click::to(ViewId::Queue.into())),
+            Some(node) => (format!("member-{}", node.number()), Click::NOTHING),
             None => ("consumer-rest".to_owned(), Click::to(ViewId::Groups.into())),
         };
         sheet.layer(&id, shapes);
