@@ -102,6 +102,7 @@ fn choose(context: &RunContext, action: MenuAction) {
         }
         MenuAction::MoreEntry(entry) => more::choose(context, entry),
         MenuAction::Act(command) => context.execute(Intent::Act(command)),
+        MenuAction::Set(setting, value) => context.execute(Intent::Set(setting, value.to_owned())),
         MenuAction::CrashAtWorstMoment(broker) => context.execute(Intent::CrashAtWorstMoment(broker)),
         MenuAction::Events(target) => events::show_events_of(context, target),
         MenuAction::WhyLeader(partition) => {

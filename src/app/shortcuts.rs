@@ -1,5 +1,6 @@
 //! Keyboard shortcuts of the page. They do not apply where the focused element uses the key itself.
 
+use crate::components::focus::focus_picture;
 use crate::context::{PageState, RunContext};
 use crate::dialogs::legend;
 use crate::presets;
@@ -12,7 +13,7 @@ use partitura_run::speed;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlButtonElement, KeyboardEvent, SvgElement};
+use web_sys::{Element, Event, HtmlButtonElement, KeyboardEvent};
 
 /// A key with a shortcut.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -166,13 +167,6 @@ fn choices(page: &PageState) -> usize {
     let ask = playback.step().and_then(|step| step.ask.as_ref());
     ask.filter(|_| is_open && !playback.is_at_summary())
         .map_or(0, |ask| ask.choices().len())
-}
-
-fn focus_picture() {
-    if let Ok(Some(element)) = gloo::utils::document().query_selector(r#".stage-frame [tabindex="0"]"#) {
-        // HTML and SVG elements have the same method.
-        let _ = element.unchecked_into::<SvgElement>().focus();
-    }
 }
 
 /// Blurs a focused button. Otherwise releasing Space would press it, even though the default of `keydown` was

@@ -152,6 +152,7 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
                     .view_id
                     .or((link.is_free_mode() && link.at_us.is_none()).then_some(ViewId::System)),
                 key: link.view_key,
+                record: link.record,
                 encoding: link.view_as,
                 path: link.path,
                 is_moment: link.at_us.is_some() && link.step.is_none(),

@@ -39,7 +39,7 @@ pub struct PageLayout {
     pub key: Option<(String, KeyEncoding)>,
     /// Whether `key` came from the open step's input. If so, it is cleared when the step ends.
     pub(super) is_key_from_step: bool,
-    /// The record that the view *Retries* follows.
+    /// The record that the user has clicked. The pictures name it, and *Flow* lists its attempts.
     pub record: Option<RecordName>,
     /// The replica whose files the view *Log* shows.
     pub replica: Option<OpenedReplica>,

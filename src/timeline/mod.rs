@@ -12,7 +12,6 @@ use crate::context::{Pace, use_run};
 use crate::panel::events::show_causes;
 use axis::Axis;
 use partitura_engine::base::Micros;
-use partitura_lesson::ViewId;
 use partitura_scene::timeline::layout::position;
 use partitura_scene::timeline::scene::TimelineScene;
 use std::cell::{Cell, RefCell};
@@ -27,16 +26,11 @@ pub fn Timeline() -> Html {
     let playhead = use_store_value::<Playhead>();
     let page = context.read();
     let playback = &page.playback;
-    let followed = page
-        .layout
-        .record
-        .as_ref()
-        .filter(|_| page.layout.view == ViewId::Retries);
     let steps = playback.run().scenario().steps.iter().enumerate();
     let steps = steps.map(|(index, step)| (step.at_us, playback.title_of(index).map(str::to_owned)));
     html! {
         <Axis
-            shown={TimelineScene::from_playback(playback, followed)}
+            shown={TimelineScene::from_playback(playback)}
             steps={steps.collect::<Rc<[_]>>()}
             step={playback.step_number()}
             plain={page.playback.is_lesson()}

@@ -7,7 +7,6 @@ mod groups;
 mod keys;
 mod log;
 mod mark_area;
-mod retries;
 mod system;
 
 pub use keys::KeysView;
@@ -36,7 +35,6 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         }
         ViewId::Log => html! { <log::LogView {side} /> },
         ViewId::Groups => html! { <groups::GroupsView {side} /> },
-        ViewId::Retries => html! { <retries::RetriesView {side} /> },
         ViewId::Clients => html! { <clients::ClientsView {side} /> },
         _ => html! { <system::SystemView {side} /> },
     };

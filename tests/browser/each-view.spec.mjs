@@ -18,7 +18,7 @@ test("each view opens", { tag: views.map((view) => `@view-${view}`) }, async ({ 
     await test.step(view, async () => {
       await open(page, `./#v1;scenario=${lesson};at=4;room=${view}`);
       await expect(page.locator(".page")).toHaveAttribute("data-view", view);
-      const content = page.locator(".drawing-picture text, .keys-view, .groups, .retries, .band-view");
+      const content = page.locator(".drawing-picture text, .keys-view, .groups");
       for (const size of sizes) {
         await page.setViewportSize(size);
         await frames(page, 3);

@@ -70,7 +70,6 @@ test("the other views are one click away, and a strip leads to its log", async (
     ["hash", "keys"],
     ["head-lanes", "brokers"],
     ["head-consumers", "groups"],
-    ["to-retries", "retries"],
     ["to-clients", "clients"],
   ]) {
     await id(page, thing).click();
@@ -87,18 +86,35 @@ test("the other views are one click away, and a strip leads to its log", async (
   await expect(page.locator("[data-testid^='log-events-2-']").first()).toBeInViewport();
 });
 
-test("a click on a dead letter gives its history, and it can be sent back", async ({ page }) => {
+test("a click on a dead letter lists its attempts, and one press redrives it", async ({ page }) => {
   await openFlow(page, `${POISON};at=14;@13=poison:none`);
   await things(page, "record-").click();
-  await expect(id(page, "journey-state")).toContainText("in the DLQ");
-  await expect(id(page, "journey-place")).toHaveText([/P1 @ 20/, /retry-1/, /retry-2/, /dlq/]);
+  await expect(id(page, "attempts-state")).toContainText("in the DLQ");
+  await expect(id(page, "attempt")).toHaveText([/PoisonRecord/, /retry-1PoisonRecord/, /retry-2PoisonRecord/]);
+  await playUntil(page, (expect) => expect(page.url()).toContain("room.record="));
   await expectAccessibleInBothThemes(page);
   await id(page, "redrive-this").click();
   await playInRealTime(page);
-  await playUntil(page, (expect) => expect(id(page, "journey-state")).toContainText("processed at"));
+  await playUntil(page, (expect) => expect(id(page, "attempt").last()).toContainText("processed"));
   expect(await value(id(page, "dead-letters"))).toBe(0);
-  await id(page, "journey").getByRole("button", { name: "Stop following" }).click();
-  await expect(id(page, "journey")).toHaveCount(0);
+  await id(page, "attempts").getByRole("button", { name: "Close" }).click();
+  await expect(id(page, "attempts")).toHaveCount(0);
+});
+
+test("on a phone, the keyboard leads from the DLQ to the attempts of a dead letter, and back", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openFlow(page, `${POISON};at=14`);
+  await id(page, "dead-letters").press("Enter");
+  await page.getByRole("menuitem", { name: /#\d+/ }).press("Enter");
+  await expect(id(page, "attempt")).toHaveCount(3);
+  await expect(id(page, "redrive-this")).toBeInViewport({ ratio: 1 });
+  await expectNothingSticksOut(page);
+
+  await page.keyboard.press("Tab");
+  await expect(id(page, "attempts")).toBeFocused();
+  await page.keyboard.press("Escape");
+  await expect(id(page, "attempts")).toHaveCount(0);
+  await expect(id(page, "dead-letters")).toBeFocused();
 });
 
 test("the picture is one stop of Tab, the arrows move in it, and Enter opens a thing", async ({ page }) => {

@@ -145,13 +145,13 @@ test("a frame ends at its time limit, even if there is more to simulate", async 
   await expect(id(page, "clock")).toHaveText(/^00:03\./);
 });
 
-test("a paused flow draws nothing after a key is typed, while a retry waits and its history is open", async ({
+test("a paused flow draws nothing after a key is typed, while a retry waits and its attempts are listed", async ({
   page,
 }) => {
   await page.addInitScript(countDrawing);
   await openFlow(page, `${POISON};at=5`);
   await id(page, "flow-key").fill("pasta");
   await things(page, "record-").first().click();
-  await expect(id(page, "journey")).toBeVisible();
+  await expect(id(page, "attempts")).toBeVisible();
   await expectRest(page);
 });

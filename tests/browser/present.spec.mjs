@@ -84,20 +84,15 @@ test("pointing opens nothing, the pointer has a halo, and the view is remembered
   await expect(id(page, "clock")).toHaveText("00:04.000");
 });
 
-test("type has 1/40 of the height with two runs side by side, and in the views with tables", async ({ page }) => {
+test("type has 1/40 of the height with two runs side by side, and in the view Groups", async ({ page }) => {
   await present(page, PAIR);
   await expectReadable(page);
   for (const run of await page.locator(".slide-run").all()) await expect(run.locator(CONSUMERS)).toHaveCount(6);
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
-  for (const [link, picture] of [
-    ["stop-the-world;at=30;room=groups", '[data-layer="lane-P0"]'],
-    ["retry-topics;at=25;room=retries;room.record=kite:7", ".journey"],
-  ]) {
-    await visit(page, `./#v1;scenario=${link}`);
-    await expect(page.locator(`.slide ${picture}`).first()).toBeVisible();
-    await expectReadable(page);
-  }
+  await visit(page, "./#v1;scenario=stop-the-world;at=30;room=groups");
+  await expect(page.locator('.slide [data-layer="lane-P0"]').first()).toBeVisible();
+  await expectReadable(page);
 });
 
 test("the embed code makes an iframe of 800x450 that plays, steps and links to the whole run", async ({

@@ -252,7 +252,7 @@ export async function openMore(page) {
   await pass(page, 0);
 }
 
-/** Opens the view Groups, Retries or Queue from the menu of the group in the view Brokers. */
+/** Opens the view Groups or Clients from the menu of the group in the view Brokers. */
 export async function openDetail(page, name) {
   await id(page, "view-brokers").click();
   await id(page, "group").press("Shift+Enter");

@@ -55,7 +55,7 @@ pub enum Target {
     Part(String),
     /// `share groups`: the first share group, which *Flow* then shows instead of the consumer group.
     ShareGroups,
-    /// `record match-7:12`: the twelfth record about match-7, shown in the view *Retries*.
+    /// `record match-7:12`: the twelfth record about match-7.
     Record(String, u32),
     /// `setting rate`: the control of a setting.
     Setting(&'static Setting),
@@ -323,7 +323,7 @@ impl Target {
     }
 }
 
-const WORDS: [(&str, Target); 14] = [
+const WORDS: [(&str, Target); 13] = [
     ("coordinator", Target::Coordinator),
     ("producers", Target::Producers),
     ("consumers", Target::Consumers),
@@ -333,7 +333,6 @@ const WORDS: [(&str, Target); 14] = [
     ("timeline", Target::Timeline),
     ("clock", Target::Clock),
     ("view groups", Target::View("groups")),
-    ("view retries", Target::View("retries")),
     ("view system", Target::View("system")),
     ("view log", Target::View("log")),
     ("view flow", Target::View("flow")),

@@ -17,8 +17,6 @@ partitura_format::table! {
         Keys = ["keys", "Keys"],
         /// Who owns which partition over time, and the cost of each rebalance.
         Groups = ["groups", "Groups"],
-        /// Retry topics, the DLQ and blocked partitions.
-        Retries = ["retries", "Retries"],
         /// What each broker has in its memory and on its disk.
         Disks = ["disks", "Disks"],
         /// Everything that depends on a client's identity: its quota, its transactional id, and its zone.
@@ -51,7 +49,7 @@ impl ViewId {
     pub fn main_view(self) -> Self {
         match self {
             Self::Disks => Self::Brokers,
-            Self::Keys | Self::Groups | Self::Retries | Self::Clients => Self::Flow,
+            Self::Keys | Self::Groups | Self::Clients => Self::Flow,
             _ if Self::MAIN.contains(&self) => self,
             _ => Self::System,
         }
@@ -91,7 +89,7 @@ impl ViewId {
     pub(crate) fn current_name(name: &str) -> &str {
         match name {
             "score" => Self::Brokers.name(),
-            "queue" => Self::Flow.name(),
+            "queue" | "retries" => Self::Flow.name(),
             _ => name,
         }
     }

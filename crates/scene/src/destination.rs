@@ -14,7 +14,7 @@ pub enum Destination {
     Flow(Selection),
     /// The view *Keys*, showing how this key maps to its partition.
     Key(String),
-    /// *Retries*, with the history of this record.
+    /// *Flow*, with the list of this record's attempts.
     Record(RecordName),
     /// *Brokers*, with the row of this partition selected.
     PartitionBrokers(u16),
@@ -42,9 +42,8 @@ impl Destination {
     pub fn view(&self) -> ViewId {
         match self {
             Self::View(view) => *view,
-            Self::Flow(_) => ViewId::Flow,
+            Self::Flow(_) | Self::Record(_) => ViewId::Flow,
             Self::Key(_) => ViewId::Keys,
-            Self::Record(_) => ViewId::Retries,
             Self::PartitionBrokers(_) => ViewId::Brokers,
             Self::PartitionLog(_) | Self::ReplicaLog(..) => ViewId::Log,
         }

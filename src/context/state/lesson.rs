@@ -110,13 +110,5 @@ impl PageState {
         if (names_view || self.layout.is_view_led) && !self.playback.has_left_lesson() {
             (self.layout.view, self.layout.is_view_led) = (self.playback.step_view(), true);
         }
-        self.follow_record();
-    }
-
-    /// Follows the record that the open step points at, if there is one.
-    pub(super) fn follow_record(&mut self) {
-        if let Some(record) = &self.pointed().record {
-            self.layout.record = Some(record.clone());
-        }
     }
 }

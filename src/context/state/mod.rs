@@ -118,6 +118,7 @@ impl PageState {
             (self.layout.side, self.layout.pane) = Default::default();
         }
         if step(&self.playback) != step_before {
+            self.layout.record = None;
             self.follow_step();
             self.follow_to_view();
         }
@@ -232,8 +233,12 @@ impl PageState {
             view_id: Some(layout.view),
             key: match layout.view {
                 ViewId::Keys | ViewId::Flow => key,
-                ViewId::Retries => layout.record.as_ref().map(RecordName::to_link).unwrap_or_default(),
                 _ => String::new(),
+            },
+            record: if layout.view == ViewId::Flow {
+                layout.record.clone()
+            } else {
+                None
             },
             encoding,
             path: layout.path,

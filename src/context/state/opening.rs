@@ -8,7 +8,6 @@ use crate::context::{PageLayout, PanelTab, Problems, SitePage};
 use partitura_exam::ClassPage;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
-use partitura_run::RecordName;
 use partitura_run::link::{LinkedPage, Origin};
 use partitura_run::playback::Playback;
 use std::rc::Rc;
@@ -159,16 +158,9 @@ impl PageState {
         let view = (link_state.view_id).unwrap_or(if self.is_challenge() { ViewId::System } else { led_view });
         let layout = &mut self.layout;
         (layout.view, layout.is_view_led) = (view, view == led_view);
-        (layout.record, layout.path) = (None, link_state.path);
-        match view {
-            ViewId::Retries => layout.record = RecordName::parse(&link_state.key).ok(),
-            ViewId::Keys | ViewId::Flow if !link_state.key.is_empty() => {
-                layout.key = Some((link_state.key, link_state.encoding));
-            }
-            _ => {}
-        }
-        if self.layout.is_view_led && self.layout.record.is_none() {
-            self.follow_record();
+        (layout.record, layout.path) = (link_state.record, link_state.path);
+        if matches!(view, ViewId::Keys | ViewId::Flow) && !link_state.key.is_empty() {
+            layout.key = Some((link_state.key, link_state.encoding));
         }
         self.choose_mode(link_state.is_moment, link_state.view_id.is_some());
         self.choose_stage();

@@ -59,11 +59,12 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
 /// Handles a click on a record. Shows the content of a record from a real client, and starts or stops following any
 /// other record.
 fn follow(context: &RunContext, name: RecordName) {
-    if !context.change(|page| page.open_real_record(&name)) {
-        let run = context.read().playback.run_number();
-        context.dispatch::<PictureChoices>().reduce_mut(|own| {
-            let is_followed = own.choices.record.as_ref() == Some(&name) && own.record_run == run;
-            (own.choices.record, own.record_run) = ((!is_followed).then_some(name), run);
-        });
-    }
+    context.change(|page| {
+        if page.open_real_record(&name) {
+            return;
+        }
+        let is_followed = page.layout.record.as_ref() == Some(&name);
+        page.layout.record = if is_followed { None } else { Some(name) };
+        page.is_touched = true;
+    });
 }

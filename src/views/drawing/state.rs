@@ -15,8 +15,6 @@ use yewdux::{Store, use_store_value};
 #[derive(Default, Clone, PartialEq, Store)]
 pub struct PictureChoices {
     pub choices: Choices,
-    /// The number of the run whose record is followed.
-    pub record_run: u64,
 }
 
 /// Returns the user's selections in the pictures, merged with those that the link and the lesson also control. A
@@ -40,9 +38,7 @@ pub fn use_choices(is_preview: bool) -> Choices {
         .filter(|(_, encoding)| *encoding == KeyEncoding::Text);
     Choices {
         key: key.map(|(key, _)| key),
-        record: own_choices
-            .record
-            .filter(|_| own.record_run == page.playback.run_number()),
+        record: page.layout.record.clone(),
         selected: page.layout.selected,
         replica: page.layout.replica,
         // The chart with a lane for each member is too tall for a slide.

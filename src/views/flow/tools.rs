@@ -94,7 +94,6 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             if props.dead_letters > 0 {
                 { button("quiet", "flow-redrive").title("Redrive the DLQ").on(redrive).text("Redrive") }
             }
-            { detail(ViewId::Retries, "Make records fail, and see what retries cost") }
             { detail(ViewId::Clients, "Quotas, transactional ids, and traffic between zones") }
         </div>
     }

@@ -169,7 +169,7 @@ fn tables(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
             if let Some(offsets) = &scene.offsets {
                 { table(command(&scene.group, false), "offsets", offsets, Some(&scene.lags), on) }
             } else {
-                <p class="groups-other">{ "This group reads another topic. The view Retries shows its progress." }</p>
+                <p class="groups-other">{ "This group reads another topic. The view Flow shows its progress." }</p>
             }
             { table(command(&scene.group, true), "members", &scene.members, None, on) }
         </>

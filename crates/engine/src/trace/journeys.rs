@@ -23,6 +23,11 @@ pub struct JourneyStep {
     pub event: EventId,
 }
 
+impl JourneyStep {
+    /// The highest number of steps that are kept for one record. Later steps are dropped.
+    pub const MAX_PER_RECORD: usize = 100;
+}
+
 /// The kind of one step in the history of a record whose processing has failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
@@ -54,7 +59,7 @@ pub enum JourneyStepKind {
 }
 
 /// The histories of the records that failed most recently: at most [`Journeys::RECORDS`] records, with up to
-/// [`Journeys::STEPS`] steps each.
+/// [`JourneyStep::MAX_PER_RECORD`] steps each.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Journeys {
     of: BTreeMap<(KeyId, u32), Vec<JourneyStep>>,
@@ -65,8 +70,6 @@ pub(super) struct Journeys {
 impl Journeys {
     /// The maximum number of records that are tracked. A new one replaces the one that failed first.
     pub(super) const RECORDS: usize = 2_000;
-    /// Highest number of steps per record. Later steps are dropped.
-    pub(super) const STEPS: usize = 100;
 
     #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
@@ -100,7 +103,7 @@ impl Journeys {
             self.order.push_back(id);
         }
         let steps = self.of.entry(id).or_default();
-        if steps.len() < Self::STEPS {
+        if steps.len() < JourneyStep::MAX_PER_RECORD {
             steps.push(JourneyStep {
                 at_us: event.at,
                 node: event.node,

@@ -1,6 +1,7 @@
 //! The parts of a link other than its run: the state of the page, and the last use of a lesson step's control.
 
 use super::Origin;
+use crate::RecordName;
 use partitura_engine::base::Micros;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
@@ -12,8 +13,10 @@ use std::rc::Rc;
 pub struct LinkedPage {
     /// The open view; `None` lets the lesson choose.
     pub view_id: Option<ViewId>,
-    /// The key, record or group that is shown; empty for none.
+    /// The key that is shown; empty for none.
     pub key: String,
+    /// The record whose attempts *Flow* lists.
+    pub record: Option<RecordName>,
     /// The encoding of the key entered in the *Keys* view.
     pub encoding: KeyEncoding,
     /// The page that the user came from, and that the run links back to.

@@ -23,7 +23,7 @@ pub use read::command as read_action;
 pub use versus::Versus;
 pub use write::action as write_action;
 
-use crate::{Action, Plan};
+use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::{ScopedSetting, Setting, Setup};
 use partitura_engine::sim::Selection;
@@ -57,9 +57,10 @@ pub struct Link {
     pub selection: Selection,
     /// The view to open; `None` lets the lesson choose.
     pub view_id: Option<ViewId>,
-    /// The key entered in the *Keys* view (empty for the hottest key), or the record followed in the *Retries* view
-    /// (empty for none).
+    /// The key entered in *Keys* or *Flow*; empty for none.
     pub view_key: String,
+    /// The record whose attempts *Flow* lists.
+    pub record: Option<RecordName>,
     /// The encoding of the key entered in the *Keys* view.
     pub view_as: KeyEncoding,
     /// The page that the user came from, and that the run links back to.
@@ -88,6 +89,7 @@ impl Link {
             selection: Selection::default(),
             view_id: None,
             view_key: String::new(),
+            record: None,
             view_as: KeyEncoding::Text,
             path: None,
         }
@@ -109,6 +111,7 @@ impl Link {
             selection: Selection::default(),
             view_id: None,
             view_key: String::new(),
+            record: None,
             view_as: KeyEncoding::Text,
             path: None,
         }

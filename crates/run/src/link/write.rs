@@ -62,13 +62,11 @@ pub(super) fn parts(link: &Link) -> String {
             let _ = write!(text, ";room.{what}={}", encoded(name, VALUE));
         }
     }
-    let what = match link.view_id {
-        Some(ViewId::Keys | ViewId::Flow) => Some("key"),
-        Some(ViewId::Retries) => Some("record"),
-        _ => None,
-    };
-    if let Some(what) = what.filter(|_| !link.view_key.is_empty()) {
-        let _ = write!(text, ";room.{what}={}", encoded(&link.view_key, VALUE));
+    if let Some(record) = &link.record {
+        let _ = write!(text, ";room.record={}", encoded(&record.to_link(), VALUE));
+    }
+    if matches!(link.view_id, Some(ViewId::Keys | ViewId::Flow)) && !link.view_key.is_empty() {
+        let _ = write!(text, ";room.key={}", encoded(&link.view_key, VALUE));
         if link.view_id == Some(ViewId::Keys) && link.view_as != KeyEncoding::Text {
             let _ = write!(text, ";room.as={}", link.view_as.name());
         }

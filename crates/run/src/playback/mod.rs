@@ -118,6 +118,7 @@ impl LinkedPage {
             origin: self.origin.clone(),
             view_id: self.view_id.filter(needs_name),
             view_key: self.key.clone(),
+            record: self.record.clone(),
             view_as: self.encoding,
             path: self.path,
             ..playback.link()

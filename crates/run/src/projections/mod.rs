@@ -69,7 +69,7 @@ pub struct Projections {
     pub reading: ProcessedRecords,
     /// The last important events, for the panel *Events*.
     pub milestones: Milestones,
-    /// What happened to the failed records of the shown group, for the view *Retries*.
+    /// What happened to the failed records of the shown group.
     pub retries: FailedRecords,
     /// How records move from their keys to the consumers, for the view *Flow*.
     pub traffic: Traffic,

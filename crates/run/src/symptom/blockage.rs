@@ -1,4 +1,4 @@
-//! Finds the failing records that hold up others right now, for the headline and the view *Retries*.
+//! Finds the failing records that hold up others right now, for the headline and the list of a record's attempts.
 //!
 //! The trace says which records have failed. Whether they still block, and how much waits for them, comes from the
 //! consumers and the logs.

@@ -26,8 +26,6 @@ pub struct Highlights {
     pub clock: bool,
     /// Whether the step is about a share group, which *Flow* then shows.
     pub share_groups: bool,
-    /// The record that is followed in the view of the retries.
-    pub record: Option<RecordName>,
     /// All highlighted records, each with its label while that is shown.
     pub records: Vec<(RecordName, Option<String>)>,
     /// The names of the highlighted settings.
@@ -99,7 +97,6 @@ pub fn resolve_highlights(
             lesson::Target::Clock => found.clock = true,
             lesson::Target::ShareGroups => found.share_groups = true,
             lesson::Target::Setting(setting) => found.settings.push(setting.name),
-            lesson::Target::Record(..) if found.record.is_none() => found.record = RecordName::from_target(target),
             _ => {}
         }
         let name = match target {

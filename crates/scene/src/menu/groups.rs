@@ -1,5 +1,6 @@
 //! Menus of consumers and groups: process faults, calls by the application, and administrative commands.
 
+use super::failures::policy_entry;
 use super::{Entry, Menu, MenuAction, Submenu, act, entry};
 use crate::process::ProcessStatus;
 use crate::real_clients::{LONG_NAME, client_name};
@@ -7,7 +8,7 @@ use crate::target::Target;
 use partitura_engine::base::NodeId;
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::command::ProcessFault;
-use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, Measure, PartitionView};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionView};
 use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
@@ -200,6 +201,7 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
             "kafka-consumer-groups --reset-offsets: earliest, latest, a time or an offset.",
             MenuAction::More(Submenu::Reset),
         ),
+        policy_entry().rare(),
         act(Command::DeleteGroup {
             group: group.id.clone(),
         })
@@ -219,26 +221,8 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
     }
 }
 
-/// The menu of a retry topic or a DLQ.
-pub(super) fn failed_records_menu(world: Focus) -> Menu {
-    let is_empty = Measure::DEAD_LETTERS.read(world, None, None) == 0;
-    let redrive = entry(
-        "Redrive",
-        "Sends all dead letters back.",
-        MenuAction::Act(Command::Redrive(None)),
-    );
-    let open = MenuAction::OpenView(ViewId::Retries.into());
-    Menu {
-        title: "Failed records".to_owned(),
-        entries: vec![
-            entry("List them", "With their attempts. Opens the view Retries.", open),
-            redrive.unless(is_empty, "There are no dead letters."),
-        ],
-    }
-}
-
 /// Returns the entries that open the views with more detail about a group.
-fn details() -> [Entry; 3] {
+fn details() -> [Entry; 2] {
     let open = |view: ViewId, note| entry(view.title(), note, MenuAction::OpenView(view.into()));
     [
         Entry {
@@ -248,7 +232,6 @@ fn details() -> [Entry; 3] {
                 "Who owned which partition, and what each rebalance cost.",
             )
         },
-        open(ViewId::Retries, "Retry topics, the DLQ and blocked partitions."),
         open(ViewId::Clients, "Quotas, transactional ids, and traffic between zones."),
     ]
 }

@@ -1,6 +1,7 @@
 //! Menus and their entries. [`menu_of`] chooses the menu for an element of the picture.
 
 mod brokers;
+mod failures;
 mod groups;
 mod lessons;
 pub mod more;
@@ -20,6 +21,7 @@ use partitions::{partition_menu, replica_menu};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::ClusterView;
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Focus};
 use partitura_lesson::ViewId;
 use servers::{broker_menu, controller_menu};
@@ -57,6 +59,8 @@ pub struct Entry {
 pub enum MenuAction {
     /// Applies a command to the run.
     Act(Command),
+    /// Gives a setting this value.
+    Set(&'static Setting, &'static str),
     /// Cuts a broker off from its followers, and kills it a moment later.
     CrashAtWorstMoment(BrokerId),
     /// Shows the events that concern an element.
@@ -96,6 +100,8 @@ pub enum Submenu {
     Seek(u8),
     /// The offsets to which the selected group can be reset.
     Reset,
+    /// The failure policies that the selected group can have.
+    FailurePolicy,
     /// The nodes from which a broker can be cut.
     Cut(BrokerId),
     /// The rare entries of an element's menu.
@@ -181,7 +187,7 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Replica(index, broker) => replica_menu(index, broker, view),
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
         Target::Group => Some(groups::group_menu(view, world)),
-        Target::FailedRecords => Some(groups::failed_records_menu(world)),
+        Target::FailedRecords => Some(failures::failed_records_menu(world)),
         Target::Producers => Some(producers_menu()),
         Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
         Target::Permission(place) => permissions::menu(place, world.world()),
@@ -211,6 +217,7 @@ pub fn more(sub: Submenu, view: &ClusterView, world: Focus) -> Option<Menu> {
     match sub {
         Submenu::Seek(consumer) => groups::seek_menu(consumer, view),
         Submenu::Reset => Some(groups::reset_menu(view)),
+        Submenu::FailurePolicy => Some(failures::policy_menu(world)),
         Submenu::Cut(broker) => Some(brokers::cut_menu(broker, view)),
         Submenu::Rare(target) => {
             let mut menu = menu_of(target, view, world)?;

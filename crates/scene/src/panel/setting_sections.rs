@@ -38,7 +38,7 @@ const fn section(title: &'static str, settings: &'static [&'static Setting]) -> 
 }
 
 /// The most important settings, shown in every view.
-const ALWAYS: [Section; 8] = [
+const ALWAYS: [Section; 9] = [
     Section {
         title: "Cluster and topic",
         settings: &[
@@ -95,6 +95,16 @@ const ALWAYS: [Section; 8] = [
             Setting::PRODUCER_BYTE_RATE,
             Setting::CONSUMER_BYTE_RATE,
             Setting::CLIENT_ID,
+        ],
+    ),
+    section(
+        "Processing failures",
+        &[
+            Setting::POISON,
+            Setting::FAILURE_PERCENT,
+            Setting::DOWNSTREAM,
+            Setting::FAILURE_POLICY,
+            Setting::RETRY_DELAYS_MS,
         ],
     ),
     section(
@@ -236,32 +246,6 @@ const GROUPS: [Section; 2] = [
     ),
 ];
 
-const RETRIES: [Section; 2] = [
-    section(
-        "Failures",
-        &[
-            Setting::POISON,
-            Setting::FAILURE_PERCENT,
-            Setting::DOWNSTREAM,
-            Setting::SINK_LOCK_MS,
-        ],
-    ),
-    section(
-        "Error handling",
-        &[
-            Setting::FAILURE_POLICY,
-            Setting::RETRY_DELAYS_MS,
-            Setting::RETRY_POISON,
-            Setting::RETRY_JITTER_PERCENT,
-            Setting::RETRY_KEEP_ORDER,
-            Setting::RETRY_CONSUMERS,
-            Setting::DEAD_LETTERS,
-            Setting::SINK_DEDUP,
-            Setting::COMMIT,
-        ],
-    ),
-];
-
 const DISKS: [Section; 1] = [section(
     "From memory to the disk",
     &[
@@ -354,7 +338,6 @@ fn own(view_id: ViewId) -> &'static [Section] {
         ViewId::Controllers | ViewId::Security => &RUNNING,
         ViewId::Log => &LOG,
         ViewId::Groups => &GROUPS,
-        ViewId::Retries => &RETRIES,
         ViewId::Disks => &DISKS,
         ViewId::Clients => &CLIENTS,
         _ => &[],
@@ -384,6 +367,5 @@ mod tests {
         assert_eq!(first(ViewId::Brokers), Some("brokers"));
         assert_eq!(first(ViewId::System), Some("brokers"));
         assert_eq!(first(ViewId::Groups), Some("consumers"));
-        assert_eq!(first(ViewId::Retries), Some("poison"));
     }
 }

@@ -2,16 +2,14 @@
 
 use super::layout::{self, Curves};
 use crate::panel::events::event_text;
-use crate::views::retries;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::IntendedSymptom;
 use partitura_run::history::Mark;
 use partitura_run::intent::UndoDirection;
 use partitura_run::playback::{BranchLane, Playback};
-use partitura_run::{RecordName, Run, Side};
+use partitura_run::{Run, Side};
 use std::rc::Rc;
-use tiny_sort::stable::sort_by_key;
 
 /// The data that the timeline shows for a run at one moment.
 #[derive(Clone, PartialEq, Default)]
@@ -45,8 +43,8 @@ pub struct TimelineScene {
 }
 
 impl TimelineScene {
-    /// Collects what the timeline shows, including markers for the history of the `followed` record.
-    pub fn from_playback(playback: &Playback, followed: Option<&RecordName>) -> Self {
+    /// Collects what the timeline shows.
+    pub fn from_playback(playback: &Playback) -> Self {
         let run = playback.run();
         let world = run.focus();
         let now = run.now();
@@ -68,10 +66,6 @@ impl TimelineScene {
             {
                 mark.kind = MarkKind::Scenario;
             }
-        }
-        if let Some(name) = followed {
-            marks.extend(retries::followed::marks(run, name));
-            sort_by_key(&mut marks, |mark| mark.at_us);
         }
         let curves_of = |history, run: &Run| {
             let mut curves = layout::curves(history, furthest, span_us);
@@ -113,7 +107,7 @@ mod tests {
     fn an_unused_consumer_group_has_no_lag() {
         let scene_of = |consumers| {
             let link = format!("empty-cluster;rate=20;share.groups=workers:1;consumers={consumers}");
-            TimelineScene::from_playback(&open(&link, 10_000_000), None)
+            TimelineScene::from_playback(&open(&link, 10_000_000))
         };
         assert!(scene_of(0).lag.is_none() && scene_of(0).curves.lag.is_empty());
         assert!(scene_of(1).lag.is_some() && !scene_of(1).curves.lag.is_empty());

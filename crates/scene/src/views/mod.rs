@@ -12,7 +12,6 @@ pub mod log;
 pub(crate) mod other_brokers;
 pub(crate) mod outbox;
 pub(crate) mod regions;
-pub mod retries;
 pub(crate) mod schemas;
 pub(crate) mod security;
 pub mod system;

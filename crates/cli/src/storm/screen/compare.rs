@@ -1,6 +1,6 @@
-//! Holds the report, *Result*, *Retries*, *Flow* and the headline against the independent counts.
+//! Holds the report, *Result*, *Flow*, its lists of attempts and the headline against the independent counts.
 
-use super::events::EventCounts;
+use super::events::{EventCounts, FailingRecord};
 use super::logs::{self, TopicBacklog};
 use crate::run::outcome::Outcome;
 use partitura_draw::Motion;
@@ -11,19 +11,23 @@ use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::Focus;
 use partitura_invariants::Coverage;
 use partitura_lesson::ViewId;
+use partitura_run::RecordName;
 use partitura_run::Side;
 use partitura_run::headline::HeadlineTone;
 use partitura_run::playback::Playback;
+use partitura_run::symptom::SymptomKind;
 use partitura_scene::choices::Choices;
+use partitura_scene::destination::Destination;
 use partitura_scene::drawing::DrawingRequest;
 use partitura_scene::lesson::still::USUAL_SIZE;
+use partitura_scene::menu::{MenuAction, menu_of};
 use partitura_scene::panel::result::{LINES, metrics};
 use partitura_scene::shown::ShownRun;
 use partitura_scene::status_line::StatusLine;
 use partitura_scene::style::Style;
+use partitura_scene::target::Target;
 use partitura_scene::views::DrawnView;
-use partitura_scene::views::retries::RetriesScene;
-use partitura_scene::views::retries::flow::ColumnKind;
+use partitura_scene::views::flow::attempts::{AttemptResult, RecordAttempts, RecordState};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
@@ -31,6 +35,8 @@ use std::ops::RangeInclusive;
 const STUCK_US: Micros = 1_000_000;
 /// A retry that has been due for this long is stuck.
 const OVERDUE_US: Micros = 10_000_000;
+/// With up to this many failed and forwarded records, the trace has the history of each.
+const KEPT_HISTORIES: usize = 1_000;
 
 /// The comparisons of a run so far.
 #[derive(Debug, Default)]
@@ -88,6 +94,31 @@ impl Moment<'_> {
         }
     }
 
+    /// Returns the records that have been failing for so long that the screen must show them.
+    fn stuck_records(&self) -> impl Iterator<Item = &FailingRecord> {
+        let failing = self.events.failing.iter();
+        failing.filter(|record| self.focus.now() >= record.since_us + STUCK_US)
+    }
+
+    /// Returns the list that a click on the record opens.
+    fn attempts(&self, (subject, sequence): RecordId) -> RecordAttempts {
+        let subject = self.shown.palette.text(subject).to_owned();
+        RecordAttempts::from_run(self.playback.run(), &self.shown.view, &RecordName { subject, sequence })
+    }
+
+    /// Returns the dead letters that the menu of the DLQ lists.
+    fn listed_dead_letters(&self) -> Vec<RecordId> {
+        let menu = menu_of(Target::FailedRecords, &self.shown.view, self.focus);
+        let entries = menu.into_iter().flat_map(|menu| menu.entries);
+        let ids = entries.filter_map(|entry| match entry.does {
+            MenuAction::OpenView(Destination::Record(name)) => {
+                Some((self.focus.dictionary().find_key(&name.subject)?, name.sequence))
+            }
+            _ => None,
+        });
+        ids.collect()
+    }
+
     /// Whether this region's trace has all that the group has processed.
     fn has_one_region(&self) -> bool {
         self.focus.in_both_regions().is_none()
@@ -111,18 +142,11 @@ impl Comparison {
             events,
             backlogs,
         };
-        let scene = RetriesScene::from_run(
-            playback.run(),
-            &moment.shown.view,
-            &moment.shown.palette,
-            &moment.shown.symptoms,
-            None,
-        );
         self.report(&moment);
         self.result(&moment);
-        self.retry_columns(&moment, &scene);
-        self.retry_lists(&moment, &scene);
-        self.flow(&moment, &scene);
+        self.flow(&moment);
+        self.dead_letters(&moment);
+        self.blocking_records(&moment);
         self.headline(&moment);
     }
 
@@ -218,69 +242,77 @@ impl Comparison {
         self.within("Result: lost after a failure", line(Measure::LOST_IN_RETRY), min..=max);
     }
 
-    fn retry_columns(&mut self, moment: &Moment, scene: &RetriesScene) {
-        for column in &scene.columns {
-            let role = match column.of {
-                ColumnKind::Main => ConsumerRole::Main,
-                ColumnKind::Tier(tier) => ConsumerRole::Retry(tier),
-                ColumnKind::DeadLetters => ConsumerRole::DeadLetter,
-            };
-            let counts = moment.events.topic(role);
-            let exit = |id| {
-                column
-                    .ends
-                    .iter()
-                    .find(|exit| exit.id == id)
-                    .map_or(0, |exit| exit.count)
-            };
-
-            self.equal("Retries: processed", exit("processed"), counts.processed);
-            self.equal("Retries: skipped", exit("skipped"), counts.skipped);
-            if let Some(arrow) = &column.arrow {
-                self.equal("Retries: waiting", column.waiting, moment.waiting(role));
-                self.equal("Retries: failed", arrow.failed, counts.failed_in);
-                self.equal("Retries: followed", arrow.followed, counts.followed_in);
-            }
-            if role == ConsumerRole::DeadLetter {
-                self.equal("Retries: sent back", exit("redriven"), moment.events.redriven);
-            }
-        }
-    }
-
-    fn retry_lists(&mut self, moment: &Moment, scene: &RetriesScene) {
+    fn dead_letters(&mut self, moment: &Moment) {
+        let listed = moment.listed_dead_letters();
         let dead = moment.waiting(ConsumerRole::DeadLetter);
-        self.within(
-            "Retries: listed dead letters",
-            scene.letters.len() as u64,
-            dead.min(1)..=dead,
-        );
+        self.within("menu: listed dead letters", listed.len() as u64, dead.min(1)..=dead);
 
         // A dead letter may be older than the last redeployment.
         let applications = || moment.focus.group_so_far().map(|group| &group.application);
-        if applications()
-            .all(|it| it.policy == FailurePolicy::RetryTopics && it.retries_poison && !it.shares_retry_topics)
-        {
-            let attempts = || applications().map(|it| u64::from(it.tiers()) + 1);
-            let expected = attempts().min().unwrap_or(0)..=attempts().max().unwrap_or(0);
-            for letter in &scene.letters {
-                self.within(
-                    "Retries: attempts of a dead letter",
-                    letter.attempts.into(),
-                    expected.clone(),
-                );
-            }
-        }
+        let tries_each_topic = applications()
+            .all(|it| it.policy == FailurePolicy::RetryTopics && it.retries_poison && !it.shares_retry_topics);
+        let topics = || applications().map(|it| u64::from(it.tiers()) + 1);
+        let expected = topics().min().unwrap_or(0)..=topics().max().unwrap_or(0);
 
-        for record in &moment.events.failing {
-            if moment.focus.now() >= record.since_us + STUCK_US {
-                let location = format!("{} @ {}", record.partition.index, record.offset);
-                let is_listed = scene.blocking.iter().any(|row| row.location.ends_with(&location));
-                self.equal("Retries: rows of a blocking record", is_listed.into(), 1);
+        for id in listed {
+            let list = moment.attempts(id);
+            let is_in_dlq = matches!(list.state, RecordState::DeadLetter { .. } | RecordState::BeingRedriven);
+            self.equal("attempts: dead letters in the DLQ", is_in_dlq.into(), 1);
+            if tries_each_topic && let RecordState::DeadLetter { attempts, .. } = list.state {
+                self.within("attempts: count of a dead letter", attempts.into(), expected.clone());
             }
+            self.failed_attempts(moment, id, &list);
         }
     }
 
-    fn flow(&mut self, moment: &Moment, scene: &RetriesScene) {
+    fn blocking_records(&mut self, moment: &Moment) {
+        for record in moment.stuck_records() {
+            let list = moment.attempts(record.id);
+            // The list of a record that is in the DLQ as well offers its redrive instead.
+            let is_shown = matches!(
+                list.state,
+                RecordState::Blocking(_) | RecordState::DeadLetter { .. } | RecordState::BeingRedriven
+            );
+            self.equal("attempts: blocking records", is_shown.into(), 1);
+            self.failed_attempts(moment, record.id, &list);
+
+            // *Flow* marks a partition of the main topic by its index. That of a retry topic has none.
+            let is_in_main_topic = Some(record.partition.topic) == moment.focus.topic_id();
+            let mut symptoms = moment.shown.symptoms.iter();
+            let is_marked = symptoms.any(|symptom| {
+                let is_there = !is_in_main_topic || symptom.partitions.contains(&record.partition.index);
+                symptom.kind == SymptomKind::PartitionBlocked && is_there
+            });
+            self.equal("Flow: marks of a blocked partition", is_marked.into(), 1);
+        }
+    }
+
+    /// Checks the time and the topic of each failed attempt in the list of a record.
+    fn failed_attempts(&mut self, moment: &Moment, id: RecordId, list: &RecordAttempts) {
+        let names = moment.playback.run().world().names();
+        let counted = moment.events.failed_attempts.get(&id).map_or(&[][..], Vec::as_slice);
+        let is_counted = |at_us, topic: &str| {
+            let mut attempts = counted.iter();
+            attempts.any(|(failed_us, partition)| *failed_us == at_us && names.topic(partition.topic) == topic)
+        };
+
+        let mut listed = 0;
+        for attempt in &list.attempts {
+            if matches!(attempt.result, AttemptResult::Failed(_)) {
+                listed += 1;
+                let is_right = is_counted(attempt.at_us, &attempt.topic);
+                self.equal("attempts: rows with the right time and topic", is_right.into(), 1);
+            }
+        }
+
+        // The trace keeps the history of a bounded number of records.
+        let may_be_dropped = moment.events.failed_attempts.len() + moment.events.forwarded.len() > KEPT_HISTORIES;
+        if !list.is_cut_off && !may_be_dropped {
+            self.equal("attempts: failures", listed, counted.len() as u64);
+        }
+    }
+
+    fn flow(&mut self, moment: &Moment) {
         let Some(view) = DrawnView::of(ViewId::Flow) else {
             return;
         };
@@ -299,8 +331,29 @@ impl Comparison {
             let lane = hotspots.iter().find(|hotspot| hotspot.description.starts_with(&topic));
             let counter = lane.and_then(|lane| lane.value).unwrap_or(0);
             self.equal("Flow: waiting", counter, moment.waiting(role));
+
+            let description = lane.map_or("", |lane| &lane.description);
+            let counts = moment.events.topic(role);
+            if role == ConsumerRole::DeadLetter {
+                let redriven = number_before(" that a redrive has read", description);
+                self.equal("Flow: redriven", redriven, moment.events.redriven);
+            } else {
+                self.equal("Flow: written", number_before(" written", description), counts.written);
+                self.equal(
+                    "Flow: succeeded",
+                    number_before(" succeeded", description),
+                    counts.processed,
+                );
+            }
         }
-        if !moment.events.has_writes_in_flight() && scene.letters.iter().all(|letter| !letter.is_leaving) {
+
+        let is_redriving = moment
+            .focus
+            .retries()
+            .dead_letters
+            .iter()
+            .any(|letter| letter.is_leaving);
+        if !moment.events.has_writes_in_flight() && !is_redriving {
             // The strip shows some of the dead letters, among them those that were redriven.
             let strip = hotspots.iter().find(|hotspot| hotspot.id == "dead-letters");
             let records = hotspots.iter().filter(|hotspot| hotspot.id.starts_with("record"));
@@ -317,12 +370,7 @@ impl Comparison {
         let is_alarming = line.is_some_and(|line| matches!(line.tone, HeadlineTone::Bad | HeadlineTone::Warn));
         let warns = is_alarming && !moment.shown.symptoms.is_empty();
 
-        let now = moment.focus.now();
-        let is_blocked = moment
-            .events
-            .failing
-            .iter()
-            .any(|record| now >= record.since_us + STUCK_US);
+        let is_blocked = moment.stuck_records().next().is_some();
         let problems = [
             ("headline: warnings of a blocking record", is_blocked),
             ("headline: warnings of overdue retries", moment.has_overdue_retries()),
@@ -338,4 +386,14 @@ impl Comparison {
             }
         }
     }
+}
+
+/// Returns the number that stands before `words` in `text`, or 0 if there is none.
+fn number_before(words: &str, text: &str) -> u64 {
+    let before = text.split_once(words).map_or("", |(before, _)| before);
+    before
+        .rsplit(' ')
+        .next()
+        .and_then(|number| number.parse().ok())
+        .unwrap_or(0)
 }

@@ -3,7 +3,6 @@
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::command::{CommandFact, ProcessFault};
-use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, PositionWhy};
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,11 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Clone, Copy, Default)]
 pub(in crate::storm) struct TopicCounts {
     pub(in crate::storm) processed: u64,
-    pub(in crate::storm) skipped: u64,
-    /// Acknowledged writes of records that had failed.
-    pub(in crate::storm) failed_in: u64,
-    /// Acknowledged writes of records that only followed their key.
-    pub(in crate::storm) followed_in: u64,
+    /// Acknowledged writes to the topic.
+    pub(in crate::storm) written: u64,
 }
 
 /// A write to a retry topic or the DLQ, or a redrive, without a result yet.
@@ -25,13 +21,13 @@ struct Write {
     node: NodeId,
     id: RecordId,
     to: Destination,
-    why: FailureWhy,
 }
 
 /// A record whose last attempt has failed, and that its consumer has not given up.
 #[derive(Debug, Clone)]
 pub(in crate::storm) struct FailingRecord {
     node: NodeId,
+    pub(in crate::storm) id: RecordId,
     pub(in crate::storm) partition: PartitionId,
     pub(in crate::storm) offset: Offset,
     pub(in crate::storm) since_us: Micros,
@@ -48,6 +44,8 @@ pub(in crate::storm) struct EventCounts {
     /// The records that the group has handed to another topic, and may commit.
     pub(in crate::storm) forwarded: BTreeSet<RecordId>,
     pub(in crate::storm) redriven: u64,
+    /// The time and the partition of each failed attempt of a record.
+    pub(in crate::storm) failed_attempts: BTreeMap<RecordId, Vec<(Micros, PartitionId)>>,
     pub(in crate::storm) failing: Vec<FailingRecord>,
     /// The partitions that each consumer has given up or lost, and has not got back.
     revoked: BTreeSet<(NodeId, PartitionId)>,
@@ -95,19 +93,23 @@ impl EventCounts {
                 self.processed.insert((subject, sequence));
                 self.topics.entry(role).or_default().processed += 1;
             }
-            Fact::RecordSkipped { subject, sequence, .. } => {
-                self.skipped.insert((subject, sequence));
-                self.topics.entry(role).or_default().skipped += 1;
-            }
-            Fact::RecordSentOn {
+            Fact::AttemptFailed {
+                partition,
                 subject,
                 sequence,
-                to,
-                why,
                 ..
             } => {
+                let attempts = self.failed_attempts.entry((subject, sequence)).or_default();
+                attempts.push((event.at, partition));
+            }
+            Fact::RecordSkipped { subject, sequence, .. } => {
+                self.skipped.insert((subject, sequence));
+            }
+            Fact::RecordSentOn {
+                subject, sequence, to, ..
+            } => {
                 let id = (subject, sequence);
-                self.writes.push(Write { node, id, to, why });
+                self.writes.push(Write { node, id, to });
                 if focus.group().application.commits_before_ack {
                     self.forwarded.insert(id);
                 }
@@ -151,13 +153,7 @@ impl EventCounts {
                 return;
             }
         };
-
-        let counts = self.topics.entry(role).or_default();
-        if write.why == FailureWhy::Follows {
-            counts.followed_in += 1;
-        } else {
-            counts.failed_in += 1;
-        }
+        self.topics.entry(role).or_default().written += 1;
     }
 
     fn track_ownership(&mut self, event: &Event) {
@@ -175,14 +171,19 @@ impl EventCounts {
         let is_at =
             |record: &FailingRecord, partition, offset| record.partition == partition && record.offset == offset;
         match event.fact {
-            Fact::AttemptFailed { partition, offset, .. }
-                if !self.failing.iter().any(|record| is_at(record, partition, offset)) =>
-            {
+            Fact::AttemptFailed {
+                partition,
+                offset,
+                subject,
+                sequence,
+                ..
+            } if !self.failing.iter().any(|record| is_at(record, partition, offset)) => {
                 // A thread that repeats its poll can fail at an earlier record this time.
                 self.failing
                     .retain(|record| has_workers || record.partition != partition);
                 self.failing.push(FailingRecord {
                     node,
+                    id: (subject, sequence),
                     partition,
                     offset,
                     since_us: event.at,

@@ -1,12 +1,11 @@
 //! Runs the check on a sample of storms, and on the cases that once showed wrong numbers.
 
 use super::{check, finish_seek, play};
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_invariants::Storm;
 use partitura_lesson::Scenario;
-use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_scene::shown::ShownRun;
-use partitura_scene::views::retries::RetriesScene;
+use partitura_run::playback::Playback;
 use rayon::prelude::*;
 
 /// For more: `partitura storm --screen --seeds 0..2000`.
@@ -63,9 +62,9 @@ fn seeds_that_once_failed_pass() {
     }
 }
 
-/// Checks a case, and that the comparison called `name` had something to count in it. Returns the view *Retries* at
+/// Checks a case, and that the comparison called `name` had something to count in it. Returns the playback at
 /// the end of the case.
-fn assert_matches(case: &str, name: &str) -> RetriesScene {
+fn assert_matches(case: &str, name: &str) -> Playback {
     let path = format!("{}/tests/cases/{case}.toml", env!("CARGO_MANIFEST_DIR"));
     let scenario = Scenario::parse(&std::fs::read_to_string(path).unwrap()).unwrap();
     let end_us = scenario.until_us;
@@ -76,8 +75,7 @@ fn assert_matches(case: &str, name: &str) -> RetriesScene {
     let playback = &mut checked.playback;
     playback.execute(Intent::GoTo(end_us));
     finish_seek(playback);
-    let shown = ShownRun::from_playback(playback, Side::Left, false, &ShownRun::default());
-    RetriesScene::from_run(playback.run(), &shown.view, &shown.palette, &shown.symptoms, None)
+    checked.playback
 }
 
 #[test]
@@ -87,16 +85,16 @@ fn expired_dead_letters_leave_the_screen() {
 
 #[test]
 fn a_poison_pill_behind_workers_is_shown() {
-    let scene = assert_matches("poison-pill-behind-workers", "Retries: rows of a blocking record");
-    assert_eq!(scene.blocking[0].behind, 103);
+    let playback = assert_matches("poison-pill-behind-workers", "attempts: blocking records");
+    let run = playback.run();
+    assert_eq!(run.blockages(&run.focus().view())[0].behind, 103);
 }
 
 #[test]
-fn a_rejected_write_does_not_count_as_followed() {
-    let scene = assert_matches("retry-topic-rejects-followers", "Retries: followed");
-    let retry_topic = &scene.columns[1];
-    let arrow = retry_topic.arrow.as_ref().unwrap();
-    assert_eq!([arrow.failed, arrow.followed, retry_topic.waiting], [1, 10, 11]);
+fn a_rejected_write_does_not_count_as_written() {
+    let playback = assert_matches("retry-topic-rejects-followers", "Flow: written");
+    let counts = playback.run().projections().retries.counts(ConsumerRole::Retry(1));
+    assert_eq!(counts.written, 11);
 }
 
 #[test]

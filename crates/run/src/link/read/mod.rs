@@ -76,8 +76,6 @@ struct LinkReader {
     seed: Option<u64>,
     /// The changes of the right run, if the link has a right run.
     right: Option<Right>,
-    /// The name of the record that the *Retries* view follows; empty for none.
-    record: String,
     /// The number of titles and tasks so far.
     tasks: usize,
     problems: Vec<LinkProblem>,
@@ -153,7 +151,6 @@ impl LinkReader {
             ids: BrokerIds::default(),
             seed: None,
             right: None,
-            record: String::new(),
             tasks: 0,
             problems: Vec::new(),
         }
@@ -269,10 +266,7 @@ impl LinkReader {
                 let encoding = KeyEncoding::named(&value);
                 self.link.view_as = encoding.ok_or("room.as must be text, hex, base64, int, long or uuid")?;
             }
-            "room.record" => {
-                RecordName::parse(&value)?;
-                self.record = value;
-            }
+            "room.record" => self.link.record = Some(RecordName::parse(&value)?),
             "room.topic" => self.link.selection.topic = Some(value),
             "room.group" => self.link.selection.group = Some(value),
             _ => return self.setting(name, &value, part),
@@ -406,10 +400,8 @@ impl LinkReader {
     /// Completes the link, and leaves out everything that cannot be played.
     fn finish(mut self) -> (Link, Vec<LinkProblem>) {
         let scenario = self.link.lesson();
-        match self.link.view_id {
-            Some(ViewId::Keys | ViewId::Flow) => {}
-            Some(ViewId::Retries) => self.link.view_key = std::mem::take(&mut self.record),
-            _ => self.link.view_key.clear(),
+        if !matches!(self.link.view_id, Some(ViewId::Keys | ViewId::Flow)) {
+            self.link.view_key.clear();
         }
         if self.link.view_id != Some(ViewId::Keys) {
             self.link.view_as = KeyEncoding::Text;

@@ -142,19 +142,30 @@ fn impossible_parts_of_the_right_run_are_left_out_and_reported() {
 }
 
 #[test]
-fn a_link_to_the_view_retries_contains_the_followed_record() {
-    let (link, problems) = Link::parse("#v1;scenario=world-cup;room=retries;room.record=match-7:12;room.key=a");
-    assert_eq!(
-        (link.view_id, &*link.view_key, problems.len()),
-        (Some(ViewId::Retries), "match-7:12", 0)
-    );
+fn a_link_contains_the_record_whose_attempts_are_listed() {
+    let (link, problems) = Link::parse("#v1;scenario=world-cup;room=flow;room.record=match-7:12;room.key=a");
+    assert_eq!(problems, []);
     let text = link.to_fragment().unwrap();
-    assert!(text.ends_with(";room=retries;room.record=match-7:12"), "{text}");
+    assert!(text.ends_with(";room=flow;room.record=match-7:12;room.key=a"), "{text}");
     assert_eq!(Link::parse(&text), (link, Vec::new()));
-    let (_, problems) = Link::parse("v1;room=retries;room.record=match-7");
+
+    let (_, problems) = Link::parse("v1;room=flow;room.record=match-7");
     assert!(problems[0].to_string().contains("match-7:12"), "{problems:?}");
-    let (keys, _) = Link::parse("v1;room=keys;room.record=match-7:12");
-    assert_eq!((keys.view_id, &*keys.view_key), (Some(ViewId::Keys), ""));
+}
+
+#[test]
+fn links_to_the_former_views_queue_and_retries_open_flow() {
+    for (old, new) in [
+        ("room=queue", "room=flow"),
+        ("room=retries", "room=flow"),
+        (
+            "room=retries;room.record=match-7:12",
+            "room=flow;room.record=match-7:12",
+        ),
+    ] {
+        let parse = |parts| Link::parse(&format!("v1;scenario=world-cup;{parts}"));
+        assert_eq!(parse(old), (parse(new).0, Vec::new()));
+    }
 }
 
 #[test]

@@ -70,7 +70,7 @@ impl Fixture {
 }
 
 #[test]
-fn records_behind_a_failed_one_have_waited_but_later_ones_have_not() {
+fn a_failed_record_blocks_from_its_first_failure_until_it_is_processed() {
     let mut fixture = Fixture::new();
     fixture.failed(100, 7, 1);
     fixture.failed(200, 7, 2);
@@ -78,11 +78,6 @@ fn records_behind_a_failed_one_have_waited_but_later_ones_have_not() {
     assert_eq!((stands.since_us, stands.attempts, stands.offset), (100, 2, 7));
     fixture.processed(300, MAIN, 7, 250);
     assert!(fixture.records.blocking().is_empty());
-    assert_eq!(fixture.records.waited(), 0, "the failed record itself");
-    fixture.processed(310, MAIN, 8, 260);
-    fixture.processed(320, MAIN, 9, 100);
-    fixture.processed(330, MAIN, 10, 20);
-    assert_eq!((fixture.records.waited(), fixture.records.longest_wait_us()), (2, 200));
 }
 
 #[test]
@@ -103,44 +98,10 @@ fn a_record_that_is_sent_on_at_once_blocks_nothing() {
     fixture.tell(150, sent_on(FailureWhy::Follows, 8));
     fixture.processed(200, MAIN, 9, 150);
     fixture.processed(1_100, RETRY, 0, 1_050);
-    assert!(fixture.records.blocking().is_empty() && fixture.records.waited() == 0);
+    assert!(fixture.records.blocking().is_empty());
     let main = fixture.records.counts(ConsumerRole::Main);
-    assert_eq!((main.failed, main.processed), (1, 1));
+    assert_eq!(main.processed, 1);
     let retry = fixture.records.counts(ConsumerRole::Retry(1));
     assert_eq!(retry.processed, 1);
-    assert_eq!(retry.failed_in + retry.followed_in, 0, "no write was acknowledged");
-}
-
-#[test]
-fn a_pause_ends_at_its_time() {
-    let mut fixture = Fixture::new();
-    fixture.tell(
-        100,
-        Fact::PartitionPaused {
-            partition: at(RETRY),
-            until_us: 900,
-            why: PauseWhy::NotDue,
-        },
-    );
-    assert_eq!(fixture.records.paused_until(at(RETRY), 899), Some(900));
-    assert_eq!(fixture.records.paused_until(at(RETRY), 900), None);
-}
-
-#[test]
-fn only_the_last_skipped_records_are_kept() {
-    let mut fixture = Fixture::new();
-    let subject = fixture.subject;
-    for offset in 0..FailedRecords::SKIPPED as u64 + 5 {
-        fixture.tell(
-            offset,
-            Fact::RecordSkipped {
-                partition: at(MAIN),
-                offset,
-                subject,
-                sequence: 1,
-            },
-        );
-    }
-    assert_eq!(fixture.records.skipped().next().unwrap().offset, 5);
-    assert_eq!(fixture.records.counts(ConsumerRole::Main).skipped, 25);
+    assert_eq!(retry.written, 0, "no write was acknowledged");
 }

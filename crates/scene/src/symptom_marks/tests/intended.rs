@@ -29,7 +29,7 @@ fn red(playback: &Playback) -> Vec<String> {
     let line = StatusLine::from_playback(playback, Side::Left, &shown.symptoms);
     let line = line.filter(|line| line.tone == HeadlineTone::Bad);
     let mut red = Vec::from_iter(line.map(|line| format!("headline: {}", line.text)));
-    let timeline = TimelineScene::from_playback(playback, None);
+    let timeline = TimelineScene::from_playback(playback);
     let marks = timeline.marks.iter();
     let marks = marks.filter(|mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault | MarkKind::Truncated));
     red.extend(marks.map(|mark| format!("timeline: {}", mark.label)));

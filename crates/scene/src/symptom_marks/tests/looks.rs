@@ -8,7 +8,6 @@ use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
 use crate::views::groups::scene::ChartHistory;
 use crate::views::log::scene::LogScene;
-use crate::views::retries::scene::RetriesScene;
 use partitura_draw::{Ink, Shape};
 use partitura_lesson::ViewId;
 use partitura_run::Run;
@@ -33,7 +32,6 @@ pub(super) const VIEWS: &[(&str, Alarm)] = &[
             .min()
     }),
     ("Groups", groups),
-    ("Retries", |moment| worst(&moment.retries().columns[0].mark)),
     ("Disks", |moment| {
         badges(&drawing(moment.playback, ViewId::Disks, (1000.0, 600.0)))
     }),
@@ -75,11 +73,6 @@ impl Moment<'_> {
             &self.shown.marked_symptoms(),
             ChartWindow::default(),
         )
-    }
-
-    fn retries(&self) -> RetriesScene {
-        let shown = &self.shown;
-        RetriesScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_symptoms(), None)
     }
 }
 

@@ -116,7 +116,7 @@ pub(super) fn partition(row: &Row) -> String {
     text
 }
 
-/// Makes records clickable if there is more to show: the history of named and failed records, or the content of records
+/// Makes records clickable if there is more to show: the attempts of named and failed records, or the content of records
 /// from real clients.
 fn add_record_hotspots(sheet: &mut Sheet) {
     let named = sheet.drawing.tiles.iter().filter(|tile| tile.is_named());

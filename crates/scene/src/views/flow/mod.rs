@@ -1,6 +1,7 @@
 //! The view *Flow*, from left to right: keys, the hash, a strip for each partition, and consumers. Retry topics and the
 //! dead-letter topic are further strips below. A rate is a width, and a backlog is a length.
 
+pub mod attempts;
 mod consumers;
 mod describe;
 mod hash;

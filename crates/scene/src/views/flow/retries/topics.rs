@@ -51,7 +51,10 @@ impl SideTopic<'_> {
         match self.delay_us {
             Some(delay_us) => {
                 let (waiting, delay) = (counted(self.waiting, "record"), time_exact(delay_us));
-                format!("{name} holds {waiting} for {delay} each, and {} succeeded", self.done)
+                format!(
+                    "{name} holds {waiting} for {delay} each: {} written, {} succeeded",
+                    self.entered, self.done
+                )
             }
             None if self.done == 0 => format!("{name} has {}", counted(self.waiting, "dead letter")),
             None => format!(
@@ -80,7 +83,7 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
         let tier = view.tiers.iter().find(|tier| role == ConsumerRole::Retry(tier.tier));
         let counts = sheet.run.projections().retries.counts(role);
         let (waiting, entered, done) = match tier {
-            Some(tier) => (tier.waiting, counts.failed_in + counts.followed_in, counts.processed),
+            Some(tier) => (tier.waiting, counts.written, counts.processed),
             None => (view.dead, view.counters.sent_to_dead_letters, view.counters.redriven),
         };
         SideTopic {
