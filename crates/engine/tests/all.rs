@@ -45,7 +45,6 @@ mod traces;
 mod truncated_restore;
 mod under_pressure;
 mod upgrades;
-mod work_queue;
 mod workers;
 
 #[global_allocator]

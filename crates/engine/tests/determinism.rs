@@ -76,7 +76,7 @@ fn faults() -> [(u64, Command); 9] {
 }
 
 /// A run with all features of groups: the consumer protocol, a further group, retry topics and dead letters, share
-/// groups, a work queue, and consumers that crash and hang.
+/// groups, and consumers that crash and hang.
 fn run_of_groups(seed: u64) -> World {
     let mut setup = Setup::new(seed, "orders");
     setup.topics[0].workload.keys = (0..50).map(|number| format!("order-{number}")).collect();
@@ -94,7 +94,6 @@ fn run_of_groups(seed: u64) -> World {
         ("retry.keep.order", "on"),
         ("sink.dedup", "on"),
         ("share.groups", "workers:3"),
-        ("queue.workers", "2"),
     ] {
         let applied = Setting::named(name).and_then(|setting| setting.apply(value, &mut setup));
         assert_eq!(applied, Ok(()));

@@ -160,14 +160,11 @@ fn a_disconnected_member_loses_its_records_when_the_lock_expires() {
 #[test]
 fn reading_the_state_of_a_run_does_not_change_it() {
     let run = |looks: bool| {
-        let mut world = world(&[("queue.workers", "2")]);
+        let mut world = world(&[]);
         for second in 1..=10 {
             world.run_until(second * SECOND);
             if looks {
-                let _ = (
-                    world.first().share_groups(),
-                    world.work_queue().map(|queue| queue.ready),
-                );
+                let _ = world.first().share_groups();
             }
         }
         world.trace().digest()

@@ -171,10 +171,10 @@ fn each_group_has_its_own_failures_and_dead_letters() {
 }
 
 #[test]
-fn share_groups_and_the_work_queue_read_their_own_topic() {
+fn share_groups_and_other_brokers_read_their_own_topic() {
     let world = played(
         "payments/rate=10 share.groups=packers:1 payments/share.groups=payers:2 share.auto.offset.reset=earliest \
-         queue.workers=1 queue.topic=payments",
+         sqs.queue=standard queue.topic=payments",
         &[],
     );
     for (topic, members) in world.topics().zip([1, 2]) {
@@ -188,10 +188,12 @@ fn share_groups_and_the_work_queue_read_their_own_topic() {
             members
         );
     }
-    let payments = on(&world, "payments", "billing");
-    assert!(world.first().work_queue().is_none());
-    assert_eq!(Readings::new(world.first()).value(Measure::QUEUE_PROCESSED, None), 0);
-    assert_eq!(payments.work_queue().unwrap().counts.processed, payments.writes().sent);
+    let payments = world.beside_other_brokers();
+    assert_eq!(payments.topic().name, "payments");
+    assert_eq!(
+        Readings::new(payments).value(Measure::SQS_PROCESSED, None),
+        payments.writes().sent
+    );
 }
 
 #[test]

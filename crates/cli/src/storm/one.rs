@@ -71,13 +71,12 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
 fn describe(storm: &Storm, bug: Option<Bug>) -> String {
     let setup = &storm.calm_setup;
     let mut text = format!(
-        "seed {}, {}: {} brokers, {} controllers{}, {} queue workers\n",
+        "seed {}, {}: {} brokers, {} controllers{}\n",
         setup.seed,
         storm.theme.name(),
         setup.brokers,
         setup.controllers,
         if setup.combined { " in them" } else { "" },
-        setup.work_queue.workers
     );
     for (scope, shown) in [
         (

@@ -7,7 +7,6 @@ pub(crate) mod ctx;
 pub(crate) mod producer_app;
 pub(crate) mod share_app;
 pub mod systems;
-pub mod work_queue;
 pub mod workload;
 
 pub use command::ConsumerCall;

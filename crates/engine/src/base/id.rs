@@ -79,7 +79,9 @@ impl PartialOrd for PartitionId {
 }
 
 /// A process of the simulated system. Numbers start at 1.
+// The discriminants are part of each run's digest, so those of deleted kinds stay unused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[repr(u8)]
 pub enum NodeId {
     /// The user, and the scenario on the user's behalf.
     User,
@@ -94,12 +96,8 @@ pub enum NodeId {
     /// The producer inside the process of the consumer with this number. The consumer's application uses it to forward
     /// records. It lives as long as the consumer.
     Relay(u8),
-    /// The classic work queue that runs beside the topic.
-    Queue,
-    /// A worker of the work queue.
-    Worker(u8),
     /// A member of a share group.
-    ShareConsumer(u8),
+    ShareConsumer(u8) = 8,
     /// A system other than Kafka, such as a database or a schema registry.
     System(System),
     /// A real client: all connections with one `client.id`. The [`Dictionary`](super::Dictionary) has that id.
@@ -113,17 +111,16 @@ impl NodeId {
         matches!(self, NodeId::External(_))
     }
 
-    /// The node's number among its kind; 0 for the user and the work queue.
+    /// The node's number among its kind; 0 for the user.
     pub fn number(self) -> u8 {
         match self {
-            NodeId::User | NodeId::Queue => 0,
+            NodeId::User => 0,
             NodeId::System(system) => system as u8 + 1,
             NodeId::Controller(n)
             | NodeId::Broker(n)
             | NodeId::Producer(n)
             | NodeId::Consumer(n)
             | NodeId::Relay(n)
-            | NodeId::Worker(n)
             | NodeId::ShareConsumer(n)
             | NodeId::External(n) => n,
         }
@@ -140,11 +137,9 @@ impl NodeId {
             NodeId::Producer(_) => 3,
             NodeId::Consumer(_) => 4,
             NodeId::Relay(_) => 5,
-            NodeId::Queue => 6,
-            NodeId::Worker(_) => 7,
-            NodeId::ShareConsumer(_) => 8,
-            NodeId::System(_) => 9,
-            NodeId::External(_) => 10,
+            NodeId::ShareConsumer(_) => 6,
+            NodeId::System(_) => 7,
+            NodeId::External(_) => 8,
         };
         kind << 8 | u16::from(self.number())
     }
@@ -252,8 +247,6 @@ impl fmt::Display for NodeId {
             NodeId::Producer(n) => write!(f, "p{n}"),
             NodeId::Consumer(n) => write!(f, "c{n}"),
             NodeId::Relay(n) => write!(f, "c{n}'"),
-            NodeId::Queue => f.write_str("q"),
-            NodeId::Worker(n) => write!(f, "w{n}"),
             NodeId::ShareConsumer(n) => write!(f, "s{n}"),
             NodeId::System(system) => f.write_str(system.name()),
             NodeId::External(n) => write!(f, "app{n}"),
@@ -283,14 +276,13 @@ mod tests {
             NodeId::Producer,
             NodeId::Consumer,
             NodeId::Relay,
-            NodeId::Worker,
             NodeId::ShareConsumer,
         ];
         let numbered = kinds.iter().flat_map(|kind| [1, 2, u8::MAX].map(kind));
-        let mut nodes: Vec<NodeId> = numbered.chain([NodeId::User, NodeId::Queue]).collect();
+        let mut nodes: Vec<NodeId> = numbered.chain([NodeId::User]).collect();
         nodes.sort();
         assert!(nodes.is_sorted_by_key(|node| node.sort_key()));
         nodes.dedup_by_key(|node| node.sort_key());
-        assert_eq!(nodes.len(), 23, "each has a place of its own");
+        assert_eq!(nodes.len(), 19, "each has a place of its own");
     }
 }

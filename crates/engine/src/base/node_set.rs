@@ -51,13 +51,13 @@ impl NodeSet {
         NodeKind { prefix: "app", node: NodeId::External, max_number: 1 },
     ];
 
-    /// Returns a set with only this node. The set is empty for the user, the work queue, its workers and the systems
-    /// around Kafka, which cannot be cut off from the network.
+    /// Returns a set with only this node. The set is empty for the user and the systems around Kafka, which cannot
+    /// be cut off from the network.
     #[inline]
     pub fn only(node: NodeId) -> Self {
         let bit = |number: u8, max_number: u8| 1u64 << (number.clamp(1, max_number) - 1);
         Self(match node {
-            NodeId::User | NodeId::Queue | NodeId::Worker(_) | NodeId::System(_) => [0, 0],
+            NodeId::User | NodeId::System(_) => [0, 0],
             NodeId::Controller(n) => [bit(n, 7), 0],
             NodeId::Consumer(65..) | NodeId::Relay(65..) => [1 << 7, 0],
             NodeId::Broker(n) => [bit(n, 15) << 8, 0],

@@ -287,7 +287,7 @@ impl<'w> Ctx<'w> {
         self.send(to.node, Message::from(response));
     }
 
-    /// Sends a message to the work queue or a worker. Kafka's counters ignore it.
+    /// Sends a message to or from a system around Kafka. Kafka's counters ignore it.
     pub fn work(&mut self, to: NodeId, message: WorkMessage) {
         let message = Message::Work(message);
         let bytes = message.wire_bytes();

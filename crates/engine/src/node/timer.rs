@@ -190,7 +190,7 @@ pub enum AppTimer {
     Commit,
     /// Any application: replace a producer after a fatal error.
     Reopen,
-    /// Work queue: the visibility timeout of a message may be over.
+    /// Another broker: a timeout may be over, such as the visibility timeout of a message.
     Visibility,
     /// System around Kafka: handle or send the next request.
     Request,

@@ -48,7 +48,6 @@ pub use validate::{
 };
 
 use crate::apps::systems::SystemsConfig;
-use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{BrokerId, BrokerIds, GroupIndex, Micros, TopicIndex, config};
 use crate::client::share_consumer::ShareConsumerConfig;
 use crate::command::Command;
@@ -126,8 +125,6 @@ config! {
         pub loose_parts: Vec<LoosePart> = Vec::new(),
         /// Share consumers with settings of their own, by their number.
         pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
-        /// The plain work queue that gets the same records as one of the topics.
-        pub work_queue: WorkQueueConfig = WorkQueueConfig::default(),
         /// The systems around Kafka.
         pub systems: SystemsConfig = SystemsConfig::default(),
         /// The brokers' settings.
@@ -291,10 +288,10 @@ impl Setup {
             .fold(0, u8::saturating_add)
     }
 
-    /// The index of the topic whose records the work queue gets.
+    /// The index of the topic whose records the other brokers get.
     #[must_use]
-    pub(crate) fn topic_of_work_queue(&self) -> TopicIndex {
-        self.find_topic(&self.work_queue.topic).unwrap_or(TopicIndex::FIRST)
+    pub(crate) fn topic_of_other_brokers(&self) -> TopicIndex {
+        self.find_topic(&self.systems.others.topic).unwrap_or(TopicIndex::FIRST)
     }
 
     /// Copies the timeouts and backoffs of the producers of each group's first topic to the group's consumers. Both

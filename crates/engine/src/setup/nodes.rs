@@ -1,7 +1,6 @@
 //! Nodes and sets of nodes in actions: `b3`, `ctrl1`, `b1,p`, `all`.
 
 use super::decimal;
-use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{NodeId, NodeSet, System};
 
 /// Parses the name of one node, such as `b3` or `ctrl1`. `None` if it is invalid.
@@ -14,17 +13,14 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
     {
         return Some(NodeId::System(system));
     }
-    let kinds = NodeSet::KINDS
-        .iter()
-        .map(|kind| (kind.prefix, kind.node, kind.max_number));
-    let workers = ("w", NodeId::Worker as fn(u8) -> NodeId, WorkQueueConfig::MAX_WORKERS);
-    kinds.chain([workers]).find_map(|(prefix, node, max)| {
+    NodeSet::KINDS.iter().find_map(|kind| {
+        let prefix = kind.prefix;
         let number = text.strip_prefix(prefix)?;
         // Real clients cannot be named one by one, only as a whole.
         let is_plain = prefix != "app" && number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
         // A replacement consumer gets a new number, so consumer numbers can exceed the maximum.
-        (is_plain && (number <= max || prefix == "c")).then(|| node(number))
+        (is_plain && (number <= kind.max_number || prefix == "c")).then(|| (kind.node)(number))
     })
 }
 

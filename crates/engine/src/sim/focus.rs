@@ -97,8 +97,8 @@ impl World {
                 let mut members = groups.flat_map(|(topic, group)| std::iter::repeat_n(topic, group.consumers.into()));
                 members.nth(usize::from(number).checked_sub(1)?)
             }
-            NodeId::Queue | NodeId::Worker(_) | NodeId::System(System::RabbitMq | System::Sqs | System::Pulsar) => {
-                Some(self.setup.topic_of_work_queue())
+            NodeId::System(System::RabbitMq | System::Sqs | System::Pulsar) => {
+                Some(self.setup.topic_of_other_brokers())
             }
             _ => self.trace.statistics.topic_of(node),
         }
@@ -109,9 +109,7 @@ impl World {
     #[inline]
     pub fn application_of(&self, node: NodeId) -> Option<GroupIndex> {
         match node {
-            NodeId::ShareConsumer(_) | NodeId::Worker(_) | NodeId::System(_) => {
-                Some(self.on_topic(self.topic_of(node)?).group)
-            }
+            NodeId::ShareConsumer(_) | NodeId::System(_) => Some(self.on_topic(self.topic_of(node)?).group),
             _ => self.trace.statistics.group_of(node),
         }
     }

@@ -22,7 +22,6 @@ mod start;
 pub use apps::monitor::{Alert, Metric};
 pub use apps::operator::BrokerRestartState;
 pub use apps::regions::MirroringCounts;
-pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
 pub use control::not_done::FailedCommand;
 pub use control::share_by_hand::ShareGroupDescription;
 pub use event_loop::network::CutView;

@@ -4,7 +4,6 @@ use super::accounting::availability::Availability;
 use super::accounting::ledger::Audit;
 use super::apps::operations::Operations;
 use super::apps::source::Source;
-use super::apps::work_queue::WorkNodes;
 use super::control::not_done::FailedCommandLog;
 use super::event_loop::network::Network;
 use super::event_loop::processes::Processes;
@@ -125,8 +124,7 @@ impl World {
         }
         setup.topic_indexes().for_each(|topic| self.start_producers(topic, 0));
         setup.group_indexes().for_each(|group| self.start_group(group));
-        let share_consumers = (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer);
-        for node in share_consumers.chain((1..=setup.work_queue.workers).map(NodeId::Worker)) {
+        for node in (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer) {
             let at = setup.groups[self.application_of(node).unwrap_or(GroupIndex::FIRST)].consumers_start_us;
             self.queue.push(at, QueuedEvent::Start { node, cause: 0 });
         }
@@ -191,7 +189,6 @@ fn nodes(setup: &Setup) -> Nodes {
         consumers: Vec::new(),
         relays: Vec::new(),
         share_consumers: share_consumers(setup),
-        work: WorkNodes::from_setup(setup),
         systems: Vec::new(),
     }
 }

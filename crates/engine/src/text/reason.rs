@@ -188,31 +188,6 @@ reasons! {
              anyway: {member} had them last, delivery {delivery_count}"
             ["errors.deadletterqueue.topic.name"];
     }
-
-    /// A step of a message in the work queue. Workers do the last two steps, the queue does the others.
-    WorkStep {
-        Queued: "queue", "took record {sequence} about {subject}: it waits for a worker";
-        Refused: "full, refuse", "is full, and dropped record {sequence} about {subject}";
-        Delivered: "deliver",
-            "gave record {sequence} about {subject} to worker {worker}, delivery {receives}, and hides it from the \
-             others";
-        Deleted: "delete", "deleted record {sequence} about {subject}: it is acknowledged";
-        AcknowledgedLate: "acknowledged too late",
-            "got the acknowledgement of record {sequence} about {subject} too late, from worker {worker}, delivery \
-             {receives}: it was back already"
-            ["queue.visibility.timeout.ms"];
-        Reappeared: "see again",
-            "shows record {sequence} about {subject} again: worker {worker} has not acknowledged delivery {receives} \
-             within queue.visibility.timeout.ms"
-            ["queue.visibility.timeout.ms"];
-        DeadLettered: "dead letter",
-            "gave up on record {sequence} about {subject}, last held by worker {worker}: queue.max.receives allows \
-             {receives} deliveries"
-            ["queue.max.receives"];
-        Processed: "processed", "processed record {sequence} about {subject}, and acknowledges it";
-        Failed: "failed on",
-            "failed on record {sequence} about {subject}: it does not acknowledge it, so it comes back";
-    }
 }
 
 table! {

@@ -1,6 +1,6 @@
 //! Sums over a run as a whole, updated with each event.
 
-use super::{Causes, Event, Fact, WorkCounters};
+use super::{Causes, Event, Fact};
 use crate::base::{NodeId, ShortMap};
 use crate::log::TransactionState;
 
@@ -23,8 +23,6 @@ pub struct Counters {
     pub transactions_aborted: u64,
     /// How often a producer's or consumer's call has thrown, by the names of the call and the exception.
     pub thrown: ShortMap<(&'static str, &'static str), u64>,
-    /// Sums for the work queue.
-    pub work: WorkCounters,
     /// The latest events that can be the cause of an alert.
     pub causes: Causes,
 }
@@ -48,7 +46,6 @@ impl Counters {
                 self.transactions_aborted += u64::from(state == TransactionState::CompleteAbort);
             }
             Fact::CallThrew { call, exception } => *self.thrown.or_default((call, exception)) += 1,
-            Fact::Work(work) => self.work.add(&work),
             Fact::Commanded(_)
             | Fact::IsrChanged { .. }
             | Fact::LeaderLost { .. }

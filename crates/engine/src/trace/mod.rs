@@ -22,12 +22,11 @@ mod recent;
 mod sent;
 mod share;
 mod statistics;
-mod work;
 mod writes;
 
 pub(crate) use crate::text::reason::{BatchWhy, ReconcileStep};
 pub use crate::text::reason::{
-    Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, Reason, ShareStep, WorkStep,
+    Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, Reason, ShareStep,
 };
 pub use crate::text::{FieldValue, Names, Style, fill};
 pub(crate) use causes::Causes;
@@ -49,7 +48,5 @@ pub(crate) use reads::{Reads, RetryCounters};
 pub use sent::Sent;
 pub(crate) use share::ShareCounters;
 pub use share::ShareFact;
-pub(crate) use work::WorkCounters;
-pub use work::WorkFact;
 pub use writes::PartitionWrites;
 pub(crate) use writes::TopicWrites;

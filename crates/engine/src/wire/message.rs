@@ -177,7 +177,7 @@ pub enum Message {
     Accepted(Channel),
     /// The sender has closed the connection. Arrives after everything sent on it before, as in TCP.
     Disconnect(Channel),
-    /// A message of the work queue, which is not part of Kafka's protocol.
+    /// A message to or from a system around Kafka, which is not part of Kafka's protocol.
     Work(WorkMessage),
 }
 

@@ -98,4 +98,4 @@ pub use transaction::{
 };
 pub(crate) use transaction::{TransactionResponse, TransactionalId};
 pub use work::WorkItem;
-pub(crate) use work::{Receipt, WorkMessage};
+pub(crate) use work::WorkMessage;

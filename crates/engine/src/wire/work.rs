@@ -1,9 +1,9 @@
-//! Messages of the work queue and of the systems around Kafka. Not a protocol of Kafka or any other product.
+//! Messages of the systems around Kafka. Not a protocol of Kafka or any other product.
 
 use super::Schema;
 use crate::base::{KeyId, Micros};
 
-/// A record in the work queue.
+/// A record in a system other than Kafka.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WorkItem {
     /// The entity that the record is about. With `sequence`, it identifies the record.
@@ -16,37 +16,11 @@ pub struct WorkItem {
     pub value_bytes: u32,
 }
 
-/// Identifies a delivery. Workers acknowledge it.
-pub(crate) type Receipt = u64;
-
-/// A message to or from the work queue, or a system around Kafka such as a database or the schema registry.
+/// A message to or from a system around Kafka, such as a database or the schema registry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WorkMessage {
-    /// From a producer: asks the queue to store this record.
+    /// From a producer: asks another broker to store this record.
     Put(WorkItem),
-    /// From a worker: requests one message from the queue.
-    Receive {
-        /// The incarnation of the worker's process. Deliveries for an earlier incarnation are ignored.
-        incarnation: u32,
-    },
-    /// From the queue: delivers a message, which stays hidden from other workers until its visibility timeout.
-    Delivered {
-        /// The incarnation of the worker's process that requested the message.
-        incarnation: u32,
-        /// Identifies the delivery.
-        receipt: Receipt,
-        /// Number of deliveries of this message.
-        receives: u32,
-        item: WorkItem,
-    },
-    /// From a worker: the message is processed, and the queue can delete it.
-    Acknowledge {
-        /// The acknowledged delivery.
-        receipt: Receipt,
-        /// Number of deliveries of this message.
-        receives: u32,
-        item: WorkItem,
-    },
     /// From the service: asks the database to commit a transaction with this row.
     Insert(WorkItem),
     /// From the service: asks the database to commit a transaction with this row, and with its event in the outbox
@@ -89,7 +63,6 @@ impl WorkMessage {
     pub(super) fn wire_bytes(&self) -> u32 {
         match self {
             WorkMessage::Put(item)
-            | WorkMessage::Delivered { item, .. }
             | WorkMessage::Insert(item)
             | WorkMessage::InsertWithEvent(item)
             | WorkMessage::LogEntry { item, .. } => 40 + item.value_bytes,

@@ -35,7 +35,6 @@ mod one_owner_per_generation;
 mod only_with_permission;
 mod partials_add_up;
 mod producer_order;
-mod queue_keeps_messages;
 mod quorum_epoch_monotonic;
 mod redrive_reads_the_log;
 mod result_for_each_input;
@@ -109,7 +108,6 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
         ("keys-stay-in-order", EachGroup::<keys_stay_in_order::Rule>::new(world, keeps_order)),
         ("redrive-reads-the-log", EachGroup::<redrive_reads_the_log::Rule>::new(world, has_dlq)),
         ("shared-with-one-at-a-time", Box::new(shared_with_one_at_a_time::Rule::new(setup))),
-        ("queue-keeps-messages", Box::new(queue_keeps_messages::Rule::default())),
         ("merge-keeps-order", EachGroup::<merge_keeps_order::Rule>::new(world, |focus| focus.group().order_repair)),
         ("leader-completeness", Box::new(leader_completeness::check)),
         ("log-matching", Box::new(log_matching::Rule::default())),

@@ -301,7 +301,6 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
         let sharers = setup.share_consumer_count();
         let killed = (1..=consumers(setup) + MAX_ADDED_CONSUMERS).map(NodeId::Consumer);
         let killed = killed.chain((1..=sharers).map(NodeId::ShareConsumer));
-        let killed = killed.chain((1..=setup.work_queue.workers).map(NodeId::Worker));
         relief.extend(killed.map(|node| Command::Process {
             node,
             fault: ProcessFault::Start,

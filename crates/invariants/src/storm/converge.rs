@@ -2,7 +2,7 @@
 
 use super::balance::{unbalanced, unbalanced_share_group};
 use super::clean_stops::dropped_records;
-use super::retried::{unretried, unshared, unworked};
+use super::retried::{unretried, unshared};
 use super::settled::unsettled;
 use super::share_counts::miscounted_share_group;
 use crate::invariant::commits::overtaken;
@@ -72,7 +72,6 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     };
     replicated
         .or_else(|| world.topics().find_map(unfinished))
-        .or_else(|| unworked(world))
         .or_else(|| open_transaction(world, checker))
         .or_else(|| unsettled(world, checker))
 }

@@ -77,13 +77,11 @@ pub(super) fn relief(faults: &[(Micros, Command)]) -> Vec<Command> {
     for (_, command) in faults {
         match command {
             Command::Process {
-                node: node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::Worker(_)),
+                node: node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_)),
                 fault,
             } if *fault != ProcessFault::Start => {
                 let to = |fault| Command::Process { node: *node, fault };
-                // Workers only crash and start.
-                let resumed = (!matches!(node, NodeId::Worker(_))).then_some(ProcessFault::Resume);
-                relief.extend(resumed.into_iter().chain([ProcessFault::Start]).map(to));
+                relief.extend([ProcessFault::Resume, ProcessFault::Start].map(to));
             }
             Command::CrashAfter { consumer, .. } => relief.push(Command::Process {
                 node: NodeId::Consumer(*consumer),

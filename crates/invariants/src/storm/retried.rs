@@ -1,4 +1,4 @@
-//! Checks that retry topics, share groups and the work queue are drained after a storm.
+//! Checks that retry topics and share groups are drained after a storm.
 
 use super::retries::TOO_SMALL;
 use partitura_engine::apps::application::ConsumerRole;
@@ -100,14 +100,4 @@ pub(super) fn unshared(focus: Focus) -> Option<String> {
         }
     }
     None
-}
-
-pub(super) fn unworked(world: &World) -> Option<String> {
-    let queue = world.work_queue()?;
-    (queue.ready + queue.in_flight > 0).then(|| {
-        format!(
-            "{} messages wait in the work queue, and {} are with workers",
-            queue.ready, queue.in_flight
-        )
-    })
 }

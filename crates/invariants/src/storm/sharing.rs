@@ -1,5 +1,4 @@
-//! Share groups and a work queue in a storm. Drawn from a random stream of its own, so that the rest of the
-//! storm does not change.
+//! Share groups in a storm. Drawn from a random stream of its own, so that the rest of the storm does not change.
 
 use super::draw::StormRng;
 use super::target::StormTarget;
@@ -10,48 +9,33 @@ use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 use partitura_engine::wire::{AcquireMode, OffsetSpec};
 
-/// Percentage of storms with share groups, a work queue, or both.
+/// Percentage of storms with share groups.
 const SHARE_PERCENT: u32 = 30;
 
-/// The share groups and the work queue of a storm.
+/// The share groups of a storm.
 pub(super) struct Sharing {
     draw: StormRng,
 }
 
 impl Sharing {
-    /// Draws share groups, a work queue or both for the storm with that seed, and adds them to `setup`. Returns `None`
-    /// if the storm gets neither.
+    /// Draws share groups for the storm with that seed, and adds them to `setup`. Returns `None` if it gets none.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = StormRng::named(seed, "storm sharing");
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }
-        let has_queue = draw.percent(40);
-        if !has_queue || draw.percent(60) {
-            share_groups(setup, &mut draw);
-        }
-        if has_queue {
-            let queue = &mut setup.work_queue;
-            queue.workers = draw.small(1, 3);
-            queue.visibility_timeout_us = draw.millis(300, 4_000);
-            queue.max_receives = draw.one_of(&[0, 1, 4]);
-        }
+        share_groups(setup, &mut draw);
         Some(Self { draw })
     }
 
-    /// Adds the faults of share consumers and workers before `calm_us`.
+    /// Adds the faults of share consumers before `calm_us`.
     pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let sharers = setup.share_consumer_count();
         for _ in 0..self.draw.small(0, 6) {
             let at = self.draw.between(2_000_000, calm_us - 3_000_000);
             let until = at + self.draw.millis(0, 2_900);
-            let number = self.draw.small(1, sharers + setup.work_queue.workers);
-            let (node, stops) = if number <= sharers {
-                (NodeId::ShareConsumer(number), self.draw.below(3))
-            } else {
-                (NodeId::Worker(number - sharers), 0)
-            };
-            let (begins, ends) = match stops {
+            let node = NodeId::ShareConsumer(self.draw.small(1, sharers));
+            let (begins, ends) = match self.draw.below(3) {
                 0 => (ProcessFault::Crash, ProcessFault::Start),
                 1 => (ProcessFault::Stop, ProcessFault::Start),
                 _ => (ProcessFault::Pause, ProcessFault::Resume),

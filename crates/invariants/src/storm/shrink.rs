@@ -151,7 +151,6 @@ impl Search<'_> {
         self.topics(|topic| topic.log = LogConfig::default());
         self.topics(|topic| topic.producer.transactional_id = producer.transactional_id.clone());
         self.topics(|topic| topic.share_groups = Vec::new());
-        self.setup(|setup| setup.work_queue.workers = 0);
         self.groups(|group| group.consumer.protocol = consumer.protocol);
         self.groups(|group| group.consumer.strategies = consumer.strategies.clone());
         self.groups(|group| group.consumer.instance_id = consumer.instance_id.clone());

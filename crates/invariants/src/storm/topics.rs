@@ -52,7 +52,7 @@ fn move_to_the_end(setup: &mut Setup, faults: &mut [(Micros, Command)]) {
     for group in setup.groups.iter_mut().filter(|group| group.consumer.topics.is_empty()) {
         group.consumer.topics = vec![target::TOPIC.into()];
     }
-    target::TOPIC.clone_into(&mut setup.work_queue.topic);
+    target::TOPIC.clone_into(&mut setup.systems.others.topic);
     setup.topics.rotate_left(1);
     setup.groups.rotate_left(1);
 }

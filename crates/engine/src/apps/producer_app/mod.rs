@@ -60,7 +60,7 @@ pub(crate) struct ProducerApp {
     listed: VecDeque<(Micros, ListedRecord)>,
     listed_alarm: Alarm,
     stopped: bool,
-    /// The work queue and the other message brokers that also receive each record.
+    /// The other message brokers that also receive each record.
     destinations: Vec<NodeId>,
     /// Whether records go only to `destinations`, and not to Kafka.
     skips_kafka: bool,
@@ -162,7 +162,7 @@ impl ProducerApp {
         }
     }
 
-    /// Sends the record to the work queue and to the other brokers, at the moment at which `send()` returns.
+    /// Sends the record to the other brokers, at the moment at which `send()` returns.
     #[cold]
     fn send_elsewhere(&self, record: Record, sent: EventId, ctx: &mut Ctx) {
         let item = WorkItem {

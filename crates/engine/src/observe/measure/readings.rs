@@ -10,8 +10,8 @@ use crate::observe::{
     ClusterView, Drain, DrainTime, EffectMetrics, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
 };
 use crate::server::broker::Replica;
-use crate::sim::{Focus, MirroringCounts, ProcessState, QueueView};
-use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, TopicWrites, WorkCounters};
+use crate::sim::{Focus, MirroringCounts, ProcessState};
+use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, TopicWrites};
 use std::cell::OnceCell;
 
 /// The values of measures at one moment. Parts that several measures need are computed once.
@@ -331,17 +331,6 @@ impl Readings<'_> {
         let others = of_topic.filter(move |group| group.id != view.group.id);
         let partitions = others.flat_map(|group| &group.partitions);
         partitions.filter(move |row| self.is_selected(row.partition))
-    }
-
-    /// Reads a counter of the work queue. Returns 0 if the topic does not feed the queue.
-    pub(super) fn work(&self, value: impl FnOnce(&WorkCounters) -> u64) -> u64 {
-        let has_queue = self.world.setup().topic_of_work_queue() == self.world.topic;
-        if has_queue { value(&self.counters().work) } else { 0 }
-    }
-
-    /// A value of the work queue, if there is one.
-    pub(super) fn queue(&self, value: fn(&QueueView) -> u64) -> Option<u64> {
-        self.world.work_queue().as_ref().map(value)
     }
 
     pub(super) fn other(&self, product: System) -> Option<&OtherBrokerMetrics> {

@@ -294,23 +294,6 @@ measures! { |s|
         = s.counters().transactions_committed;
     transactions_aborted (Run) "transactions whose abort is complete, in all topics" = s.counters().transactions_aborted;
 
-    // The work queue.
-    queue_ready (Run) "messages that wait in the work queue" = s.queue(|queue| queue.ready);
-    queue_in_flight (Run) "messages that workers have" = s.queue(|queue| queue.in_flight);
-    queue_queued (Run) "messages that the work queue took" = s.work(|work| work.queued);
-    queue_refused (Run) "messages that the work queue had no room for" = s.work(|work| work.refused);
-    queue_delivered (Run) "deliveries to workers" = s.work(|work| work.delivered);
-    queue_deleted (Run) "messages that were acknowledged and deleted" = s.work(|work| work.deleted);
-    queue_redelivered (Run) "messages of the work queue that came back" = s.work(|work| work.reappeared);
-    queue_late (Run) "acknowledgements after the visibility timeout" = s.work(|work| work.late);
-    queue_dead (Run) "dead letters of the work queue" = s.work(|work| work.dead);
-    queue_processed (RunOrKey) "how often workers processed a record; of a key: records that were processed at \
-        least once" = s.work(|work| s.of_key(|key| work.done_about(key), || work.processed));
-    queue_processed_again (Run) "how often workers processed a record again" = s.work(|work| work.processed_again);
-    queue_failed (Run) "how often a worker failed to process a record" = s.work(|work| work.failed);
-    queue_out_of_order (RunOrKey) "records that workers processed after a later one about the same thing"
-        = s.work(|work| s.of_key(|key| work.out_of_order_about(key), || work.out_of_order));
-
     // Share groups.
     share_members (Run) "members of share groups" = s.share_members();
     share_lag (Run) "records that share groups have not finished" = s.shared(|partition| partition.lag);

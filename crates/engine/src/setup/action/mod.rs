@@ -235,21 +235,28 @@ impl Argument for KafkaVersion {
     }
 }
 
+/// Whether `text` is a name like `w1`, which older links and files have for a worker of the work queue.
+fn is_former_worker(text: &str) -> bool {
+    text.strip_prefix('w')
+        .is_some_and(|number| number.parse::<u8>().is_ok())
+}
+
 /// A process, such as `b3` or `c1`.
 impl Argument for NodeId {
     fn read(text: &str, _: &str, action: &str) -> Result<Self, String> {
         let is_machine = matches!(action, "lose-disk" | "power-cut" | "restart");
         match parse_node(text) {
-            Some(NodeId::Worker(_)) if !matches!(action, "crash" | "start") => {
-                Err(format!("{} is a worker: it can be crashed and started", shown(text)))
-            }
             Some(NodeId::System(System::Pulsar)) if action != "crash" => {
                 Err("pulsar can only be crashed: another broker takes over by itself".to_owned())
             }
-            Some(node @ (NodeId::Broker(_) | NodeId::Controller(_) | NodeId::Worker(_))) => Ok(node),
+            Some(node @ (NodeId::Broker(_) | NodeId::Controller(_))) => Ok(node),
             Some(node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::System(_))) if !is_machine => {
                 Ok(node)
             }
+            None if is_former_worker(text) => Err(format!(
+                "{} was a worker of the work queue, which SQS has replaced",
+                shown(text)
+            )),
             _ if is_machine => Err(expected("a broker or controller", text)),
             _ => Err(expected("a broker, controller or consumer", text)),
         }

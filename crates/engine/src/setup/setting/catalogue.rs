@@ -11,7 +11,6 @@ use crate::apps::application::{
     retry_record_settings, stream_settings,
 };
 use crate::apps::systems::{DeliveryLimit, other_brokers_settings, regions_settings, systems_settings};
-use crate::apps::work_queue::{WorkQueueConfig, work_queue_settings};
 use crate::apps::workload::{KeyRule, ProducerClock, SendLimit, rate_settings, workload_settings};
 use crate::assignor::Strategy;
 use crate::base::{BrokerIds, ReplicaAssignment, limits_settings};
@@ -122,7 +121,6 @@ catalogue! {
     downstream_settings [Group(groups) downstream],
     workload_settings [Topic(topics) workload],
     rate_settings [Topic(topics) workload rate],
-    work_queue_settings [Run work_queue],
     stream_settings [Group(groups) application stream],
     systems_settings [Run systems],
     regions_settings [Run systems regions],

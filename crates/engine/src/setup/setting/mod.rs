@@ -203,11 +203,22 @@ impl Setting {
     ///
     /// # Errors
     ///
-    /// Returns [`SettingError::Unknown`], with the most similar name, if there is no such setting.
+    /// Returns [`SettingError::Unknown`], with the most similar name, if there is no such setting, or
+    /// [`SettingError::Replaced`] if there once was.
     pub fn named(name: &str) -> Result<&'static Setting, SettingError> {
-        Self::find(name).ok_or_else(|| SettingError::Unknown {
-            suggestion: Self::suggest(name).map(|setting| setting.name),
-        })
+        if let Some(setting) = Self::find(name) {
+            return Ok(setting);
+        }
+        let instead = match name {
+            "queue.workers" => "sqs.queue",
+            "queue.visibility.timeout.ms" => "sqs.visibility.timeout.ms",
+            "queue.max.receives" => "sqs.max.receive.count",
+            _ => {
+                let suggestion = Self::suggest(name).map(|setting| setting.name);
+                return Err(SettingError::Unknown { suggestion });
+            }
+        };
+        Err(SettingError::Replaced { instead })
     }
 
     /// The setting that a misspelled name most likely stands for.

@@ -60,11 +60,6 @@ const NEEDS: &[Need] = &[
     ),
     need(&["redrive.to"], "dead.letters", &["off"]),
     need(
-        &["queue.visibility.timeout.ms", "queue.max.receives"],
-        "queue.workers",
-        &["0"],
-    ),
-    need(
         &["state.restore", "restore.ms"],
         "stream.operation",
         &["none", "repartition", "map"],
@@ -156,10 +151,10 @@ const CONDITIONS: [Condition; 3] = [
     },
     Condition {
         setting: "queue.topic",
-        reason: "without queue.workers, rabbitmq.queue, sqs.queue or pulsar.subscription",
+        reason: "without rabbitmq.queue, sqs.queue or pulsar.subscription",
         has_effect: |setup| {
             let is_on = |name| Setting::find(name).is_some_and(|switch| switch.read(setup) != switch.default());
-            ["queue.workers", "rabbitmq.queue", "sqs.queue", "pulsar.subscription"]
+            ["rabbitmq.queue", "sqs.queue", "pulsar.subscription"]
                 .into_iter()
                 .any(is_on)
         },

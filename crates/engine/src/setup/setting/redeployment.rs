@@ -200,7 +200,7 @@ impl Setup {
     #[must_use]
     pub fn why_not_redeployable(&self, scope: Scope, index: usize) -> Option<&'static str> {
         let has_systems = System::ALL.into_iter().any(|system| self.systems.has(system));
-        if has_systems || self.work_queue.workers > 0 || self.serves_clients {
+        if has_systems || self.serves_clients {
             return Some("a redeployment is only simulated in a run without other systems");
         }
         if scope == Scope::Topic {

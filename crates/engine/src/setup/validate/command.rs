@@ -1,7 +1,6 @@
 //! Checks the limits of commands, and the existence of their nodes.
 
 use super::{SetupProblem, find_in, problem};
-use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{BrokerIds, NodeId, NodeSet, System, TopicIndex};
 use crate::command::{AdminCall, Command, ProcessFault};
 use crate::setup::setting::{self, Redeployment, Setting};
@@ -31,9 +30,8 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         }
     }
     no_higher_than(command, "is not in the range", BrokerIds::PLAIN, |node| match node {
-        NodeId::User | NodeId::Queue | NodeId::External(_) => 0,
+        NodeId::User | NodeId::External(_) => 0,
         NodeId::System(_) => u8::MAX,
-        NodeId::Worker(_) => WorkQueueConfig::MAX_WORKERS,
         NodeId::ShareConsumer(_) => Limits::MAX_SHARE_CONSUMERS,
         NodeId::Controller(_) => Limits::MAX_CONTROLLERS,
         NodeId::Broker(_) => Limits::MAX_BROKERS,
@@ -182,8 +180,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     check_rack(command, setup)?;
     let have = |node: NodeId| match node {
         NodeId::System(_) => u8::MAX,
-        NodeId::User | NodeId::Queue | NodeId::External(_) => 0,
-        NodeId::Worker(_) => setup.work_queue.workers,
+        NodeId::User | NodeId::External(_) => 0,
         NodeId::ShareConsumer(_) => setup.share_consumer_count(),
         NodeId::Controller(_) => setup.controllers,
         NodeId::Broker(_) => setup.max_brokers(),
@@ -250,7 +247,6 @@ fn no_higher_than(
     match node {
         NodeId::Broker(_) => problem(["brokers"], message),
         NodeId::Controller(_) => problem(["controllers"], message),
-        NodeId::Worker(_) => problem(["queue.workers"], message),
         NodeId::ShareConsumer(_) => problem(["share.groups"], message),
         _ => problem(["producers"], message),
     }
@@ -258,8 +254,7 @@ fn no_higher_than(
 
 fn numbered(node: NodeId, n: u8) -> NodeId {
     match node {
-        NodeId::User | NodeId::Queue | NodeId::System(_) => node,
-        NodeId::Worker(_) => NodeId::Worker(n),
+        NodeId::User | NodeId::System(_) => node,
         NodeId::External(_) => NodeId::External(n),
         NodeId::ShareConsumer(_) => NodeId::ShareConsumer(n),
         NodeId::Controller(_) => NodeId::Controller(n),

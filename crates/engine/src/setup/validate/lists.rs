@@ -121,7 +121,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
         );
         return problem(["sink.name"], message);
     }
-    match setup.work_queue.topic.as_str() {
+    match setup.systems.others.topic.as_str() {
         "" => Ok(()),
         topic => is_topic(setup, "queue.topic", topic),
     }

@@ -74,8 +74,7 @@ fn warnings(setup: &Setup) -> Vec<String> {
 
 fn slow_records_without_effect(setup: &Setup) -> Option<String> {
     let other_brokers = [System::RabbitMq, System::Sqs, System::Pulsar];
-    let has_other_consumers =
-        setup.work_queue.workers > 0 || other_brokers.iter().any(|system| setup.systems.has(*system));
+    let has_other_consumers = other_brokers.iter().any(|system| setup.systems.has(*system));
     setup.groups.iter().find_map(|group| {
         let slow = group.application.slow_records.as_ref()?;
         if slow.processing_us <= group.application.processing_us {

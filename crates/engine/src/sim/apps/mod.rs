@@ -8,4 +8,3 @@ mod redrive;
 pub(super) mod regions;
 pub(super) mod source;
 pub(super) mod systems;
-pub(super) mod work_queue;

@@ -404,7 +404,7 @@ fn west_of(east: &Setup, topic: TopicIndex, group: GroupIndex) -> Setup {
     };
     west.groups[group].consumers = regions.west_consumers;
     (west.seed, west.limits.trace_events) = (!east.seed, WEST_EVENTS);
-    (west.commands, west.work_queue, west.systems) = Default::default();
+    (west.commands, west.systems) = Default::default();
     (west.systems.regions, west.systems.offset_flush_interval_us) = (regions, east.systems.offset_flush_interval_us);
     west
 }

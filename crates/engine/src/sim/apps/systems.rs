@@ -197,7 +197,7 @@ impl World {
     /// records, and their consumers get the group's faults.
     #[must_use]
     pub fn beside_other_brokers(&self) -> Focus<'_> {
-        self.on_topic(self.setup.topic_of_work_queue())
+        self.on_topic(self.setup.topic_of_other_brokers())
     }
 
     /// The state of a node's process; `None` for a node without one.
@@ -371,14 +371,11 @@ impl World {
                 *product == System::RabbitMq && step.is_some_and(|step| !step.writes_to(MigrationSide::Queue));
             self.setup.systems.has(*product) && !is_left
         };
-        let mut others: Vec<NodeId> = System::OTHER_BROKERS
+        let others: Vec<NodeId> = System::OTHER_BROKERS
             .into_iter()
             .filter(is_written)
             .map(NodeId::System)
             .collect();
-        if self.setup.work_queue.workers > 0 {
-            others.push(NodeId::Queue);
-        }
         let skips_kafka = step.is_some_and(|step| !step.writes_to(MigrationSide::Kafka));
         for number in self.setup.producers_of(topic) {
             let command = AppCommand::SetDestinations(others.as_slice().into(), skips_kafka);

@@ -100,7 +100,7 @@ impl World {
 
     /// Why a fault cannot be applied to a node's process now; `None` if it can.
     pub(crate) fn why_not(&self, node: NodeId, fault: ProcessFault) -> Option<&'static str> {
-        if let NodeId::Worker(_) | NodeId::System(crate::base::System::Pulsar) = node {
+        if node == NodeId::System(crate::base::System::Pulsar) {
             return None;
         }
         let Some(process) = self.processes.of(node) else {

@@ -178,8 +178,6 @@ impl World {
             Node::Relay(node) => node.on(input, ctx),
             Node::Consumer(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
             Node::ShareConsumer(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
-            Node::Queue(node) => node.on(input, ctx),
-            Node::Worker(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
             Node::System(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
         });
     }
@@ -189,7 +187,6 @@ impl World {
         self.visit(to, cause, |node, outside, ctx| match node {
             Node::Producer(application, producer) => application.on_command(command, producer, outside.subjects, ctx),
             Node::Consumer(node) => node.on_command(command, &mut AppCtx::new(ctx, outside.downstream)),
-            Node::Worker(node) => node.on_command(&command, &mut AppCtx::new(ctx, outside.downstream)),
             Node::System(node) => node.on_command(&command, &mut AppCtx::new(ctx, outside.downstream)),
             _ => {}
         });

@@ -4,13 +4,11 @@ use crate::apps::consumer_app::ConsumerApp;
 use crate::apps::producer_app::ProducerApp;
 use crate::apps::share_app::ShareApp;
 use crate::apps::systems::SystemNode;
-use crate::apps::work_queue::{WorkQueue, Worker};
 use crate::base::{NodeId, Random, System};
 use crate::client::admin::AdminClient;
 use crate::client::producer::Producer;
 use crate::server::broker::Broker;
 use crate::server::controller::Controller;
-use crate::sim::apps::work_queue::WorkNodes;
 
 /// The nodes, each with its random stream.
 #[derive(Debug)]
@@ -27,8 +25,6 @@ pub(crate) struct Nodes {
     pub(crate) relays: Vec<Option<(Producer, Random)>>,
     /// The members of share groups.
     pub(crate) share_consumers: Vec<(ShareApp, Random)>,
-    /// The nodes of the work queue, if `queue.workers` is set.
-    pub(in crate::sim) work: Option<Box<WorkNodes>>,
     /// The systems around Kafka, in the order of their kinds.
     pub(in crate::sim) systems: Vec<(System, SystemNode, Random)>,
 }
@@ -46,7 +42,6 @@ impl Clone for Nodes {
             consumers: self.consumers.clone(),
             relays: self.relays.clone(),
             share_consumers: self.share_consumers.clone(),
-            work: self.work.clone(),
             systems: self.systems.clone(),
         }
     }
@@ -61,8 +56,6 @@ pub(in crate::sim) enum Node<'a> {
     Relay(&'a mut Producer),
     Consumer(&'a mut ConsumerApp),
     ShareConsumer(&'a mut ShareApp),
-    Queue(&'a mut WorkQueue),
-    Worker(&'a mut Worker),
     System(&'a mut SystemNode),
 }
 
@@ -97,13 +90,6 @@ impl Nodes {
                 Some((Node::System(node), random))
             }
             NodeId::External(_) => None,
-            NodeId::Queue => {
-                let (node, random) = &mut self.work.as_mut()?.queue;
-                Some((Node::Queue(node), random))
-            }
-            NodeId::Worker(n) => {
-                nth(&mut self.work.as_mut()?.workers, n).map(|(node, random)| (Node::Worker(node), random))
-            }
         }
     }
 }

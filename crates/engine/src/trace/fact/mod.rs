@@ -32,7 +32,7 @@ mod transactions;
 #[macro_use]
 mod writes;
 
-use super::{Permission, Sent, ShareFact, WorkFact};
+use super::{Permission, Sent, ShareFact};
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
     ProducerId, QuorumEpoch, TopicId,
@@ -42,7 +42,7 @@ use crate::local_call::Destination;
 use crate::log::{Breach, FailureWhy, StoreCall, TransactionState};
 use crate::text::reason::{
     BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, PositionWhy, ReconcileStep,
-    ShareStep, WorkStep,
+    ShareStep,
 };
 use crate::text::{Field, FieldValue};
 use crate::wire::{Api, QuorumRole, QuotaType};

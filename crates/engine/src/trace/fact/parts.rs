@@ -2,7 +2,7 @@
 
 use crate::base::PartitionId;
 use crate::text::{Field, FieldValue};
-use crate::trace::{Sent, ShareFact, WorkFact};
+use crate::trace::{Sent, ShareFact};
 
 /// Implements [`Field`] for structs by delegating to the listed fields.
 macro_rules! parts {
@@ -22,6 +22,5 @@ macro_rules! parts {
 
 parts! {
     Sent { to, api, partition, more, acks, offset, records, error }
-    WorkFact { step, worker, subject, sequence, receives }
     ShareFact { step, member, partition, first, records, delivery_count }
 }

@@ -1,4 +1,4 @@
-//! The facts of share groups and the plain work queue.
+//! The facts of share groups.
 
 macro_rules! queues { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
     /// Broker: something happened to records of a share group.
@@ -31,21 +31,4 @@ macro_rules! queues { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
     95 ShareGroupChanged { epoch: u32, members: u32 } =>
         trace "share group epoch {epoch}, {members} members",
         page "set the share group to epoch {epoch}, {members:member}: each learns its partitions by heartbeat",
-    /// Something happened to a message of the work queue beside the topic.
-    92 Work(work: WorkFact) =>
-        trace if work.step == WorkStep::Delivered {
-            "{step} {subject}#{sequence} to w{worker}, time {receives}"
-        } else {
-            "{step} {subject}#{sequence}"
-        },
-        page work.step.words(),
-        settings work.step.settings(),
-        event "message delivered" "the work queue hands a message to a worker" if work.step == WorkStep::Delivered,
-        event "message deleted" "a worker has acknowledged a message, and it is gone" if work.step == WorkStep::Deleted,
-        event "message reappeared" "a message was not acknowledged in time, and waits again"
-            if work.step == WorkStep::Reappeared,
-    /// Worker of the work queue: its process started.
-    93 WorkerStarted =>
-        trace "started",
-        page "started, and asks the work queue for a message",
 }}}

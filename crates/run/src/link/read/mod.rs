@@ -12,7 +12,8 @@ use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::setup::{
-    Limits, ScopedSetting, Setting, Setup, check_command, check_nodes, did_you_mean, parse_action, parse_action_for,
+    Limits, ScopedSetting, Setting, SettingError, Setup, check_command, check_nodes, did_you_mean, parse_action,
+    parse_action_for,
 };
 use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
@@ -424,7 +425,7 @@ impl LinkReader {
 
 /// Adds a setting to `chosen`, replacing any earlier value of it.
 fn choose(chosen: &mut Vec<LinkSetting>, name: &str, value: &str, part: Part) -> Result<(), String> {
-    if !name.contains('/') && Setting::find(name).is_none() {
+    if !name.contains('/') && matches!(Setting::named(name), Err(SettingError::Unknown { .. })) {
         let known = Setting::all().map(|setting| setting.name).chain(NAMES);
         return Err(format!("no such setting{}", did_you_mean(name, known)));
     }

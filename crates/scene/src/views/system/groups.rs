@@ -1,7 +1,7 @@
 //! The cards of consumers: a group, a share group, and the consumers of a message broker other than Kafka.
 
 use super::card::{Card, CardRow, Heading, RowKind};
-use super::graph::real_outputs;
+use super::graph::{Part, real_outputs};
 use super::layout::STORE;
 use super::topics::{click, longest_log, positions};
 use crate::destination::Destination;
@@ -194,7 +194,7 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
         let waiting = other.held_by(usize::from(number - 1));
         ConsumerLook {
             notes: Vec::from_iter((waiting >= MIN_BACKLOG).then(|| format!("holds {}", grouped(waiting)))),
-            ..ConsumerLook::new(Some(NodeId::Worker(number)), status, true)
+            ..ConsumerLook::new(Some(NodeId::Consumer(number)), status, true)
         }
     };
     draw_members(card, (1..).zip(other.consumers()).map(member).collect(), card.body);
@@ -227,7 +227,9 @@ fn draw_members(card: &mut Card, mut members: Vec<ConsumerLook>, bounds: Rect) {
     for (member, rect) in members.into_iter().zip(rects) {
         let shapes = card.sheet.consumer_card(&member).shapes(rect);
         card.shapes.extend(shapes);
-        if let Some(NodeId::Consumer(number)) = member.node.filter(|_| card.node.region == Region::East) {
+        // The consumers of another broker have the numbers of Kafka's, but a highlight means those of the group.
+        let is_of_group = matches!(card.node.part, Part::Group) && card.node.region == Region::East;
+        if is_of_group && let Some(NodeId::Consumer(number)) = member.node {
             card.sheet.target(Target::Consumer(number), rect);
         }
         card.ports.rows.push(CardRow {

@@ -51,6 +51,9 @@ config! {
     /// The settings of the models of RabbitMQ, SQS and Pulsar.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct OtherBrokersConfig as other_brokers_settings {
+        /// The topic whose records the other brokers get, too. Empty is for the first topic.
+        #[setting(1075, queue.topic, OtherBrokers, OPTIONAL_NAME)]
+        pub topic: String = String::new(),
         /// Whether a model of RabbitMQ gets the records of queue.topic, too. It has as many consumers as that topic's
         /// first group, and they are as slow and crash as those do.
         #[setting(2000, rabbitmq.queue, OtherBrokers, Choice(&["off", "on"]))]

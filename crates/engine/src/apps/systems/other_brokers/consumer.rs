@@ -6,12 +6,15 @@ use super::{OtherBroker, Product};
 use crate::apps::application::{AttemptOutcome, MigrationSide};
 use crate::apps::command::ConsumerFault;
 use crate::apps::ctx::AppCtx;
-use crate::apps::work_queue::attempt;
-use crate::base::{EventId, Micros};
+use crate::base::{EventId, Micros, Offset, PartitionId, TopicId};
+use crate::log::Record;
 use crate::node::{AppTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::WorkItem;
 
+/// A placeholder partition and offset for the messages. They are not in the topic, so poison pill rules by
+/// offset must not match them.
+const NOT_IN_THE_TOPIC: (PartitionId, Offset) = (TopicId(u16::MAX).partition_at(u16::MAX), Offset::MAX);
 /// The minimum processing time. Without it, a message that is always redelivered would keep virtual time from
 /// advancing.
 const MIN_WORK_US: Micros = 10;
@@ -254,4 +257,17 @@ impl OtherBroker {
         *consumer = OtherConsumer::new(consumer.processing_us, Connection::Gone);
         self.product.rules_mut().disconnect(index, now);
     }
+}
+
+/// Tries to process a message as the application of the topic's group would.
+fn attempt(item: &WorkItem, ctx: &mut AppCtx) -> AttemptOutcome {
+    let record = Record {
+        key: None,
+        subject: item.subject,
+        sequence: item.sequence,
+        value: None,
+        value_bytes: item.value_bytes,
+        timestamp_delta_us: 0,
+    };
+    ctx.attempt(&record, NOT_IN_THE_TOPIC)
 }

@@ -23,8 +23,12 @@ use tiny_sort::stable::sort_by_key;
 impl World {
     /// Applies a fault to the process of `node`. Ignores faults that make no sense, such as starting a running process.
     pub(in crate::sim) fn fault(&mut self, node: NodeId, fault: ProcessFault, cause: EventId) {
-        if let NodeId::Worker(_) | NodeId::System(System::Pulsar) = node {
-            return self.fault_worker(node, fault, cause);
+        if node == NodeId::System(System::Pulsar) {
+            // Pulsar has no process here. It can only be crashed, and another of its brokers takes over by itself.
+            if fault == ProcessFault::Crash {
+                self.tell_app(node, AppCommand::Crash, cause);
+            }
+            return;
         }
         let Some(process) = self.processes.of(node) else { return };
         let state = process.state;
