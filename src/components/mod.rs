@@ -11,7 +11,6 @@ pub mod form;
 pub mod icon;
 pub mod menu;
 pub mod metric;
-pub mod process_badge;
 pub mod record_chip;
 pub mod shapes;
 pub mod size;

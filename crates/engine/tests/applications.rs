@@ -256,7 +256,7 @@ fn records_wait_in_retry_topics_until_an_outage_is_over() {
     world.run_until(3 * SECOND / 2);
     let view = world.first().retries();
     assert_eq!(view.tiers.len(), 2);
-    assert!(view.in_retry() > 0 && view.tiers[0].first[0].headers.due_us > 0);
+    assert!(view.in_retry() > 0);
     world.run_until(30 * SECOND);
     let view = world.first().retries();
     assert_eq!(view.in_retry(), 0);

@@ -3,9 +3,9 @@
 use partitura_draw::{Colour, KeyMark, RecordLook, Tile, TileId};
 use partitura_engine::base::{Dictionary, KeyId};
 use partitura_format::capitalised;
+use partitura_run::Run;
 use partitura_run::projections::keyless::KeylessRecords;
 use partitura_run::projections::traffic::RecordId;
-use partitura_run::{RecordName, Run};
 use std::collections::BTreeSet;
 
 /// The subject of the records that a real client sends without a key.
@@ -201,28 +201,6 @@ pub fn record_of(tile: &Tile) -> Option<RecordId> {
     let is_one = tile.id.subject != NO_RECORD && tile.look != RecordLook::Typed;
     let subject = is_one.then(|| KeyId::from_index(tile.id.subject))??;
     Some((subject, tile.id.sequence))
-}
-
-/// A record in a list, with letter and colour of its subject.
-#[derive(Debug, Clone, PartialEq)]
-pub struct RecordMark {
-    /// The letters and the colour of its subject.
-    pub key: KeyMark,
-    /// Identifies the record, in all topics.
-    pub name: RecordName,
-}
-
-impl RecordMark {
-    /// Creates the list entry of a record. `sequence` is the record's number within its subject, from 1.
-    pub fn new(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
-        Self {
-            key: palette.record_mark((subject, sequence)),
-            name: RecordName {
-                subject: palette.text(subject).to_owned(),
-                sequence,
-            },
-        }
-    }
 }
 
 #[cfg(test)]

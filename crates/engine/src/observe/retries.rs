@@ -21,7 +21,7 @@ pub struct RetriesView {
 }
 
 impl RetriesView {
-    /// Highest number of records listed per topic.
+    /// Highest number of dead letters that are listed.
     pub const LISTED: usize = 50;
 
     /// Records in retry topics that are not finished.
@@ -38,16 +38,10 @@ pub struct TierView {
     pub tier: u8,
     /// Name of the topic.
     pub topic: String,
-    /// The group that reads the topic.
-    pub group: String,
     /// How long a record waits in the topic, without jitter.
     pub delay_us: Micros,
     /// Number of records that wait.
     pub waiting: u64,
-    /// The oldest waiting records, at most [`RetriesView::LISTED`].
-    pub first: Vec<FailedView>,
-    /// The partitions in which records wait.
-    pub partitions: Vec<TierPartitionView>,
 }
 
 /// A partition of a retry topic in which records wait.
@@ -120,11 +114,8 @@ impl Focus<'_> {
             TierView {
                 tier,
                 topic: self.topic_for(role),
-                group: self.group().name_for(role),
                 delay_us: application.delays.after(tier.into()).unwrap_or(0),
                 waiting: logs.waiting(role),
-                first: logs.oldest(role, RetriesView::LISTED),
-                partitions: logs.partitions(role),
             }
         };
         RetriesView {

@@ -3,8 +3,8 @@
 use super::Balance;
 use super::balance::Classes;
 use crate::apps::application::{ConsumerRole, NeverRead};
-use crate::base::{GroupId, RecordId, RecordSet, grown};
-use crate::server::share::{AcknowledgementMode, ShareGroupSetup};
+use crate::base::{GroupId, RecordSet, grown};
+use crate::server::share::ShareGroupSetup;
 use crate::sim::Focus;
 use crate::sim::accounting::unread::PassedRange;
 use crate::wire::IsolationLevel;
@@ -168,22 +168,6 @@ impl<'w> Focus<'w> {
             })
         });
         ranges.collect()
-    }
-
-    /// Whether a member of the share group has processed the record, or has accepted it implicitly after a failure.
-    ///
-    /// # Panics
-    /// If the topic has no such share group.
-    #[must_use]
-    pub fn has_accepted(self, group: usize, (subject, sequence): RecordId) -> bool {
-        let counters = &self.writes().share;
-        let given_up = counters.given_up.get(self.topic().share_groups[group].name.as_str());
-        let accepts_failures = self.topic().acknowledgement_mode == AcknowledgementMode::Implicit;
-
-        let is_processed = counters
-            .group(group)
-            .is_some_and(|group| group.processed.contains(subject, sequence));
-        is_processed || accepts_failures && given_up.is_some_and(|records| records.skipped.contains(subject, sequence))
     }
 
     fn stored_records(self, group: &GroupId) -> StoredRecords {

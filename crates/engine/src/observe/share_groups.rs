@@ -1,6 +1,6 @@
 //! Views of share groups.
 
-use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId};
+use crate::base::{BrokerId, NodeId, Offset, PartitionId};
 use crate::server::broker::Broker;
 use crate::server::share::{RecordState, ShareGroup, SharePartition};
 use crate::sim::{Focus, ProcessState};
@@ -55,8 +55,6 @@ pub struct SharePartitionView {
     pub acquired: u32,
     /// Records between start and end that any member can acquire.
     pub available: u32,
-    /// Records between start and end that are finished, but come after an unfinished one.
-    pub finished: u32,
     /// The first records of the in-flight window, at most [`SharePartitionView::SHOWN`].
     pub records: Vec<SharedRecordView>,
 }
@@ -67,12 +65,8 @@ pub struct SharePartitionView {
 pub struct SharedRecordView {
     pub offset: Offset,
     pub state: RecordState,
-    /// How often the record has been delivered.
-    pub delivery_count: u16,
     /// The member that has acquired the record, or the last one that had.
     pub member: NodeId,
-    /// When the acquisition lock expires; `None` if the record is not acquired.
-    pub locked_until_us: Option<Micros>,
 }
 
 impl SharePartitionView {
@@ -161,27 +155,25 @@ fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offse
         lag: 0,
         acquired: 0,
         available: 0,
-        finished: 0,
         records: Vec::new(),
     };
+    // The records that are finished, but come after an unfinished one.
+    let mut finished = 0;
     for (offset, record) in shared.records() {
         match record.state {
             RecordState::Acquired => view.acquired += 1,
             RecordState::Available => view.available += 1,
             RecordState::Archiving => {}
-            RecordState::Acknowledged | RecordState::Archived => view.finished += 1,
+            RecordState::Acknowledged | RecordState::Archived => finished += 1,
         }
         if view.records.len() < SharePartitionView::SHOWN {
             view.records.push(SharedRecordView {
                 offset,
                 state: record.state,
-                delivery_count: record.delivery_count,
                 member: record.member.node,
-                locked_until_us: (record.state == RecordState::Acquired).then_some(record.locked_until_us),
             });
         }
     }
-    view.lag = high_watermark.saturating_sub(shared.start())
-        - u64::from(view.finished).min(high_watermark.saturating_sub(shared.start()));
+    view.lag = high_watermark.saturating_sub(shared.start()).saturating_sub(finished);
     view
 }

@@ -9,8 +9,6 @@ impl ProcessStatus {
     pub fn label(self) -> String {
         let label = match self {
             Self::Running => "runs",
-            Self::Working => "works",
-            Self::Idle => "waits",
             Self::Unassigned => "has no partition",
             Self::Joining(state) => state,
             Self::Slow(us) => return time_exact(us) + " each",

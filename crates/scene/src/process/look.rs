@@ -20,20 +20,9 @@ impl ProcessStatus {
     /// Returns the colour of the process's card and status label in a picture.
     pub(crate) fn ink(self) -> Ink {
         match self {
-            Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => Ink::Soft,
+            Self::Running | Self::Closed | Self::Removed => Ink::Soft,
             Self::Fenced | Self::Crashed | Self::DiskLost | Self::PoweredOff => Ink::Bad,
             _ => Ink::Warn,
-        }
-    }
-
-    /// Returns the CSS class for the colour of the status badge; `None` for a plain badge.
-    pub fn badge_class(self) -> Option<&'static str> {
-        match self {
-            Self::Idle | Self::Removed => None,
-            Self::Running | Self::Working => Some("good"),
-            Self::Closed | Self::Stopped => Some("warn"),
-            _ if self.runs() => Some("warn"),
-            _ => Some("bad"),
         }
     }
 }

@@ -1,13 +1,12 @@
-//! The state of a process as labels, colours and buttons, shared by all views and menus.
+//! The state of a process as labels and colours, shared by all views and menus.
 
 pub mod history;
 mod labels;
 mod look;
 
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::command::ProcessFault;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
-use partitura_engine::sim::{Command, ProcessState, World};
+use partitura_engine::sim::{ProcessState, World};
 use partitura_run::symptom::is_cut_off;
 
 /// The most important thing to report about a broker, a consumer or any other process. A process that is paused or
@@ -16,10 +15,6 @@ use partitura_run::symptom::is_cut_off;
 pub enum ProcessStatus {
     /// The process runs, and there is nothing to report.
     Running,
-    /// The process processes a record now.
-    Working,
-    /// The process waits for a record.
-    Idle,
     /// An application whose consumer owns no partition.
     Unassigned,
     /// A consumer that starts, or whose group rebalances, with the state of its membership.
@@ -52,15 +47,6 @@ pub enum ProcessStatus {
     PoweredOff,
     /// A broker that was taken out of the cluster.
     Removed,
-}
-
-/// The button that starts, resumes or kills a process.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ProcessSwitch {
-    /// The button's label: `Start`, `Resume` or `Crash`.
-    pub label: &'static str,
-    /// The command that a click sends to the run.
-    pub command: Command,
 }
 
 impl From<ProcessState> for ProcessStatus {
@@ -120,16 +106,6 @@ impl ProcessStatus {
         }
     }
 
-    /// Returns a worker's status: working or idle, unless the process is paused or gone. `is_busy` says whether it is
-    /// processing a record.
-    pub fn from_work(process: ProcessState, is_busy: bool) -> Self {
-        match Self::from(process) {
-            status if !status.runs() => status,
-            _ if is_busy => Self::Working,
-            _ => Self::Idle,
-        }
-    }
-
     /// Returns the status of a consumer that is shown as an application, ignoring the state of its group.
     pub fn from_application(consumer: &ConsumerView) -> Self {
         match Self::from(consumer.process) {
@@ -150,17 +126,6 @@ impl ProcessStatus {
     /// Whether the process is there, and is not paused.
     pub fn runs(self) -> bool {
         !self.is_gone() && self != Self::Paused
-    }
-
-    /// Returns the button that starts a process that is gone, resumes a paused one, or kills a running one.
-    pub fn switch(self, node: NodeId) -> ProcessSwitch {
-        let (label, fault) = match self {
-            Self::Paused => ("Resume", ProcessFault::Resume),
-            _ if self.is_gone() => ("Start", ProcessFault::Start),
-            _ => ("Crash", ProcessFault::Crash),
-        };
-        let command = Command::Process { node, fault };
-        ProcessSwitch { label, command }
     }
 
     /// Why a process cannot be stopped cleanly, or given any other order; `None` if it runs.

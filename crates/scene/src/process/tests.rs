@@ -112,30 +112,9 @@ fn the_process_comes_first_then_the_application_then_the_group() {
 }
 
 #[test]
-fn the_switch_starts_what_is_gone_resumes_what_is_paused_and_kills_the_rest() {
-    let node = NodeId::Broker(1);
-    for (process, label, fault) in [
-        (ProcessState::Running, "Crash", ProcessFault::Crash),
-        (ProcessState::ShuttingDown, "Crash", ProcessFault::Crash),
-        (ProcessState::Paused, "Resume", ProcessFault::Resume),
-        (ProcessState::Stopped, "Start", ProcessFault::Start),
-        (ProcessState::Crashed, "Start", ProcessFault::Start),
-        (ProcessState::DiskLost, "Start", ProcessFault::Start),
-    ] {
-        let command = Command::Process { node, fault };
-        assert_eq!(
-            ProcessStatus::from(process).switch(node),
-            ProcessSwitch { label, command }
-        );
-    }
-}
-
-#[test]
 fn simple_words_do_not_say_how_a_process_has_ended() {
-    let label = |process, is_busy| ProcessStatus::from_work(process, is_busy).simple_label();
-    assert_eq!(label(ProcessState::Running, true), "works");
-    assert_eq!(label(ProcessState::ShuttingDown, false), "waits");
-    assert_eq!(label(ProcessState::Paused, true), "paused");
-    assert_eq!(label(ProcessState::Stopped, true), "down");
-    assert_eq!(label(ProcessState::DiskLost, false), "down");
+    let label = |process: ProcessState| ProcessStatus::from(process).simple_label();
+    assert_eq!(label(ProcessState::Paused), "paused");
+    assert_eq!(label(ProcessState::Stopped), "down");
+    assert_eq!(label(ProcessState::DiskLost), "down");
 }

@@ -4,6 +4,7 @@ use crate::process::ProcessStatus;
 use partitura_engine::apps::application::{CallName, Guarantee};
 use partitura_engine::base::{Micros, NodeId, PartitionId};
 use partitura_engine::client::producer::Producer;
+use partitura_engine::command::ProcessFault;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::sim::{Command, Focus};
 use partitura_format::{capitalised, counted, time_up};
@@ -183,7 +184,13 @@ fn applications(topic: Focus) -> Vec<LogWriter> {
                 description: format!("{name} ({state}) reads {source} and writes {sinks}, {how}. "),
                 name,
                 commands: match status.is_gone() {
-                    true => vec![("Start again".to_owned(), status.switch(consumer.node).command)],
+                    true => vec![(
+                        "Start again".to_owned(),
+                        Command::Process {
+                            node: consumer.node,
+                            fault: ProcessFault::Start,
+                        },
+                    )],
                     false => application.calls().iter().copied().map(kill).collect(),
                 },
                 process: Some((consumer.node, status)),
