@@ -12,7 +12,6 @@ pub struct TableCell {
     class: Classes,
     title: Option<AttrValue>,
     label: Option<AttrValue>,
-    column_name: Option<AttrValue>,
     test_id: Option<AttrValue>,
     exact: Option<u64>,
     span: Option<usize>,
@@ -57,12 +56,6 @@ impl TableCell {
         self
     }
 
-    /// Sets `data-column`, for styles that hide the head and repeat the name in each cell.
-    pub fn column_name(mut self, name: impl Into<AttrValue>) -> Self {
-        self.column_name = Some(name.into());
-        self
-    }
-
     pub fn test_id(mut self, id: impl Into<AttrValue>) -> Self {
         self.test_id = Some(id.into());
         self
@@ -89,7 +82,6 @@ impl TableCell {
                 class={self.class.clone()}
                 title={self.title.clone()}
                 aria-label={self.label.clone()}
-                data-column={self.column_name.clone()}
                 data-testid={self.test_id.clone()}
                 data-value={self.exact.map(|value| value.to_string())}
             >
