@@ -55,8 +55,10 @@ pub(super) struct Backlog {
     is_starting: bool,
     /// The trend and its start; `None` while the group keeps up.
     trend: Option<(LagTrend, Micros)>,
-    /// When the lag last rose.
+    /// When the lag of the partition's consumer last rose.
     rose_us: Micros,
+    /// When the lag of this very partition last rose.
+    own_rose_us: Micros,
 }
 
 impl Backlog {
@@ -74,6 +76,7 @@ impl Backlog {
             is_starting: now_us < START_US,
             trend: None,
             rose_us: 0,
+            own_rose_us: 0,
         }
     }
 
@@ -104,9 +107,12 @@ impl Backlog {
 
     /// Updates the trend after a sample. `change` is the total over all backlogs of the same consumer.
     pub(super) fn judge(&mut self, change: BacklogChange, application: &ApplicationConfig, now_us: Micros) {
-        let Some([(high_watermark, records), (last_end, _), .., (old_end, _)]) = self.samples else {
+        let Some([(high_watermark, records), (last_end, last_records), .., (old_end, _)]) = self.samples else {
             return;
         };
+        if records > last_records {
+            self.own_rose_us = now_us;
+        }
         // Hysteresis: a trend ends at half the threshold at which it begins.
         let (min_records, recent_end) = match self.trend {
             None => (MIN_RECORDS, last_end),
@@ -120,7 +126,8 @@ impl Backlog {
         // Records arrive unevenly, so a smaller change is only noise.
         let noise = (change.arrived / 25).max(1).cast_signed();
         let (grown, lately) = change.grown;
-        let rises = grown > noise;
+        // A partition that gets no records, or whose turn it is for a long time, does not fall behind with the others.
+        let rises = grown > noise && now_us < self.own_rose_us + HOLD_US;
         let falls = grown < -noise;
         if rises {
             self.rose_us = now_us;
