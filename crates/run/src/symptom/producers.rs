@@ -48,7 +48,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
         let mut is_astray = false;
         if lanes.iter().any(|lane| is_stuck(&lane)) {
             let awaited = awaited(observed, partition);
-            is_astray = matches!(awaited, Awaited::Broker(id) if Some(id) != partition.leader && Some(id) != follower_in_the_way(observed, partition));
+            is_astray = is_deposed(observed, partition, awaited) && !has_working_producer(lanes, usual_us);
             let stuck = stuck.or_default(awaited);
             for lane in lanes.iter().filter(is_stuck) {
                 *waiting += lane.records();
@@ -80,6 +80,18 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     }
     of_send(observed, list);
     waiting
+}
+
+/// Whether the records wait for a broker that no longer leads their partition.
+fn is_deposed(observed: &Observed, partition: &PartitionView, awaited: Awaited) -> bool {
+    let Awaited::Broker(id) = awaited else { return false };
+    Some(id) != partition.leader && Some(id) != follower_in_the_way(observed, partition)
+}
+
+/// Whether some producer has had an acknowledgement since another one got stuck. It then knows the new leader.
+fn has_working_producer(lanes: &[Unacknowledged], usual_us: Micros) -> bool {
+    let stuck_us = lanes.iter().filter_map(Unacknowledged::oldest_send_us).min();
+    stuck_us.is_some_and(|stuck_us| lanes.iter().any(|lane| lane.acknowledged_us() > stuck_us + usual_us))
 }
 
 fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {

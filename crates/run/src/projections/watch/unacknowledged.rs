@@ -102,6 +102,16 @@ impl Unacknowledged {
         self.records > 0 && (self.was_stuck || self.age_us(now_us) > usual_us + patience_us)
     }
 
+    /// The time of the oldest `send()` that waits.
+    pub(crate) fn oldest_send_us(&self) -> Option<Micros> {
+        self.buckets.front().map(|(since_us, _)| *since_us)
+    }
+
+    /// The time of the last acknowledgement, or 0 before the first.
+    pub(crate) fn acknowledged_us(&self) -> Micros {
+        self.last_ack_us.0
+    }
+
     /// Returns the latency of the last write if it was recent and at least three writes in a row were slow.
     pub(crate) fn slow_us(&self, now_us: Micros) -> Option<Micros> {
         let (at_us, took_us) = self.last_ack_us;
