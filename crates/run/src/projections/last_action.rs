@@ -1,6 +1,5 @@
 //! The user's last action: the state just before it, and what has happened since. The stage's headline speaks of it.
 
-use super::Projections;
 use super::traffic::{RecordId, RouteKey};
 use crate::{Action, ActionOrigin, Run};
 use partitura_engine::apps::application::{ConsumerRole, Destination, WorkerOrder};
@@ -9,7 +8,7 @@ use partitura_engine::base::{BrokerId, KeyId, Micros, NodeId, Offset, ShortMap};
 use partitura_engine::command::CommandFact;
 use partitura_engine::log::FailureWhy;
 use partitura_engine::setup::Setting;
-use partitura_engine::sim::{Command, Focus};
+use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::{Event, Fact};
 
 /// The user's last action. A press of a button is one action, although it can have several commands.
@@ -133,18 +132,32 @@ impl LastAction {
 }
 
 impl BeforeAction {
-    fn new(focus: Focus, projections: &Projections, key: Option<KeyId>) -> Self {
+    fn new(run: &Run, key: Option<KeyId>) -> Self {
+        let focus = run.focus();
+        let projections = run.projections();
         let image = focus.authoritative_image();
         let partitions = focus
             .topic_id()
             .into_iter()
             .flat_map(|topic| image.partitions_of(topic));
         let blocking = projections.retries.blocking().iter();
-        let blocking = blocking.filter(|record| Some(record.partition.topic) == focus.topic_id());
+        let blocking = blocking.filter(|record| {
+            // A consumer that is being replaced has given its record up.
+            let is_held = run.record_that_blocks(record.partition, record.offset).is_some()
+                && focus.process_state(record.node) == ProcessState::Running;
+            is_held && Some(record.partition.topic) == focus.topic_id()
+        });
 
         let is_behind = |index| {
             let id = focus.topic_id().map(|topic| topic.partition_at(index));
-            id.is_some_and(|id| projections.watch.lag_trend(id, focus.group).is_some())
+            let has_trend = id.is_some_and(|id| projections.watch.lag_trend(id, focus.group).is_some());
+            // During an outage the lag drains because nothing arrives, whatever the action is.
+            has_trend
+                && focus
+                    .view()
+                    .partitions
+                    .iter()
+                    .all(|row| row.unavailable_since_us.is_none())
         };
         let mut routes = projections.traffic.routes.all(focus.now());
         let hot = routes.find(|route| {
@@ -251,7 +264,7 @@ impl Run {
             fact: None,
             changes_no_value: true,
             key,
-            before: BeforeAction::new(focus, &self.projections, key),
+            before: BeforeAction::new(self, key),
             since: SinceAction::default(),
         }
     }

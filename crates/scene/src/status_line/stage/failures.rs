@@ -29,6 +29,10 @@ pub(super) enum FailureClaim {
         is_dead: bool,
     },
     Fixed,
+    /// The former pill still blocks this partition, because its consumer waits before the next attempt.
+    FixAwaitsAttempt {
+        partition: u16,
+    },
     FixUnblocks {
         partition: u16,
     },
@@ -51,17 +55,8 @@ impl FailureClaim {
             return has_sent.then_some(Self::PillSent);
         }
 
-        let blockages = after.run.blockages(&after.focus.view());
-        let mut records = blockages.iter().map(|blockage| &blockage.record);
-        let blocking = records.find(|record| {
-            let is_in_topic = Some(record.partition.topic) == after.focus.topic_id();
-            let index = record.partition.index;
-            record.why == FailureWhy::Poison && is_in_topic && after.has(index, SymptomKind::PartitionBlocked)
-        });
-        Some(if let Some(record) = blocking {
-            Self::PillBlocks {
-                partition: record.partition.index,
-            }
+        Some(if let Some(partition) = blocked_by_pill(after) {
+            Self::PillBlocks { partition }
         } else if since.has_dead_pill {
             Self::PillDead
         } else if since.has_retried_pill {
@@ -94,6 +89,9 @@ impl FailureClaim {
     }
 
     pub(super) fn fix(after: &Aftermath) -> Self {
+        if let Some(partition) = blocked_by_pill(after) {
+            return Self::FixAwaitsAttempt { partition };
+        }
         match (after.focus.retries().dead, unblocked(after)) {
             (0, None) => Self::Fixed,
             (0, Some(partition)) => Self::FixUnblocks { partition },
@@ -111,13 +109,23 @@ impl FailureClaim {
     }
 }
 
+/// The first partition that a poison pill has been blocking for long enough to be a symptom.
+fn blocked_by_pill(after: &Aftermath) -> Option<u16> {
+    let blockages = after.run.blockages(&after.focus.view());
+    let pills = blockages
+        .iter()
+        .map(|blockage| blockage.record)
+        .filter(|record| record.why == FailureWhy::Poison);
+    let in_topic = pills.filter(|record| Some(record.partition.topic) == after.focus.topic_id());
+    in_topic
+        .map(|record| record.partition.index)
+        .find(|index| after.has(*index, SymptomKind::PartitionBlocked))
+}
+
 /// The partition that was blocked before the action, if it is read again, and no other record has blocked it since.
 fn unblocked(after: &Aftermath) -> Option<u16> {
     let index = after.action.since.unblocked?;
-    let id = after.focus.topic_id()?.partition_at(index);
-    let blockages = after.run.blockages(&after.focus.view());
-    let is_blocked = blockages.iter().any(|blockage| blockage.record.partition == id);
-    if is_blocked { None } else { Some(index) }
+    if after.is_blocked(index) { None } else { Some(index) }
 }
 
 impl Claim for FailureClaim {
@@ -147,6 +155,10 @@ impl Claim for FailureClaim {
                 (Plain, &format!("{cause}, so P{partition} continues"))
             }
             Self::Fixed => (Good, "The bug is fixed: no record is a poison pill any more"),
+            Self::FixAwaitsAttempt { partition } => (
+                Plain,
+                &format!("The bug is fixed, but P{partition} waits for the next attempt"),
+            ),
             Self::FixUnblocks { partition } => (Good, &format!("The bug is fixed, so P{partition} continues")),
             Self::FixLeavesDeadLetters { count: 1 } => {
                 (Warn, "The bug is fixed, but the dead letter still waits in the DLQ")
@@ -175,7 +187,9 @@ impl Claim for FailureClaim {
     fn covers(&self, symptom: &Symptom) -> bool {
         let is_blockage = matches!(symptom.kind, SymptomKind::PartitionBlocked | SymptomKind::LagGrows);
         match *self {
-            Self::PillBlocks { partition } => is_blockage && symptom.partitions == [partition],
+            Self::PillBlocks { partition } | Self::FixAwaitsAttempt { partition } => {
+                is_blockage && symptom.partitions == [partition]
+            }
             // A trend is held for a while, so it outlasts the remedy's effect.
             Self::PillMoved { partition, .. } | Self::FixUnblocks { partition } => {
                 symptom.kind == SymptomKind::LagGrows && symptom.partitions == [partition]

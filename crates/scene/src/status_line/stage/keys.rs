@@ -8,6 +8,8 @@ use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
 
 /// With fewer records than these, a majority can be chance.
 const MIN_RECORDS: u64 = 20;
+/// A lag that grows sooner after the action than this has begun to grow for another reason.
+const MIN_SECONDS: f64 = 1.5;
 /// A partition with a smaller lag than this has caught up.
 const CAUGHT_UP: u64 = 10;
 
@@ -68,7 +70,7 @@ impl KeyClaim {
         let seconds = (after.focus.now() - after.action.at_us) as f64 / 1e6;
         let is_cause =
             overloads_owner(after.focus, partition, records as f64 / seconds) && !is_held_up(after, partition);
-        if is_cause && after.has(partition, SymptomKind::LagGrows) {
+        if is_cause && seconds >= MIN_SECONDS && after.has(partition, SymptomKind::LagGrows) {
             Self::new(after, KeyState::Overloads { partition })
         } else {
             Self::new(after, KeyState::Hot { partition })
@@ -103,6 +105,10 @@ impl KeyClaim {
 
 /// Whether a fault other than its load keeps a partition from being read.
 fn is_held_up(after: &Aftermath, partition: u16) -> bool {
+    // A record that has only just failed is no symptom yet.
+    if after.is_blocked(partition) {
+        return true;
+    }
     let own = after.symptoms.of_partition_in(partition, SymptomArea::Reading);
     let owners = own.map_or(&[][..], |symptom| &symptom.nodes);
     after.symptoms.iter().any(|symptom| {

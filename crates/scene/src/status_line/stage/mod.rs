@@ -113,6 +113,13 @@ impl Aftermath<'_> {
         })
     }
 
+    /// Whether a consumer is held up by a failing record in this partition.
+    fn is_blocked(&self, partition: u16) -> bool {
+        let id = self.focus.topic_id().map(|topic| topic.partition_at(partition));
+        let blockages = self.run.blockages(&self.focus.view());
+        blockages.iter().any(|blockage| Some(blockage.record.partition) == id)
+    }
+
     /// Whether this partition has a symptom of that kind.
     fn has(&self, partition: u16, kind: SymptomKind) -> bool {
         let mut own = self.symptoms.all_of_partition(partition);
