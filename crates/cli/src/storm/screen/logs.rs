@@ -73,7 +73,11 @@ impl TopicBacklog {
             // Two consumers claim the partition, or its owner has not noticed a truncation yet.
             _ => return None,
         };
-        let reset = events.resets.get(&id).copied().filter(|reset| *reset <= log.end());
+        // A redrive seeks to the dead letters that it wants, so an earlier reset does not limit it.
+        let reset = match role {
+            ConsumerRole::DeadLetter => None,
+            _ => events.resets.get(&id).copied().filter(|reset| *reset <= log.end()),
+        };
         let resumes_at = committed.or(reset).unwrap_or(0);
         let first_waiting = position.unwrap_or(resumes_at);
         let first_uncommitted = first_waiting.min(resumes_at);

@@ -98,6 +98,11 @@ fn a_rejected_write_does_not_count_as_written() {
 }
 
 #[test]
+fn a_dead_letter_below_an_old_reset_counts() {
+    assert_matches("dlq-restarts-below-a-reset", "Result: in the DLQ");
+}
+
+#[test]
 fn the_balance_adds_up_after_retention() {
     assert_matches("topic-expires-before-its-dlq", "balance: in the DLQ");
 }
