@@ -1,9 +1,11 @@
 //! The facts that each badge beside the stage's headline needs.
 
-use super::evidence::{Evidence, broker_called, has_majority, leader, partitions};
+use super::evidence::{Evidence, broker_called, leader, partitions};
 use super::sentence::split_numbers;
-use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
+use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId, System};
+use partitura_engine::command::Region;
 use partitura_engine::sim::{Focus, ProcessState};
+use partitura_format::capitalised;
 
 /// A write that takes longer than this waits for more than `linger.ms` and a round trip.
 const WAITS_US: Micros = 50_000;
@@ -24,15 +26,19 @@ fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus
         .into_iter()
         .find_map(|subject| Some((subject, words.strip_prefix(subject)?)))?;
     let is_owned = |id: PartitionId| {
-        let members = focus.consumers_of(focus.group().name());
-        let mut running = members.filter(|(number, _)| focus.is_running(NodeId::Consumer(*number)));
-        running.any(|(_, consumer)| consumer.owned().any(|owned| owned.partition == id))
+        // A consumer that the coordinator has removed can still believe that it owns the partition.
+        let group = focus.group_named(focus.group().name());
+        let mut members = group.iter().flat_map(|(_, group)| group.members());
+        members.any(|(node, ..)| {
+            let consumer = focus.consumer(node.number()).filter(|_| focus.is_running(node));
+            consumer.is_some_and(|consumer| consumer.owned().any(|owned| owned.partition == id))
+        })
     };
     let is_so = |id: PartitionId| match verb {
         "has no leader" | "have no leader" => Some(leader(focus, id).is_none()),
         "cannot be written" => {
-            let acknowledged_us = evidence.acknowledged_us.get(&id.index);
-            Some(acknowledged_us.is_none_or(|at_us| at_us + WAITS_US < focus.now()) && !is_healthy(focus, id))
+            let sent_us = evidence.acknowledged_send_us.get(&id.index);
+            Some(sent_us.is_none_or(|at_us| at_us + WAITS_US < focus.now()) && !is_healthy(focus, id))
         }
         "has no consumer" | "have no consumer" => Some(!is_owned(id)),
         "falls behind" | "fall behind" => Some(evidence.falls_behind(id.index)),
@@ -54,30 +60,17 @@ fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus
 fn is_healthy(focus: Focus, id: PartitionId) -> bool {
     let state = &focus.authoritative_image().partitions[&id];
     let view = focus.view();
-    let is_in_sync = |broker: &BrokerId| focus.is_running((*broker).into()) && state.isr.contains(broker);
-    let has_leader = state
-        .leader
-        .and_then(|broker| focus.replica_at(broker, id))
-        .is_some_and(|own| own.is_leader());
+    // The leader learns of a larger ISR a moment after the controller.
+    let isr = state.leader.and_then(|broker| focus.replica_at(broker, id)?.isr());
+    let is_in_sync =
+        |broker: &BrokerId| focus.is_running((*broker).into()) && isr.is_some_and(|isr| isr.contains(broker));
     let has_limits = !view.cuts.is_empty() || view.brokers.iter().any(|broker| broker.disk_bytes_per_s.is_some());
-    has_leader
-        && state.replicas.iter().all(is_in_sync)
-        && !has_limits
-        && !view.partitions[usize::from(id.index)].under_min_isr
+    state.replicas.iter().all(is_in_sync) && !has_limits && !view.partitions[usize::from(id.index)].under_min_isr
 }
 
 /// Checks a badge that gives the state of one process.
 fn of_processes(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
-    let (kind, state) = words.split_once(" # ")?;
-    let number = u8::try_from(numbers[0]).ok();
-    let node = match kind {
-        "Broker" => broker_called(focus, numbers[0])?.into(),
-        "Controller" => NodeId::Controller(number?),
-        "Producer" => NodeId::Producer(number?),
-        "Consumer" => NodeId::Consumer(number?),
-        "Share consumer" => NodeId::ShareConsumer(number?),
-        _ => return None,
-    };
+    let (node, state) = split_node(words, numbers, focus)?;
     let process = focus.process_of(node);
     Some(match state {
         "is down" | "crashed" => process == Some(ProcessState::Crashed),
@@ -88,6 +81,27 @@ fn of_processes(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
         "is cut off" => is_at_a_cut(focus, node),
         _ => return None,
     })
+}
+
+/// Returns the node that a badge begins with, and the words after it.
+fn split_node<'a>(words: &'a str, numbers: &[u64], focus: Focus) -> Option<(NodeId, &'a str)> {
+    for system in System::ALL {
+        let (title, _) = split_numbers(&capitalised(system.title()));
+        if let Some(rest) = words.strip_prefix(&format!("{title} ")) {
+            return Some((NodeId::System(system), rest));
+        }
+    }
+    let (kind, rest) = words.split_once(" # ")?;
+    let number = u8::try_from(numbers[0]).ok();
+    let node = match kind {
+        "Broker" => broker_called(focus, numbers[0])?.into(),
+        "Controller" => NodeId::Controller(number?),
+        "Producer" => NodeId::Producer(number?),
+        "Consumer" => NodeId::Consumer(number?),
+        "Share consumer" => NodeId::ShareConsumer(number?),
+        _ => return None,
+    };
+    Some((node, rest))
 }
 
 fn is_at_a_cut(focus: Focus, node: NodeId) -> bool {
@@ -104,7 +118,7 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
         ("# brokers are cut off", &[count]) => {
             brokers().filter(|node| is_at_a_cut(focus, *node)).count() as u64 >= count
         }
-        ("No controller is active", []) => focus.active_controller().is_none() && !has_majority(focus),
+        ("No controller is active", []) => focus.active_controller().is_none(),
         ("The disk of broker # is full", &[number]) => {
             let id = broker_called(focus, number)?;
             let brokers = focus.view().brokers;
@@ -116,6 +130,10 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
             let ledgers = focus.ledger_by_partition();
             ledgers.iter().any(|ledger| ledger.outcomes.lost > 0)
         }
+        ("The region west is down", []) => {
+            let west = focus.world().region(Region::West)?;
+            west.brokers().all(|broker| !west.is_running(broker.id().into()))
+        }
         _ if words.starts_with("The network is cut") => !focus.view().cuts.is_empty(),
         _ => return None,
     })
@@ -123,8 +141,9 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
 
 fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -> Option<bool> {
     let group = focus.group().name();
-    let is_running = |(number, _): &(u8, _)| focus.is_running(NodeId::Consumer(*number));
-    let failing = &evidence.counts.failing;
+    // A consumer that is closing reads nothing any more.
+    let is_running = |number: u8| focus.process_state(NodeId::Consumer(number)) == ProcessState::Running;
+    let failing = &evidence.unfinished;
     Some(match (words, numbers) {
         ("Writes wait", []) => {
             let mut oldest = evidence.unacknowledged.values().filter_map(|sends| sends.front());
@@ -142,7 +161,7 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
         ("Failing records block # partitions", &[count]) => {
             (failing.len() + focus.failed_retry_writes().len()) as u64 >= count
         }
-        ("No consumer is running", []) => !focus.consumers_of(group).any(|consumer| is_running(&consumer)),
+        ("No consumer is running", []) => !focus.consumers_of(group).any(|(number, _)| is_running(number)),
         ("# consumers do not read their partitions", &[count]) => {
             let consumers = focus.view().consumers;
             let idle = consumers
@@ -153,10 +172,23 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
         ("The group has been rebalancing for # s", [_]) => {
             focus.history().is_some_and(|history| history.is_rebalancing())
         }
+        // The check of the storm's own run counts these in the logs.
+        ("A failed record is lost" | "# failed records are lost", _) => {
+            focus.lost_in_retry() == numbers.first().copied().unwrap_or(1)
+        }
+        ("No consumer reads the retries", []) => {
+            let mut groups = focus
+                .group()
+                .side_roles()
+                .into_iter()
+                .map(|role| focus.group().name_for(role));
+            groups.any(|group| !focus.consumers_of(&group).any(|(number, _)| is_running(number)))
+        }
+        _ if words.ends_with(" cannot authenticate") || words.contains("he user ") => evidence.has_refused_clients,
         _ if words.contains(", and blocks ") => !focus.failed_retry_writes().is_empty(),
         _ if words.starts_with("A failing record blocks ") => {
             let is_named = |id: PartitionId| words.ends_with(&split_numbers(&focus.names().partition(id)).0);
-            failing.iter().any(|record| is_named(record.partition))
+            failing.iter().any(|(partition, _)| is_named(*partition))
         }
         _ => return None,
     })

@@ -3,7 +3,7 @@
 use crate::storm::screen::EventCounts;
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, PartitionId, RecordId};
+use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::{Event, Fact};
@@ -25,12 +25,18 @@ pub(super) struct Evidence {
     lags: VecDeque<(Micros, Vec<u64>)>,
     /// When each record was sent that has neither been acknowledged nor failed, by partition.
     pub(super) unacknowledged: BTreeMap<u16, VecDeque<Micros>>,
-    /// When each partition last acknowledged a record.
-    pub(super) acknowledged_us: BTreeMap<u16, Micros>,
+    /// When the record was sent that each partition has acknowledged last.
+    pub(super) acknowledged_send_us: BTreeMap<u16, Micros>,
     pub(super) has_failed_sends: bool,
     pub(super) has_blocked_sends: bool,
+    pub(super) has_refused_clients: bool,
+    /// The records that have failed, and that the group has not got past. Unlike those of `counts`, they outlast their
+    /// consumer, because the next owner of their partition begins with them.
+    pub(super) unfinished: BTreeSet<(PartitionId, Offset)>,
     /// When the group last processed a record of each partition.
     pub(super) processed_us: BTreeMap<u16, Micros>,
+    /// The consumer that last got a position in each partition. A former owner can believe that it still has one.
+    readers: BTreeMap<PartitionId, NodeId>,
     /// The partition to which each subject last went with its plain key.
     pub(super) homes: BTreeMap<KeyId, u16>,
 }
@@ -66,13 +72,13 @@ pub(super) struct Since {
 impl Evidence {
     pub(super) fn before_action(&mut self, focus: Focus) {
         self.catch_up(focus);
-        let failing = self.counts.failing.iter().map(|record| record.partition);
+        let failing = self.unfinished.iter().map(|(partition, _)| *partition);
         self.before = Before {
             at_us: focus.now(),
             consumers: focus.desired_consumers(),
             leaders: partitions(focus).map(|id| leader(focus, id)).collect(),
             had_majority: has_majority(focus),
-            lags: lags(focus),
+            lags: self.read_lags(focus),
             blocked: failing
                 .filter(|id| Some(id.topic) == focus.topic_id())
                 .map(|id| id.index)
@@ -98,7 +104,7 @@ impl Evidence {
             }
         }
         self.lags.retain(|(at_us, _)| at_us + TREND_US >= focus.now());
-        self.lags.push_back((focus.now(), lags(focus)));
+        self.lags.push_back((focus.now(), self.read_lags(focus)));
     }
 
     fn count_write(&mut self, event: &Event, focus: Focus) {
@@ -126,25 +132,44 @@ impl Evidence {
                     .push_back(event.at);
             }
             Fact::BatchAcknowledged { partition, records, .. } if is_shown(partition) => {
-                self.acknowledged_us.insert(partition.index, event.at);
-                self.finish_sends(partition, records);
+                let sent_us = self.finish_sends(partition, records);
+                self.acknowledged_send_us
+                    .extend(sent_us.map(|at_us| (partition.index, at_us)));
             }
             Fact::RecordsFailed { partition, records, .. } if is_shown(partition) => {
                 self.has_failed_sends = true;
                 self.finish_sends(partition, records);
             }
             Fact::SendBlocked => self.has_blocked_sends = true,
-            Fact::SourceDropped { .. } | Fact::SerializationFailed { .. } => self.has_failed_sends = true,
+            Fact::SendTimedOut
+            | Fact::SourceDropped { .. }
+            | Fact::RecordTooLarge { .. }
+            | Fact::KeyRequired { .. } => self.has_failed_sends = true,
+            Fact::NotAuthorized { .. } | Fact::AuthenticationFailed { .. } => {
+                self.has_failed_sends = true;
+                self.has_refused_clients = true;
+            }
+            Fact::ClientRefused { .. } | Fact::Denied { .. } => self.has_refused_clients = true,
             _ => {}
         }
     }
 
-    fn finish_sends(&mut self, partition: PartitionId, records: u32) {
+    /// Removes the oldest sends, and returns the time of the last of them.
+    fn finish_sends(&mut self, partition: PartitionId, records: u32) -> Option<Micros> {
         let sends = self.unacknowledged.entry(partition.index).or_default();
-        sends.drain(..sends.len().min(records as usize));
+        sends.drain(..sends.len().min(records as usize)).next_back()
     }
 
     fn count_read(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
+        match event.fact {
+            Fact::PositionSet { partition, .. } => _ = self.readers.insert(partition, event.node),
+            Fact::AttemptFailed { partition, offset, .. } => _ = self.unfinished.insert((partition, offset)),
+            Fact::RecordProcessed { partition, offset, .. }
+            | Fact::RecordSkipped { partition, offset, .. }
+            | Fact::RecordSentOn { partition, offset, .. } => _ = self.unfinished.remove(&(partition, offset)),
+            _ => {}
+        }
+
         let since = &mut self.since;
         match event.fact {
             Fact::RecordProcessed { partition, .. } if Some(partition.topic) == focus.topic_id() => {
@@ -174,6 +199,28 @@ impl Evidence {
         }
     }
 
+    /// Counts the records below each partition's high watermark that the group has not processed.
+    fn read_lags(&self, focus: Focus) -> Vec<u64> {
+        let lag = |id: PartitionId| {
+            let replicas = focus.brokers().filter_map(|broker| broker.replica(id));
+            let high_watermark = replicas.map(|replica| replica.high_watermark).max().unwrap_or(0);
+            let committed = focus.committed_offset(focus.group().name(), id).flatten();
+            // A group without a commit has all records ahead of it.
+            high_watermark.saturating_sub(self.position(focus, id).or(committed).unwrap_or(0))
+        };
+        partitions(focus).map(lag).collect()
+    }
+
+    fn position(&self, focus: Focus, id: PartitionId) -> Option<Offset> {
+        let reader = self.readers.get(&id).filter(|node| focus.is_alive(**node))?;
+        let mut owned = focus.consumer(reader.number())?.owned();
+        Some(
+            owned
+                .find(|owned| owned.partition == id && owned.has_position)?
+                .processed,
+        )
+    }
+
     /// The lag of a partition over the last seconds, the oldest first.
     pub(super) fn recent_lags(&self, index: u16) -> impl Iterator<Item = u64> {
         self.lags
@@ -192,8 +239,14 @@ impl Evidence {
         self.lag(index) > 0 && lags.windows(2).any(|pair| pair[1] > pair[0]) && lags.iter().any(|lag| *lag >= 5)
     }
 
-    /// Whether a failing record holds up this partition of the shown topic.
+    /// Whether this partition of the shown topic has a failed record that the group has not got past.
     pub(super) fn is_blocked(&self, focus: Focus, index: u16) -> bool {
+        let id = focus.topic_id().map(|topic| topic.partition_at(index));
+        self.unfinished.iter().any(|(partition, _)| Some(*partition) == id)
+    }
+
+    /// Whether a consumer is retrying such a record now.
+    pub(super) fn is_failing(&self, focus: Focus, index: u16) -> bool {
         let id = focus.topic_id().map(|topic| topic.partition_at(index));
         self.counts.failing.iter().any(|record| Some(record.partition) == id)
     }
@@ -220,22 +273,4 @@ pub(super) fn has_majority(focus: Focus) -> bool {
 pub(super) fn broker_called(focus: Focus, number: u64) -> Option<BrokerId> {
     let mut ids = (1..=focus.setup().brokers).map(BrokerId);
     ids.find(|id| u64::from(focus.names().brokers.of(*id)) == number)
-}
-
-/// Counts the records below each partition's high watermark that the group has not processed.
-fn lags(focus: Focus) -> Vec<u64> {
-    let group = focus.group().name();
-    let lag = |id: PartitionId| {
-        let replicas = focus.brokers().filter_map(|broker| broker.replica(id));
-        let high_watermark = replicas.map(|replica| replica.high_watermark).max().unwrap_or(0);
-        let members = focus.consumers_of(group);
-        let live = members.filter(|(number, _)| focus.is_alive(NodeId::Consumer(*number)));
-        let owned = live.flat_map(|(_, consumer)| consumer.owned());
-        let positions = owned.filter(|owned| owned.partition == id && owned.has_position);
-        let position = positions.map(|owned| owned.processed).max();
-        // A group without a commit has all records ahead of it.
-        let done = position.or(focus.committed_offset(group, id).flatten()).unwrap_or(0);
-        high_watermark.saturating_sub(done)
-    };
-    partitions(focus).map(lag).collect()
 }

@@ -66,11 +66,11 @@ impl Facts<'_> {
 
     fn of_command(&self, text: &str, command: &Command) -> Option<bool> {
         match command {
-            Command::Distribution(KeyDistribution::Hot { percent }) => self.hot_key(text, Some(*percent)),
+            Command::Distribution(KeyDistribution::Hot { .. }) => self.hot_key(text),
             Command::Key(KeyRule::Subject) if text == "The salt is gone: records have their plain keys again" => {
                 Some(self.evidence.before.was_salted)
             }
-            Command::Key(KeyRule::Subject) | Command::Rate(_) => self.hot_key(text, None),
+            Command::Key(KeyRule::Subject) | Command::Rate(_) => self.hot_key(text),
             Command::Key(KeyRule::Salt { only, .. }) => self.salt(text, only.first()),
             Command::Consumers(count) => self.consumers(text, *count),
             Command::Group { group, consumers } if group == self.focus.group().name() => {
@@ -103,7 +103,7 @@ impl Facts<'_> {
         Some((dictionary.find_key(&name), words, numbers))
     }
 
-    fn hot_key(&self, text: &str, percent: Option<u8>) -> Option<bool> {
+    fn hot_key(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let (key, words, numbers) = self.about_key(text, None)?;
         let sent = &evidence.since.sent;
@@ -111,12 +111,8 @@ impl Facts<'_> {
         let is_hot_in = |index: u64| 2 * of_key(index).unwrap_or(0) > sent.values().sum();
         match (&*words, &numbers[..]) {
             ("The key KEY now gets # % of the records", &[share]) => {
-                let is_set = |value: String| value == format!("hot:{share}");
-                let setting = Setting::KEYS.into();
-                let value = focus
-                    .commanded_value(&setting)
-                    .unwrap_or_else(|| setting.read(focus.setup()));
-                Some(percent.map_or_else(|| is_set(value), |percent| u64::from(percent) == share))
+                let now = focus.distribution();
+                Some(matches!(now, KeyDistribution::Hot { percent } if u64::from(percent) == share))
             }
             ("The key KEY is hot: most records go to P#", &[index]) => Some(is_hot_in(index)),
             ("P# falls behind, because it gets the hot key KEY", &[index]) => {
@@ -124,7 +120,7 @@ impl Facts<'_> {
                 let elapsed_us = focus.now() - evidence.before.at_us;
                 let owner = self.owner(index as u16);
                 let work_us = owner.map_or(0, |app| of_key(index).unwrap_or(0) * app.processing_us());
-                let is_read = !evidence.is_blocked(focus, index as u16) && !focus.is_sink_down();
+                let is_read = !evidence.is_failing(focus, index as u16) && !focus.is_sink_down();
                 Some(is_hot_in(index) && evidence.falls_behind(index as u16) && work_us > elapsed_us && is_read)
             }
             _ => None,
@@ -296,7 +292,7 @@ impl Facts<'_> {
         let evidence = self.evidence;
         let index = index as u16;
         let has_read = evidence.processed_us.get(&index) > Some(&evidence.before.at_us);
-        evidence.before.blocked.contains(&index) && has_read && !evidence.is_blocked(self.focus, index)
+        evidence.before.blocked.contains(&index) && has_read && !evidence.is_failing(self.focus, index)
     }
 
     fn retry_topics(&self, text: &str) -> Option<bool> {
@@ -328,6 +324,9 @@ impl Facts<'_> {
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
             ("The bug is fixed: no record is a poison pill any more", []) => true,
+            ("The bug is fixed, but P# waits for the next attempt", &[index]) => {
+                evidence.is_blocked(focus, index as u16)
+            }
             ("The bug is fixed, so P# continues", &[index]) => self.continues(index),
             ("The bug is fixed, but the dead letter still waits in the DLQ", []) => are_dead(1),
             ("The bug is fixed, but # dead letters still wait in the DLQ", &[count]) => are_dead(count),

@@ -21,7 +21,7 @@ use partitura_invariants::Coverage;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
 use partitura_run::playback::{IntentOutcome, Playback};
-use partitura_run::{Run, Side};
+use partitura_run::{ActionOrigin, Run, Side};
 use partitura_scene::shown::ShownRun;
 use partitura_scene::status_line::StatusLine;
 
@@ -66,7 +66,15 @@ impl Session {
         let earlier = self.playback.run().plan().actions.len();
         let without_effect = self.playback.run().world().actions_without_effect();
         let mut evidence = self.evidence.clone();
-        evidence.before_action(self.playback.run().focus());
+        // Two presses of one button in the same microsecond are one action.
+        let last = self.playback.run().plan().actions.last();
+        let is_repeat = last.is_some_and(|last| {
+            let is_same_button = matches!(intent, Intent::Try(preset) if last.origin == ActionOrigin::Button(preset));
+            is_same_button && last.at_us == self.now()
+        });
+        if !is_repeat {
+            evidence.before_action(self.playback.run().focus());
+        }
 
         let outcome = self.playback.execute(intent.clone());
         let run = self.playback.run();

@@ -68,6 +68,10 @@ fn menu_entries(run: &Run) -> Vec<Intent> {
         for entry in menu.entries.into_iter().filter(|entry| entry.refused.is_none()) {
             match entry.does {
                 MenuAction::Act(command) => intents.push(Intent::Act(command)),
+                // In a lesson, a setting starts a new run.
+                MenuAction::Set(setting, value) if run.is_continuous() && run.value(setting) != value => {
+                    intents.push(Intent::Set(setting, value.to_owned()));
+                }
                 MenuAction::More(submenu) => menus.extend(more(submenu, &view, focus)),
                 _ => {}
             }

@@ -62,11 +62,10 @@ fn a_hot_key_is_not_blamed_for_a_poison_pill() {
     let line = session.line();
     assert_eq!(line.text, "P1 falls behind, because it gets the hot key anna");
     assert_eq!(line.badges[0].label, "A failing record blocks P0");
-    assert!(
-        session
-            .check_headline("P0 falls behind, because it gets the hot key anna")
-            .is_err()
-    );
+    let problem = session
+        .check_headline("P0 falls behind, because it gets the hot key anna")
+        .unwrap_err();
+    assert!(problem.contains("is false"), "{problem}");
 }
 
 #[test]
@@ -87,7 +86,12 @@ fn a_broker_that_has_missed_nothing_fetches_nothing() {
 
 #[test]
 fn a_fix_is_named() {
-    let session = after(&[(PoisonPill, 2), (FixBug, 3)]);
+    let mut session = after(&[(PoisonPill, 2), (FixBug, 1)]);
+    assert_eq!(
+        session.line().text,
+        "The bug is fixed, but P0 waits for the next attempt"
+    );
+    session.watch(5 * SECOND).unwrap();
     assert_eq!(session.line().text, "The bug is fixed, so P0 continues");
     assert!(session.check_headline("The group 'app' is ready").is_err());
 }
@@ -161,6 +165,24 @@ fn a_button_that_needs_an_impossible_redeployment_is_not_offered() {
     assert!(!offers(&session, RetryTopics));
     let session = Session::open("v1;scenario=rebuild-state;step=1", 10 * SECOND).unwrap();
     assert!(!offers(&session, HotKey));
+}
+
+#[test]
+fn a_badge_is_true_of_the_very_partition_that_it_names() {
+    let cases = [
+        // One consumer reads P0 and P1. The lag of P0 shrinks while that of P1 grows.
+        (
+            "v1;scenario=effectively-once;@18.5=hold-script;@18.6=rate:220;@18.7=keys:hot:80".to_owned(),
+            19,
+        ),
+        // Some producers wait for the broker that is cut off. The others write to its successor.
+        (format!("{FREE_MODE};@4=cut:b1:all;@19=rate:220;@19.1=keys:hot:80"), 20),
+    ];
+    for (link, second) in cases {
+        let mut session = Session::open(&link, second * SECOND).unwrap();
+        session.watch(16 * SECOND).unwrap();
+        assert!(session.coverage["stage: badges"].applied > 0, "{link}");
+    }
 }
 
 #[test]
