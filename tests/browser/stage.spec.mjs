@@ -49,6 +49,7 @@ test("the stage has few controls, offers each remedy after its trouble, and give
   await expect(offered).toHaveText([
     "Add a consumer",
     "Salt it",
+    "Crash a second broker",
     "Restart the broker",
     "Add retry topics",
     "Fix the bug",
@@ -61,6 +62,16 @@ test("the stage has few controls, offers each remedy after its trouble, and give
 
   await id(page, "undo").click();
   await expect(page.locator(".page")).toHaveAttribute("data-view", "flow");
+});
+
+test("a second crash ends the controllers' majority", async ({ page }) => {
+  await visit(page, FREE);
+  await page.keyboard.press("4");
+  await says(page, "now leads P0");
+  await page.keyboard.press("4");
+  await says(page, "so the controllers lost their majority, and P0 gets no new leader");
+  await expect(id(page, "preset-4")).toHaveCount(0);
+  await expect(page.locator(".page")).toHaveAttribute("data-view", "brokers");
 });
 
 test("the workbench is one press away, and that is remembered", async ({ page }) => {
