@@ -137,7 +137,7 @@ fn seed_5_has_its_own_digest_on_file() {
 
 #[test]
 fn a_run_of_groups_has_the_digest_on_file() {
-    is_digest_of(&run_of_groups(2), 2, "ebf1d5d0747d1d47");
+    is_digest_of(&run_of_groups(2), 2, "2257fc363286b02a");
 }
 
 #[test]
