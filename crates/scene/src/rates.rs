@@ -49,7 +49,8 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     let each_us = Some(app.processing_us()).filter(|us| *us > 0)?;
     let workers = app.config().application.workers;
 
-    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
+    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy, unless it
+    // waits for a coordinator that is down.
     let is_behind = |partition: PartitionId, next: Offset| {
         let log = world.log_of(partition).filter(|log| log.end() > next + LONG_BACKLOG);
         let entry = log.and_then(|log| log.entries_from(next).next());
@@ -59,6 +60,7 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     let owned = || app.consumer().owned();
     if workers <= 1
         && app.consumer().is_busy()
+        && !app.consumer().is_committing()
         && owned().any(|own| own.has_position && is_behind(own.partition, own.processed))
     {
         return Some(1.0);
@@ -97,5 +99,16 @@ mod tests {
             utilization(run, run.focus(), 2)
         });
         assert_eq!(shares, [Some(0.0), Some(1.0)]);
+    }
+
+    #[test]
+    fn a_consumer_that_waits_for_its_commit_is_not_busy() {
+        let hot_key = "empty-cluster;rate=220;processing.ms=8;keys=hot:80";
+        let busy = |actions: &str| {
+            let playback = open(&format!("{hot_key}{actions}"), 30_000_000);
+            utilization(playback.run(), playback.run().focus(), 2)
+        };
+        assert_eq!(busy(""), Some(1.0));
+        assert_eq!(busy(";@12=crash:b2;@13=crash:b3"), Some(0.0));
     }
 }

@@ -114,4 +114,10 @@ impl Consumer {
     pub fn is_busy(&self) -> bool {
         self.call != Some(Call::Poll)
     }
+
+    /// Whether the application waits in `commitSync()`.
+    #[must_use]
+    pub fn is_committing(&self) -> bool {
+        self.call == Some(Call::CommitSync)
+    }
 }
