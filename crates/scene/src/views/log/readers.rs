@@ -31,8 +31,10 @@ pub(crate) struct GroupReadProgress {
     pub(crate) got: Vec<usize>,
     /// The columns of the records that the failure policy has skipped.
     pub(crate) skipped: Vec<usize>,
-    /// The group's committed offset and its lag, as text.
+    /// The group's committed offset, as text. `LogScene::with_details` adds its lag.
     pub(crate) metrics: String,
+    /// The high watermark less the committed offset.
+    pub(crate) lag: u64,
     /// The counts of records that the group has missed, processed twice or ignored. Counts of 0 are left out.
     pub(crate) counts: Vec<ReaderCount>,
 }
@@ -108,7 +110,8 @@ impl GroupReadProgress {
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
             skipped: (0..strip.columns.len()).filter(is_skipped).collect(),
-            metrics: format!("{committed} · committed lag {}", grouped(own.lag)),
+            metrics: committed,
+            lag: own.lag,
             // The counts cover the whole topic, so only partition 0 shows them.
             counts: if id.index == 0 { counts(focus) } else { Vec::new() },
         })

@@ -25,7 +25,9 @@ fn a_longer_lag_is_a_longer_stretch_with_its_number() {
         let picture = picture(&playback);
         let lag = playback.run().focus().view().partitions[2].unprocessed;
         assert!(
-            picture.texts().contains(&format!("lag {lag}")),
+            picture
+                .texts()
+                .contains(&format!("lag {}", partitura_format::grouped(lag))),
             "{lag}: {:?}",
             picture.texts()
         );

@@ -208,8 +208,14 @@ impl LogScene {
             if !details.has(Detail::Offsets) {
                 replica.metrics.clear();
             }
-            if !details.has(Detail::Lag) && !details.has(Detail::Commits) {
-                replica.readers.iter_mut().for_each(|reader| reader.metrics.clear());
+            // The workbench also has the records that are not processed yet, and calls those the lag.
+            let lag = if details.is_free() { "committed lag" } else { "lag" };
+            for reader in &mut replica.readers {
+                if details.has(Detail::Lag) || details.has(Detail::Commits) {
+                    reader.metrics += &format!(" · {lag} {}", grouped(reader.lag));
+                } else {
+                    reader.metrics.clear();
+                }
             }
             // Outside of lessons, the bars appear only with a timestamp that retention does not expect.
             let is_unusual = replica

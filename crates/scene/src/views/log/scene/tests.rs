@@ -303,7 +303,7 @@ fn the_lag_of_a_group_is_left_out_unless_the_step_draws_it_and_does_not_ask() {
     let metrics = |scene: LogScene| scene.topics[1].replicas[0].readers[0].status();
     let drawing = |details| scene.clone().with_details(ShownDetails::Chosen(details));
     let lag = partitura_lesson::Details::NONE.with(Detail::Lag);
-    assert_eq!(metrics(drawing(lag)), "committed offset 7 · committed lag 1");
+    assert_eq!(metrics(drawing(lag)), "committed offset 7 · lag 1");
     assert_eq!(metrics(drawing(lag).without_answers()), "");
     assert_eq!(metrics(drawing(partitura_lesson::Details::NONE)), "");
 }
