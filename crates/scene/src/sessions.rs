@@ -42,6 +42,8 @@ impl Session {
             state: match view.active_controller {
                 _ if !broker.unfenced => SessionState::Over,
                 None => SessionState::Unwatched,
+                // No countdown could end in an election.
+                Some(_) if !world.controllers_have_majority() => SessionState::Unwatched,
                 Some(_) if is_late || !is_heard => SessionState::Expiring,
                 Some(_) => SessionState::Alive,
             },

@@ -35,6 +35,15 @@ impl World {
             .map(Controller::number)
     }
 
+    /// Whether more than half of the controllers run. Without them the metadata cannot change, even while the active
+    /// controller has not noticed that yet (KIP-595).
+    #[must_use]
+    pub fn controllers_have_majority(&self) -> bool {
+        let all = self.setup.controllers;
+        let running = (1..=all).filter(|number| self.is_running(NodeId::Controller(*number)));
+        2 * running.count() > usize::from(all)
+    }
+
     /// The authoritative controller: the active one, or else the one with the most committed metadata.
     pub(super) fn authority(&self) -> &Controller {
         let active = self.active_controller();

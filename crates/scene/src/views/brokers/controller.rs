@@ -75,10 +75,17 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
         .controllers
         .iter()
         .find(|one| Some(one.number) == view.active_controller);
+    let has_majority = sheet.world.controllers_have_majority();
     let (id, names, ink, subtitle) = match active {
         None => (
             "quorum-lost",
             ["No active controller", "No controller"],
+            Ink::Bad,
+            "no new leaders".to_owned(),
+        ),
+        Some(_) if !has_majority => (
+            "quorum-lost",
+            ["Controller without a majority", "No majority"],
             Ink::Bad,
             "no new leaders".to_owned(),
         ),
@@ -102,7 +109,7 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
     let subtitle = Some(line(0.65, Ink::Soft, &subtitle));
     let subtitle = subtitle.filter(|label| rect.h >= TWO_LINES_EMS * sheet.font && label.width() <= rect.w);
     let [name, short] = names.map(|name| line(if subtitle.is_some() { -0.65 } else { 0.0 }, ink, name).strong());
-    let mut shapes = symbols::card(rect, active.is_none(), None);
+    let mut shapes = symbols::card(rect, active.is_none() || !has_majority, None);
     shapes.extend([name.or(short, rect.w)].into_iter().chain(subtitle).map(Shape::Text));
     sheet.layer(id, shapes);
     sheet.keep_clear(rect);
