@@ -49,7 +49,7 @@ test("the stage has few controls, offers each remedy after its trouble, and give
   await expect(offered).toHaveText([
     "Add a consumer",
     "Salt it",
-    "Crash a second broker",
+    "Crash another",
     "Restart the broker",
     "Add retry topics",
     "Fix the bug",

@@ -118,10 +118,10 @@ impl Preset {
 
     /// The button's label in `run`.
     pub fn label(self, run: &Run) -> &'static str {
-        if self == Self::CrashLeader && !stopped_brokers(run.focus()).is_empty() {
-            "Crash a second broker"
-        } else {
-            self.name()
+        match (self, stopped_brokers(run.focus()).len()) {
+            (Self::CrashLeader, 1..) => "Crash another",
+            (Self::RestartBroker, 2..) => "Restart the brokers",
+            _ => self.name(),
         }
     }
 

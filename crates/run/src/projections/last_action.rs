@@ -167,19 +167,12 @@ impl BeforeAction {
         Self {
             consumers: focus.desired_consumers(),
             leaders: partitions.map(|(_, state)| state.leader).collect(),
-            had_majority: controllers_have_majority(focus),
+            had_majority: focus.controllers_have_majority(),
             was_salted: matches!(focus.key_rule(), KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }),
             hot_partition: hot.map(|route| route.partition),
             blocked: blocking.map(|record| (record.partition.index, record.offset)).collect(),
         }
     }
-}
-
-/// Whether more than half of the controllers run. Without them, the metadata cannot change (KIP-595).
-pub fn controllers_have_majority(focus: Focus) -> bool {
-    let all = focus.setup().controllers;
-    let running = (1..=all).filter(|number| focus.is_running(NodeId::Controller(*number)));
-    2 * running.count() > usize::from(all)
 }
 
 /// Whether `per_s` records a second with one key are more than the running owner of their partition can process.

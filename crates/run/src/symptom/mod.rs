@@ -269,6 +269,7 @@ fn without_count(kind: SymptomKind, sentence: &str) -> String {
         SymptomKind::RecordsLost => "Acknowledged records are lost".to_owned(),
         SymptomKind::SendsFail => "Records could not be sent".to_owned(),
         SymptomKind::SlowWrites => "Writes are slow".to_owned(),
+        SymptomKind::GroupStuck => "The group is still rebalancing".to_owned(),
         // In the headline of a lesson, `crashed` would read like an event of the open step.
         SymptomKind::BrokerDown => sentence.replace(" crashed", " is down"),
         // The other sentences have their details behind a colon.

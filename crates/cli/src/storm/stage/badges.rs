@@ -169,9 +169,7 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
                 .filter(|one| one.stalled || !focus.is_running(one.node));
             idle.count() as u64 >= count
         }
-        ("The group has been rebalancing for # s", [_]) => {
-            focus.history().is_some_and(|history| history.is_rebalancing())
-        }
+        ("The group is still rebalancing", []) => focus.history().is_some_and(|history| history.is_rebalancing()),
         // The check of the storm's own run counts these in the logs.
         ("A failed record is lost" | "# failed records are lost", _) => {
             focus.lost_in_retry() == numbers.first().copied().unwrap_or(1)

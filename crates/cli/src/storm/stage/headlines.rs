@@ -17,9 +17,24 @@ pub(super) fn holds(text: &str, evidence: &Evidence, focus: Focus) -> Option<boo
     if let Some(rest) = text.strip_prefix("You ") {
         return facts.of_any_command(rest);
     }
+    if let Some((words, [first, second])) = split_two_brokers(text) {
+        let of_one = |number| holds(&format!("Broker {number} {words}"), evidence, focus);
+        return Some(of_one(first)? && of_one(second)?);
+    }
     let commands = evidence.commands.iter().rev();
     let verdicts = Vec::from_iter(commands.filter_map(|command| facts.of_command(text, command.split().1)));
     verdicts.into_iter().max()
+}
+
+/// Turns a headline about two brokers into the words about each, and their numbers.
+fn split_two_brokers(text: &str) -> Option<(&'static str, [u64; 2])> {
+    let (words, numbers) = split_numbers(text);
+    let of_one = match &*words {
+        "Brokers # and # restart, and serve no clients yet" => "restarts, and serves no clients yet",
+        "Brokers # and # have restarted, and are back in the ISR" => "has restarted, and is back in the ISR",
+        _ => return None,
+    };
+    Some((of_one, numbers.try_into().ok()?))
 }
 
 struct Facts<'a> {
@@ -213,7 +228,7 @@ impl Facts<'_> {
         let (words, numbers) = split_numbers(rest);
         let is_true = match (&*words, &numbers[..]) {
             ("", []) | (", so its heartbeats stop", []) => true,
-            (", so writes wait until the controller notices", []) => {
+            (", so writes wait until a controller notices", []) => {
                 let waits = |id: PartitionId| {
                     let has_sends = evidence
                         .unacknowledged
@@ -272,7 +287,7 @@ impl Facts<'_> {
         let since = &self.evidence.since;
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
-            ("A poison pill is a record that always fails, and one is on its way", []) => {
+            ("A poison pill is on its way: a record that always fails", []) => {
                 let mut commands = self.evidence.commands.iter();
                 commands.any(|command| matches!(command.split().1, Command::Send { .. })) && since.poisoned.is_empty()
             }
@@ -323,7 +338,7 @@ impl Facts<'_> {
         let are_dead = |count: u64| dead_letters().is_none_or(|dead| dead == count);
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
-            ("The bug is fixed: no record is a poison pill any more", []) => true,
+            ("The bug that made poison pills fail is fixed", []) => true,
             ("The bug is fixed, but P# waits for the next attempt", &[index]) => {
                 evidence.is_blocked(focus, index as u16)
             }

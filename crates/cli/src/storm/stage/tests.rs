@@ -33,16 +33,23 @@ fn prelude(preset: Preset) -> &'static [(Preset, u64)] {
     }
 }
 
-/// Plays two buttons, with or without the prelude of the second. Returns whether the stage ever offers them in turn.
+/// Plays two buttons after the first prelude that leads to both. Returns whether there is one.
 fn play_pair(first: Preset, second: Preset, gap_us: Micros) -> Result<bool, String> {
-    let mut longer = prelude(first).to_vec();
-    longer.extend(
-        prelude(second)
-            .iter()
-            .filter(|(press, _)| prelude(first).iter().all(|(own, _)| own != press)),
-    );
-    for presses in [prelude(first), &longer] {
-        let mut session = after(presses);
+    let own = prelude(first);
+    let preludes = [
+        own.to_vec(),
+        [prelude(second), own].concat(),
+        // A dead letter outlasts its bug.
+        [prelude(Redrive), &[(FixBug, 1)], own].concat(),
+    ];
+    for presses in preludes {
+        let mut session = Session::open(FREE_MODE, 5 * SECOND)?;
+        for (preset, seconds) in presses {
+            if preset.is_offered(session.playback.run()) {
+                session.press(Intent::Try(preset))?;
+                session.watch(seconds * SECOND)?;
+            }
+        }
         if !first.is_offered(session.playback.run()) {
             continue;
         }
@@ -99,12 +106,20 @@ fn a_fix_is_named() {
 #[test]
 fn a_second_crash_ends_the_majority() {
     for gap in [2, 15] {
-        let line = after(&[(CrashLeader, gap), (CrashLeader, 15)]).line();
+        let mut session = after(&[(CrashLeader, gap), (CrashLeader, 15)]);
+        let line = session.line();
         assert_eq!(
             line.text,
             "Broker 1 crashed, so the controllers lost their majority, and P0 gets no new leader"
         );
         assert_eq!(line.badges[0].label, "Writes wait");
+
+        session.press(Intent::Try(RestartBroker)).unwrap();
+        session.watch(30 * SECOND).unwrap();
+        assert_eq!(
+            session.line().text,
+            "Brokers 1 and 3 have restarted, and are back in the ISR"
+        );
     }
 }
 
@@ -207,7 +222,7 @@ mod sweep {
         let problems = Vec::from_iter(results.iter().filter_map(|result| result.clone().err()));
         assert!(problems.is_empty(), "{}", problems.join("\n"));
 
-        // A button disappears once it has done its work, and a fix leaves nothing to retry.
+        // A button disappears once it has done its work. Retry topics need a bug, and a redrive needs retry topics.
         let mut never = Vec::from_iter(
             Preset::ALL
                 .into_iter()
@@ -227,9 +242,11 @@ mod sweep {
                 twice(Salt),
                 twice(RestartBroker),
                 twice(PoisonPill),
+                (RetryTopics, PoisonPill),
                 twice(RetryTopics),
                 (FixBug, RetryTopics),
                 twice(FixBug),
+                (Redrive, RetryTopics),
             ]
         );
     }

@@ -3,9 +3,9 @@
 use super::{Aftermath, Claim};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::command::ProcessFault;
-use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
+use partitura_engine::sim::Command;
 use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
-use partitura_run::projections::last_action::controllers_have_majority;
 use partitura_run::symptom::{Symptom, SymptomKind};
 
 /// A broker does not run.
@@ -72,7 +72,7 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
     if !after.action.before.had_majority {
         return Consequence::NoMajority;
     }
-    if !controllers_have_majority(focus) {
+    if !focus.controllers_have_majority() {
         let is_down = |leader: BrokerId| !focus.is_running(leader.into());
         let stuck = view.partitions.iter().find(|row| row.leader.is_none_or(is_down));
         return Consequence::MajorityLost {
@@ -120,7 +120,7 @@ impl Claim for OutageClaim {
         match self.consequence {
             Consequence::None => (Warn, cause),
             Consequence::Unnoticed => (Bad, format!("{cause}, so its heartbeats stop")),
-            Consequence::WritesWait => (Bad, format!("{cause}, so writes wait until the controller notices")),
+            Consequence::WritesWait => (Bad, format!("{cause}, so writes wait until a controller notices")),
             Consequence::NewLeader { partition, number } => {
                 (Warn, format!("{cause}, so broker {number} now leads P{partition}"))
             }
@@ -147,13 +147,14 @@ impl Claim for OutageClaim {
     }
 }
 
-/// A broker was started again.
+/// Brokers were started again.
 pub(super) struct RestartClaim {
-    /// The broker's number on the screen.
-    number: u32,
+    /// The numbers on the screen of those brokers that have made the least progress.
+    numbers: Vec<u32>,
     progress: Progress,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Progress {
     /// The broker has not registered yet, or is still fenced.
     Starting,
@@ -167,28 +168,37 @@ enum Progress {
 }
 
 impl RestartClaim {
-    /// Returns `None` unless the broker's process runs.
-    pub(super) fn new(after: &Aftermath, broker: BrokerId) -> Option<Self> {
-        if !after.focus.is_running(broker.into()) {
-            return None;
-        }
+    /// Returns `None` unless the action has started a broker that runs.
+    pub(super) fn new(after: &Aftermath) -> Option<Self> {
         let view = after.focus.view();
-        let state = view.brokers.iter().find(|one| one.id == broker)?;
-        let own = Vec::from_iter(view.partitions.iter().filter(|row| row.replicas.contains(&broker)));
-        let mut out_of_sync = own.iter().filter(|row| !row.isr.contains(&broker));
-        let progress = if state.is_starting || !state.unfenced {
-            Progress::Starting
-        } else if !own.is_empty() && out_of_sync.clone().count() == 0 {
-            Progress::InSync
-        } else if let Some(row) = out_of_sync.find(|row| has_missed_records(&view, row, broker)) {
-            Progress::Behind { partition: row.index }
-        } else {
-            Progress::Running
+        let is_started = |broker: &&BrokerView| {
+            let start = Command::Process {
+                node: broker.id.into(),
+                fault: ProcessFault::Start,
+            };
+            after.action.commands.contains(&start) && after.focus.is_running(broker.id.into())
         };
+        let started = view.brokers.iter().filter(is_started);
+        let least = started.clone().map(|broker| progress(&view, broker)).min()?;
+        let slowest = started.filter(|broker| progress(&view, broker) == least);
         Some(Self {
-            number: view.broker_ids.of(broker),
-            progress,
+            numbers: slowest.map(|broker| view.broker_ids.of(broker.id)).collect(),
+            progress: least,
         })
+    }
+}
+
+fn progress(view: &ClusterView, broker: &BrokerView) -> Progress {
+    let own = view.partitions.iter().filter(|row| row.replicas.contains(&broker.id));
+    let mut out_of_sync = own.clone().filter(|row| !row.isr.contains(&broker.id));
+    if broker.is_starting || !broker.unfenced {
+        Progress::Starting
+    } else if own.count() > 0 && out_of_sync.clone().count() == 0 {
+        Progress::InSync
+    } else if let Some(row) = out_of_sync.find(|row| has_missed_records(view, row, broker.id)) {
+        Progress::Behind { partition: row.index }
+    } else {
+        Progress::Running
     }
 }
 
@@ -203,6 +213,14 @@ fn has_missed_records(view: &ClusterView, partition: &PartitionView, broker: Bro
 
 impl Claim for RestartClaim {
     fn words(&self) -> (HeadlineTone, String) {
+        if let [first, second] = self.numbers[..] {
+            let both = format!("Brokers {first} and {second}");
+            match self.progress {
+                Progress::Starting => return (Plain, format!("{both} restart, and serve no clients yet")),
+                Progress::InSync => return (Good, format!("{both} have restarted, and are back in the ISR")),
+                Progress::Behind { .. } | Progress::Running => {}
+            }
+        }
         let (tone, progress) = match self.progress {
             Progress::Starting => (Plain, "restarts, and serves no clients yet".to_owned()),
             Progress::Behind { partition } => (
@@ -212,6 +230,6 @@ impl Claim for RestartClaim {
             Progress::Running => (Plain, "has restarted".to_owned()),
             Progress::InSync => (Good, "has restarted, and is back in the ISR".to_owned()),
         };
-        (tone, format!("Broker {} {progress}", self.number))
+        (tone, format!("Broker {} {progress}", self.numbers[0]))
     }
 }

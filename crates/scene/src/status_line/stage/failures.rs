@@ -131,10 +131,7 @@ fn unblocked(after: &Aftermath) -> Option<u16> {
 impl Claim for FailureClaim {
     fn words(&self) -> (HeadlineTone, String) {
         let (tone, text): (HeadlineTone, &str) = match *self {
-            Self::PillSent => (
-                Warn,
-                "A poison pill is a record that always fails, and one is on its way",
-            ),
+            Self::PillSent => (Warn, "A poison pill is on its way: a record that always fails"),
             Self::PillFailed => (Warn, "A poison pill has failed"),
             Self::PillBlocks { partition } => (
                 Bad,
@@ -154,7 +151,7 @@ impl Claim for FailureClaim {
                 };
                 (Plain, &format!("{cause}, so P{partition} continues"))
             }
-            Self::Fixed => (Good, "The bug is fixed: no record is a poison pill any more"),
+            Self::Fixed => (Good, "The bug that made poison pills fail is fixed"),
             Self::FixAwaitsAttempt { partition } => (
                 Plain,
                 &format!("The bug is fixed, but P{partition} waits for the next attempt"),

@@ -102,7 +102,7 @@ impl Aftermath<'_> {
                 node: NodeId::Broker(broker),
                 fault,
             } => match fault {
-                ProcessFault::Start => Box::new(RestartClaim::new(self, BrokerId(broker))?),
+                ProcessFault::Start => Box::new(RestartClaim::new(self)?),
                 _ => Box::new(OutageClaim::new(self, BrokerId(broker), fault)?),
             },
             Command::Poison(rules) if rules.is_empty() => Box::new(FailureClaim::fix(self)),
@@ -131,7 +131,12 @@ impl Aftermath<'_> {
 fn badges(symptoms: &Symptoms, claim: &dyn Claim) -> Vec<SymptomMark> {
     // A loss becomes a warning after a while, but stays worth a badge.
     let needs_badge = |one: &&Symptom| one.kind == SymptomKind::RecordsLost || one.is_fault() && !claim.covers(one);
-    let faults = Vec::from_iter(symptoms.iter().filter(needs_badge));
+    let faults = Vec::from_iter(
+        symptoms
+            .iter()
+            .filter(needs_badge)
+            .filter(|one| !repeats_another(one, symptoms)),
+    );
     let badge = |alike: &[&Symptom]| SymptomMark {
         label: match alike {
             [only] => only.without_count(),
@@ -145,4 +150,15 @@ fn badges(symptoms: &Symptoms, claim: &dyn Claim) -> Vec<SymptomMark> {
         .take(MAX_BADGES)
         .map(badge)
         .collect()
+}
+
+/// Whether a symptom only follows from a worse one. Its badge would take the place of another fault's.
+fn repeats_another(symptom: &Symptom, symptoms: &Symptoms) -> bool {
+    let cause = match symptom.kind {
+        SymptomKind::Unwritable => SymptomKind::RecordsWait,
+        SymptomKind::LagGrows => SymptomKind::PartitionBlocked,
+        _ => return false,
+    };
+    let has_cause = |index: &u16| symptoms.all_of_partition(*index).any(|other| other.kind == cause);
+    symptom.partitions.iter().any(has_cause)
 }

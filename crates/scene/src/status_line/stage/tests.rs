@@ -53,7 +53,7 @@ fn a_fault_that_stands_becomes_a_badge_and_no_election_is_announced() {
     let crash = after(&mut playback, Preset::CrashLeader, 4);
     assert_eq!(
         crash.text,
-        "Broker 3 crashed, so writes wait until the controller notices"
+        "Broker 3 crashed, so writes wait until a controller notices"
     );
     assert_eq!(crash.badges, []);
 
