@@ -49,8 +49,7 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     let each_us = Some(app.processing_us()).filter(|us| *us > 0)?;
     let workers = app.config().application.workers;
 
-    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy, unless it
-    // waits for a coordinator that is down.
+    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
     let is_behind = |partition: PartitionId, next: Offset| {
         let log = world.log_of(partition).filter(|log| log.end() > next + LONG_BACKLOG);
         let entry = log.and_then(|log| log.entries_from(next).next());
@@ -58,17 +57,15 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
         sent_us.is_some_and(|sent_us| sent_us + LONG_BACKLOG_US < world.now())
     };
     let owned = || app.consumer().owned();
-    if workers <= 1
-        && app.consumer().is_busy()
-        && !app.consumer().is_committing()
-        && owned().any(|own| own.has_position && is_behind(own.partition, own.processed))
-    {
-        return Some(1.0);
-    }
-
     // Until its first fetch is answered, a new owner is idle, and the partition's rate is that of the former owner.
     let fetched = owned().filter(|own| own.high_watermark > 0);
     let per_s: f64 = fetched.map(|own| rate_out(run, group, own.partition)).sum();
+    // A commit usually takes milliseconds. Without a coordinator it can take a minute, in which nothing is processed.
+    let is_stuck = app.consumer().is_committing() && per_s == 0.0;
+    let is_working = workers <= 1 && app.consumer().is_busy() && !is_stuck;
+    if is_working && owned().any(|own| own.has_position && is_behind(own.partition, own.processed)) {
+        return Some(1.0);
+    }
     Some((per_s * each_us as f64 / 1e6 / f64::from(workers)).min(1.0))
 }
 
