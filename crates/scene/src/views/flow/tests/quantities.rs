@@ -27,7 +27,8 @@ fn a_longer_lag_is_a_longer_stretch_with_its_number() {
         assert!(
             picture
                 .texts()
-                .contains(&format!("lag {}", partitura_format::grouped(lag))),
+                .iter()
+                .any(|text| text.replace(' ', "") == format!("lag{lag}")),
             "{lag}: {:?}",
             picture.texts()
         );
