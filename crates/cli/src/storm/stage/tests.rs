@@ -39,7 +39,9 @@ fn play_pair(first: Preset, second: Preset, gap_us: Micros) -> Result<bool, Stri
     let preludes = [
         own.to_vec(),
         [prelude(second), own].concat(),
+        [own, prelude(second)].concat(),
         // A dead letter outlasts its bug.
+        [own, &[(FixBug, 1)]].concat(),
         [prelude(Redrive), &[(FixBug, 1)], own].concat(),
     ];
     for presses in preludes {
