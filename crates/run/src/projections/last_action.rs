@@ -3,6 +3,7 @@
 use super::traffic::{RecordId, RouteKey};
 use crate::{Action, ActionOrigin, Run};
 use partitura_engine::apps::application::{ConsumerRole, Destination, WorkerOrder};
+use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, KeyId, Micros, NodeId, Offset, ShortMap};
 use partitura_engine::command::CommandFact;
@@ -117,7 +118,7 @@ impl LastAction {
                 why,
                 ..
             } => {
-                let role = focus.consumer_app(event.node.number()).map(|app| app.role());
+                let role = focus.consumer_app(event.node.number()).map(ConsumerApp::role);
                 if role == Some(ConsumerRole::DeadLetter) {
                     since.redriven += 1;
                     since.first_redriven.get_or_insert((subject, sequence));

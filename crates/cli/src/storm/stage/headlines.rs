@@ -2,7 +2,9 @@
 
 use super::evidence::{Evidence, broker_called, has_majority, leader, partitions};
 use super::sentence::split_numbers;
+use crate::storm::screen::read_backlogs;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
+use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
 use partitura_engine::base::{BrokerId, KeyId, NodeId, PartitionId};
 use partitura_engine::command::ProcessFault;
@@ -143,7 +145,7 @@ impl Facts<'_> {
     }
 
     /// The running application that owns a partition.
-    fn owner(&self, index: u16) -> Option<&partitura_engine::apps::consumer_app::ConsumerApp> {
+    fn owner(&self, index: u16) -> Option<&ConsumerApp> {
         let id = self.partition(index.into())?;
         let apps = self.focus.world().consumer_apps_of(self.focus.group().name());
         let mut running = apps.filter(|(number, _)| self.focus.is_running(NodeId::Consumer(*number)));
@@ -331,7 +333,7 @@ impl Facts<'_> {
     fn fix(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let dead_letters = || {
-            let backlogs = crate::storm::screen::read_backlogs(focus, &evidence.counts)?;
+            let backlogs = read_backlogs(focus, &evidence.counts)?;
             Some(backlogs.get(&ConsumerRole::DeadLetter).map_or(0, |dlq| dlq.waiting))
         };
         // Without a leader or a coordinator, no single log is the truth.
