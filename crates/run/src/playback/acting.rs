@@ -26,11 +26,13 @@ impl Playback {
         outcome
     }
 
-    /// Changes a setting: from now on if the run is continuous and can take it, or else as [`Run::set`] does.
+    /// Changes a setting: from now on if the run is continuous or on the stage, and can take it, or else as [`Run::set`] does.
     pub(super) fn change_setting(&mut self, setting: &'static Setting, value: &str) -> IntentOutcome {
         self.reach_moment();
         let has_past = self.now() > 0;
-        if has_past && self.run().is_continuous() && !self.is_comparing() && !setting.is_live() {
+        // The stage has no timeline on which a replay could be seen.
+        let keeps_past = self.run().is_continuous() || self.mode.is_stage();
+        if has_past && keeps_past && !self.is_comparing() && !setting.is_live() {
             self.problems.remove(setting.name);
             if setting.canonical(value) == Ok(self.run().value(setting)) {
                 return IntentOutcome::Done;
