@@ -60,6 +60,10 @@ impl KeyClaim {
         let KeyDistribution::Hot { percent } = after.focus.distribution() else {
             return None;
         };
+        // The distribution is one of subjects. With another rule, the hot one is no key.
+        if *after.focus.key_rule() != KeyRule::Subject {
+            return None;
+        }
         let since = &after.action.since;
         let mut routes = since.plain.iter();
         let majority = routes.find(|(_, records)| **records >= MIN_RECORDS && 2 * **records > since.sent);

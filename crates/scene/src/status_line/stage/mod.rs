@@ -91,7 +91,7 @@ impl Aftermath<'_> {
     /// Returns the claim about one command, if there is more to say than that it was executed.
     fn claim_of(&self, command: &Command) -> Option<Box<dyn Claim>> {
         Some(match command {
-            Command::Distribution(KeyDistribution::Hot { .. }) | Command::Rate(_) => Box::new(KeyClaim::hot_key(self)?),
+            Command::Distribution(KeyDistribution::Hot { .. }) => Box::new(KeyClaim::hot_key(self)?),
             Command::Key(KeyRule::Subject) => Box::new(KeyClaim::plain_keys(self)?),
             Command::Key(KeyRule::Salt { .. }) => Box::new(KeyClaim::salt(self)?),
             Command::Consumers(count) => Box::new(ConsumerClaim::new(self, *count)),
