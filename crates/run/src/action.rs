@@ -29,7 +29,9 @@ pub enum ActionOrigin {
     },
     /// The control of a lesson's step.
     Control,
-    /// A menu, a setting or the console. Also an action in a link that names no origin.
+    /// The menu entry *Kill it at the worst moment*, which has several commands.
+    WorstMoment,
+    /// Any other menu entry, a setting or the console. Also an action in a link that names no origin.
     Menu,
 }
 
@@ -51,19 +53,20 @@ impl ActionOrigin {
             Self::Button(preset) => Some(preset.id().to_owned()),
             Self::Answer { step, choice } => Some(format!("step-{}-answer-{}", step + 1, choice + 1)),
             Self::Control => Some("control".to_owned()),
+            Self::WorstMoment => Some("worst-moment".to_owned()),
             Self::Menu => None,
         }
     }
 
     /// Parses a [`Self::link_name`].
     pub(crate) fn from_link_name(name: &str) -> Result<Self, String> {
-        if name == "control" {
-            return Ok(Self::Control);
+        let buttons = Preset::ALL.map(Self::Button);
+        let mut named = buttons.into_iter().chain([Self::Control, Self::WorstMoment]);
+        if let Some(origin) = named.find(|origin| origin.link_name().as_deref() == Some(name)) {
+            return Ok(origin);
         }
-        if let Some(preset) = Preset::ALL.into_iter().find(|preset| preset.id() == name) {
-            return Ok(Self::Button(preset));
-        }
-        Self::answer(name).ok_or_else(|| "after the time, expected a button, an answer or control".to_owned())
+        Self::answer(name)
+            .ok_or_else(|| "after the time, expected the origin of the action, such as salt or control".to_owned())
     }
 
     fn answer(name: &str) -> Option<Self> {
@@ -86,6 +89,7 @@ mod tests {
         let others = [
             ActionOrigin::Answer { step: 1, choice: 0 },
             ActionOrigin::Control,
+            ActionOrigin::WorstMoment,
             ActionOrigin::Menu,
         ];
         for origin in Preset::ALL.map(ActionOrigin::Button).into_iter().chain(others) {

@@ -1,7 +1,8 @@
 //! The buttons of the free mode. Each is a few actions on the running system, so they add up, and a link can hold them.
 
 use crate::live_change::live_commands;
-use crate::{Action, Plan, Run};
+use crate::{Action, ActionOrigin, Plan, Run};
+use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
 use partitura_engine::base::{BrokerId, Limits, Micros};
 use partitura_engine::command::ProcessFault;
@@ -146,7 +147,11 @@ impl Preset {
             // A third crash would show nothing new.
             Self::CrashLeader => stopped_brokers(focus).len() < 2,
             Self::RestartBroker => !stopped_brokers(focus).is_empty(),
-            Self::PoisonPill => has_producers && !has_bug(),
+            Self::PoisonPill => {
+                // A pill ends a stream application for good, so no remedy on the stage could follow it.
+                let is_stream = focus.group().application.stream.operation != StreamOperation::None;
+                has_producers && focus.desired_consumers() > 0 && !is_stream && !has_bug()
+            }
             Self::RetryTopics => has_bug() && run.value(Setting::FAILURE_POLICY) != "retry-topics",
             Self::FixBug => has_bug(),
             Self::Redrive => focus.can_redrive(focus.group),
@@ -314,15 +319,19 @@ pub(crate) fn fault(broker: BrokerId, fault: ProcessFault) -> Command {
 
 impl Plan {
     /// Cuts `broker` off from the other brokers at `at_us`, and crashes it a little later. Without the cut, its
-    /// followers would have a record as soon as the producer has the response. Later actions are dropped.
+    /// followers would have a record as soon as the producer has the response. Later actions are dropped, and so is the rest of a lesson's script.
     pub(crate) fn crash_at_worst_moment(&mut self, broker: BrokerId, at_us: Micros) -> Result<(), String> {
         self.actions.retain(|action| action.at_us <= at_us);
+        if self.has_more_script(at_us) {
+            self.insert(self.actions.len(), Action::new(at_us, Command::HoldScript))?;
+        }
         for (at_us, command) in [
             (at_us, parse_action(&format!("cut:{broker}:b"))?),
             (at_us + CUT_OFF_US, fault(broker, ProcessFault::Crash)),
             (at_us + CUT_OFF_US, Command::Heal),
         ] {
-            self.insert(self.actions.len(), Action::new(at_us, command))?;
+            let origin = ActionOrigin::WorstMoment;
+            self.insert(self.actions.len(), Action { at_us, command, origin })?;
         }
         Ok(())
     }

@@ -223,7 +223,7 @@ impl Run {
         }
         let changes_no_value = self.has_value_of(&action.command);
         let is_same_press = |last: &LastAction| {
-            matches!(action.origin, ActionOrigin::Button(_))
+            matches!(action.origin, ActionOrigin::Button(_) | ActionOrigin::WorstMoment)
                 && (last.at_us, last.origin) == (action.at_us, action.origin)
         };
         let earlier = self.projections.last_action.take().filter(is_same_press);
