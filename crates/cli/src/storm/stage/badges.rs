@@ -5,6 +5,7 @@ use super::sentence::split_numbers;
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId, System};
 use partitura_engine::command::Region;
 use partitura_engine::sim::{Focus, ProcessState};
+use partitura_engine::trace::GroupHistory;
 use partitura_format::capitalised;
 
 /// A write that takes longer than this waits for more than `linger.ms` and a round trip.
@@ -169,7 +170,7 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
                 .filter(|one| one.stalled || !focus.is_running(one.node));
             idle.count() as u64 >= count
         }
-        ("The group is still rebalancing", []) => focus.history().is_some_and(|history| history.is_rebalancing()),
+        ("The group is still rebalancing", []) => focus.history().is_some_and(GroupHistory::is_rebalancing),
         // The check of the storm's own run counts these in the logs.
         ("A failed record is lost" | "# failed records are lost", _) => {
             focus.lost_in_retry() == numbers.first().copied().unwrap_or(1)

@@ -8,6 +8,7 @@ use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
 use partitura_engine::base::{BrokerId, KeyId, NodeId, PartitionId};
 use partitura_engine::command::ProcessFault;
+use partitura_engine::server::broker::Replica;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::Fact;
@@ -87,7 +88,7 @@ impl Facts<'_> {
             Command::Key(KeyRule::Subject) if text == "The salt is gone: records have their plain keys again" => {
                 Some(self.evidence.before.was_salted)
             }
-            Command::Key(KeyRule::Subject) | Command::Rate(_) => self.hot_key(text),
+            Command::Key(KeyRule::Subject) => self.hot_key(text),
             Command::Key(KeyRule::Salt { only, .. }) => self.salt(text, only.first()),
             Command::Consumers(count) => self.consumers(text, *count),
             Command::Group { group, consumers } if group == self.focus.group().name() => {
@@ -129,7 +130,8 @@ impl Facts<'_> {
         match (&*words, &numbers[..]) {
             ("The key KEY now gets # % of the records", &[share]) => {
                 let now = focus.distribution();
-                Some(matches!(now, KeyDistribution::Hot { percent } if u64::from(percent) == share))
+                let is_share = matches!(now, KeyDistribution::Hot { percent } if u64::from(percent) == share);
+                Some(is_share && *focus.key_rule() == KeyRule::Subject)
             }
             ("The key KEY is hot: most records go to P#", &[index]) => Some(is_hot_in(index)),
             ("P# falls behind, because it gets the hot key KEY", &[index]) => {
@@ -229,7 +231,7 @@ impl Facts<'_> {
         let has_lost_majority = evidence.before.had_majority && !has_majority(focus) && focus.setup().combined;
         let (words, numbers) = split_numbers(rest);
         let is_true = match (&*words, &numbers[..]) {
-            ("", []) | (", so its heartbeats stop", []) => true,
+            ("" | ", so its heartbeats stop", []) => true,
             (", so writes wait until a controller notices", []) => {
                 let waits = |id: PartitionId| {
                     let has_sends = evidence
@@ -270,7 +272,7 @@ impl Facts<'_> {
         let is_true = match (&*words, &numbers[..]) {
             ("restarts, and serves no clients yet", []) => {
                 // The metadata can still have the registration from before the restart.
-                let serves = |id| focus.replica_at(broker, id).is_some_and(|replica| replica.is_leader());
+                let serves = |id| focus.replica_at(broker, id).is_some_and(Replica::is_leader);
                 let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
                 is_fenced || !own().any(serves)
             }

@@ -17,6 +17,7 @@ pub(super) use random::play;
 use evidence::Evidence;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
+use partitura_engine::sim::Command;
 use partitura_invariants::Coverage;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
@@ -50,24 +51,20 @@ impl Session {
             evidence: Evidence::default(),
             coverage: Coverage::default(),
         };
-        for action in &link.actions {
-            session.advance_to(action.at_us - 1);
-            session.evidence.before_action(session.playback.run().focus());
-            session.advance_to(action.at_us);
-            session.evidence.commands = vec![action.command.clone()];
-        }
         session.advance_to(at_us);
         Ok(session)
     }
 
     /// Presses a button or a menu entry that the stage offers. A button must then work.
     fn press(&mut self, intent: Intent) -> Result<(), String> {
+        let name = format!("{intent:?}");
         let is_button = matches!(intent, Intent::Try(_));
-        let earlier = self.playback.run().plan().actions.len();
+        let earlier = self.commands_now().len();
         let without_effect = self.playback.run().world().actions_without_effect();
         let mut evidence = self.evidence.clone();
         // Two presses of one button in the same microsecond are one action.
-        let last = self.playback.run().plan().actions.last();
+        let mut actions = self.playback.run().plan().actions.iter();
+        let last = actions.rfind(|action| action.at_us <= self.now());
         let is_repeat = last.is_some_and(|last| {
             let is_same_button = matches!(intent, Intent::Try(preset) if last.origin == ActionOrigin::Button(preset));
             is_same_button && last.at_us == self.now()
@@ -76,18 +73,16 @@ impl Session {
             evidence.before_action(self.playback.run().focus());
         }
 
-        let outcome = self.playback.execute(intent.clone());
+        let outcome = self.playback.execute(intent);
+        self.finish_seek();
         let run = self.playback.run();
         let is_refused = matches!(outcome, IntentOutcome::Refused(_));
         if is_button && (is_refused || run.world().actions_without_effect() > without_effect) {
             let why = run.world().last_not_done().map(|failed| &failed.why);
-            return Err(self.located(&format!(
-                "{intent:?} is offered, but does not work ({outcome:?}, {why:?})"
-            )));
+            return Err(self.located(&format!("{name} is offered, but does not work ({outcome:?}, {why:?})")));
         }
         if !is_refused {
-            let actions = run.plan().actions[earlier..].iter();
-            evidence.commands = actions.map(|action| action.command.clone()).collect();
+            evidence.commands = self.commands_now().split_off(earlier);
             evidence.catch_up(run.focus());
             self.evidence = evidence;
         }
@@ -108,13 +103,37 @@ impl Session {
         self.playback.run().now()
     }
 
+    /// The commands of the plan's actions at this moment.
+    fn commands_now(&self) -> Vec<Command> {
+        let actions = self.playback.run().plan().actions.iter();
+        let due = actions.filter(|action| action.at_us == self.now());
+        due.map(|action| action.command.clone()).collect()
+    }
+
+    /// Plays on. The plan can have actions on the way: those of a link, or the later ones of a menu entry.
     fn advance_to(&mut self, end_us: Micros) {
         while self.now() < end_us {
-            self.playback.execute(Intent::GoTo(end_us.min(self.now() + STEP_US)));
-            while self.playback.seek().is_some() {
-                self.playback.frame(0, || true);
+            let mut times = self.playback.run().plan().actions.iter().map(|action| action.at_us);
+            let action_us = times.find(|at_us| *at_us > self.now()).unwrap_or(Micros::MAX);
+            if action_us == self.now() + 1 {
+                self.evidence.before_action(self.playback.run().focus());
+                self.go_to(action_us);
+                self.evidence.commands = self.commands_now();
+            } else {
+                self.go_to(end_us.min(self.now() + STEP_US).min(action_us - 1));
             }
-            self.evidence.catch_up(self.playback.run().focus());
+        }
+    }
+
+    fn go_to(&mut self, at_us: Micros) {
+        self.playback.execute(Intent::GoTo(at_us));
+        self.finish_seek();
+        self.evidence.catch_up(self.playback.run().focus());
+    }
+
+    fn finish_seek(&mut self) {
+        while self.playback.seek().is_some() {
+            self.playback.frame(0, || true);
         }
     }
 

@@ -2,11 +2,13 @@
 
 use super::Session;
 use partitura_engine::base::{Micros, Random};
+use partitura_engine::setup::Setting;
 use partitura_invariants::Coverage;
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::Run;
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
+use partitura_run::live_change::live_commands;
 use partitura_run::preset::Preset;
 use partitura_scene::menu::{MenuAction, menu_of, more};
 use partitura_scene::target::Target;
@@ -68,8 +70,8 @@ fn menu_entries(run: &Run) -> Vec<Intent> {
         for entry in menu.entries.into_iter().filter(|entry| entry.refused.is_none()) {
             match entry.does {
                 MenuAction::Act(command) => intents.push(Intent::Act(command)),
-                // In a lesson, a setting starts a new run.
-                MenuAction::Set(setting, value) if run.is_continuous() && run.value(setting) != value => {
+                MenuAction::CrashAtWorstMoment(broker) => intents.push(Intent::CrashAtWorstMoment(broker)),
+                MenuAction::Set(setting, value) if is_action(run, setting, value) => {
                     intents.push(Intent::Set(setting, value.to_owned()));
                 }
                 MenuAction::More(submenu) => menus.extend(more(submenu, &view, focus)),
@@ -78,4 +80,10 @@ fn menu_entries(run: &Run) -> Vec<Intent> {
         }
     }
     intents
+}
+
+/// Whether setting this value is an action. Otherwise it does nothing, or starts a new run.
+fn is_action(run: &Run, setting: &'static Setting, value: &str) -> bool {
+    let commands = live_commands(run.focus(), &[(setting, value)]);
+    run.now() > 0 && run.value(setting) != value && commands.is_ok_and(|commands| commands.is_some())
 }

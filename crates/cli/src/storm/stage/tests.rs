@@ -1,8 +1,8 @@
 //! Presses each pair of buttons, opens old links, and shows that the check rejects false sentences.
 
 use super::{Session, play};
-use partitura_engine::base::Micros;
-use partitura_engine::setup::parse_action;
+use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::setup::{Setting, parse_action};
 use partitura_lesson::ViewId;
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
@@ -149,6 +149,11 @@ fn an_old_link_gets_the_headline_of_its_arguments() {
             "The consumers are redeployed with retry topics and a DLQ",
         ),
         (
+            "@5=key:none;@6=keys:hot:80",
+            "You changed the key distribution",
+            "The key anna now gets 80 % of the records",
+        ),
+        (
             "@6=consumers:3",
             "You set the number of consumers to 3, but it was so already",
             "A consumer is added, for 3 in all",
@@ -168,6 +173,28 @@ fn an_old_link_gets_the_headline_of_its_arguments() {
 }
 
 #[test]
+fn a_crash_at_the_worst_moment_is_one_action_and_holds_the_script() {
+    let mut session = Session::open("v1;scenario=broker-dies", 3 * SECOND).unwrap();
+    session.press(Intent::CrashAtWorstMoment(BrokerId(2))).unwrap();
+    session.watch(15 * SECOND).unwrap();
+    let line = session.line();
+    assert!(line.text.starts_with("Broker 2 crashed, so"), "{line:?}");
+    assert_eq!(line.badges, []);
+}
+
+#[test]
+fn a_failure_policy_acts_from_now_on_in_a_lesson_too() {
+    let mut session = Session::open("v1;scenario=hot-partition", 5 * SECOND).unwrap();
+    session
+        .press(Intent::Set(Setting::FAILURE_POLICY, "skip".to_owned()))
+        .unwrap();
+    assert_eq!(
+        session.line().text,
+        "You redeployed the consumers with error handling: skip"
+    );
+}
+
+#[test]
 fn a_menu_leaves_the_view_as_it_is() {
     let mut session = after(&[(CrashLeader, 12)]);
     session.press(Intent::Act(parse_action("pause:b1").unwrap())).unwrap();
@@ -182,6 +209,14 @@ fn a_button_that_needs_an_impossible_redeployment_is_not_offered() {
     assert!(!offers(&session, RetryTopics));
     let session = Session::open("v1;scenario=rebuild-state;step=1", 10 * SECOND).unwrap();
     assert!(!offers(&session, HotKey));
+}
+
+#[test]
+fn a_poison_pill_is_offered_only_to_consumers_that_can_get_over_it() {
+    for lesson in ["tiered-storage", "clicks-per-minute"] {
+        let session = Session::open(&format!("v1;scenario={lesson};step=1"), 5 * SECOND).unwrap();
+        assert!(!PoisonPill.is_offered(session.playback.run()), "{lesson}");
+    }
 }
 
 #[test]
