@@ -5,13 +5,13 @@ mod stage;
 
 use crate::symptom_marks::SymptomMark;
 use partitura_board::Board;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::sim::Command;
 use partitura_lesson::{IntendedSymptom, ViewId};
 use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::playback::Playback;
 use partitura_run::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
-use partitura_run::{Action, Side};
+use partitura_run::{Action, Run, Side};
 
 /// How long an event with a lasting effect is still shown, outside lesson mode, if it happened before the current step.
 const LASTING_US: Micros = 15_000_000;
@@ -102,7 +102,23 @@ impl StatusLine {
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
         // A group that was ready a moment ago would contradict a symptom of its consumers.
         let beside = beside.filter(|_| symptom.kind.area() != SymptomArea::Reading);
-        Some(Self::from_symptom(symptom, symptoms, beside))
+        Some(Self::from_symptom(symptom, symptoms, beside).with_group_name(run, symptom))
+    }
+
+    /// Names the consumer group of a symptom while the picture shows a share group, whose members have numbers, too.
+    fn with_group_name(self, run: &Run, symptom: &Symptom) -> Self {
+        let focus = run.focus();
+        let mut share_groups = focus.topic().share_groups.iter();
+        let shows_share_group = share_groups.any(|group| Some(&group.name) == run.selection().group.as_ref());
+        let is_of_consumers =
+            symptom.is_of_group || symptom.nodes.iter().any(|node| matches!(node, NodeId::Consumer(_)));
+        if !shows_share_group || !is_of_consumers {
+            return self;
+        }
+        Self {
+            text: format!("{} (group {})", self.text, focus.group().name()),
+            ..self
+        }
     }
 
     /// Reports the worst symptom of a wrong answer, or else names the answer. Good news would seem to confirm it.

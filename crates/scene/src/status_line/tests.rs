@@ -216,3 +216,14 @@ fn a_share_group_that_is_stuck_or_loses_dead_letters_is_not_healthy() {
     assert_eq!(free(&rejects, 19).text, "A record is given up: it goes to the DLQ");
     assert!(free(&rejects, 22).text.starts_with("A share group has lost "));
 }
+
+#[test]
+fn beside_a_share_group_it_names_the_consumer_group() {
+    let mut playback = open("v1;scenario=queue-or-stream", None, Some(15_000_000));
+    playback.execute(Intent::Show(playback.run().with_group("pickers".to_owned())));
+    arrive(&mut playback);
+    assert_eq!(
+        line(&playback).unwrap().text,
+        "Consumer 2 crashed: P1 waits (group shipping)"
+    );
+}
