@@ -101,6 +101,13 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
         }
     };
 
+    // On a phone, the card has space for about ten letters.
+    let shortest = match (has_majority, active) {
+        (false, _) => "No quorum",
+        (true, None) => "Election",
+        (true, Some(_)) => "Controller",
+    };
+
     let line = |down: f64, ink: Ink, text: &str| {
         sheet
             .text(rect.centre().x, rect.centre().y + down * sheet.font, ink, text)
@@ -108,9 +115,15 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
     };
     let subtitle = Some(line(0.65, Ink::Soft, &subtitle));
     let subtitle = subtitle.filter(|label| rect.h >= TWO_LINES_EMS * sheet.font && label.width() <= rect.w);
-    let [name, short] = names.map(|name| line(if subtitle.is_some() { -0.65 } else { 0.0 }, ink, name).strong());
+    let [name, short, shortest] = [names[0], names[1], shortest]
+        .map(|name| line(if subtitle.is_some() { -0.65 } else { 0.0 }, ink, name).strong());
     let mut shapes = symbols::card(rect, active.is_none() || !has_majority, None);
-    shapes.extend([name.or(short, rect.w)].into_iter().chain(subtitle).map(Shape::Text));
+    shapes.extend(
+        [name.or(short.or(shortest, rect.w), rect.w)]
+            .into_iter()
+            .chain(subtitle)
+            .map(Shape::Text),
+    );
     sheet.layer(id, shapes);
     sheet.keep_clear(rect);
 }
