@@ -107,6 +107,7 @@ test("on a phone, the keyboard leads from the DLQ to the attempts of a dead lett
   await id(page, "dead-letters").press("Enter");
   await page.getByRole("menuitem", { name: /#\d+/ }).press("Enter");
   await expect(id(page, "attempt")).toHaveCount(3);
+  await expect(id(page, "attempt").first().getByText("PoisonRecord")).toBeInViewport({ ratio: 1 });
   await expect(id(page, "redrive-this")).toBeInViewport({ ratio: 1 });
   await expectNothingSticksOut(page);
 

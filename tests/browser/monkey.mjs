@@ -264,7 +264,7 @@ const ACTIONS = [
       });
       if (!thing) return click("[data-testid=view-flow]");
       await draw(page, 1);
-      return [thing, await click("[role^=menuitem], .attempts button")].filter(Boolean).join(", ");
+      return [thing, await click("[role^=menuitem], .record-attempts button")].filter(Boolean).join(", ");
     },
   ],
   [12, useControl],

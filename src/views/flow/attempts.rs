@@ -52,7 +52,7 @@ pub(super) fn AttemptList(AttemptListProps { side, name }: &AttemptListProps) ->
     let label = format!("Attempts of {}", name.label());
     let rows: Vec<TableRow> = record.attempts.iter().map(row).collect();
     html! {
-        <section class="attempts" tabindex="0" role="group" aria-label={label} data-testid="attempts" {onkeydown}>
+        <section class="record-attempts" tabindex="0" role="group" aria-label={label} data-testid="attempts" {onkeydown}>
             <header>
                 <h2>{ name.label() }</h2>
                 { redrive }

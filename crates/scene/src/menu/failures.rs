@@ -5,7 +5,6 @@ use crate::destination::Destination;
 use partitura_engine::observe::FailedView;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Focus};
-use partitura_format::counted;
 use partitura_run::RecordName;
 
 /// The maximum number of dead letters in a menu.
@@ -61,8 +60,11 @@ fn dead_letter_entry(letter: &FailedView, world: Focus) -> Entry {
         subject: world.dictionary().key_text(letter.subject).to_string(),
         sequence: letter.sequence,
     };
-    let note = format!("Lists its {}.", counted(letter.headers.attempt.into(), "attempt"));
-    entry(name.label(), note, MenuAction::OpenView(Destination::Record(name)))
+    entry(
+        name.label(),
+        "Lists its attempts.",
+        MenuAction::OpenView(Destination::Record(name)),
+    )
 }
 
 /// Returns the entry that leads to [`policy_menu`].

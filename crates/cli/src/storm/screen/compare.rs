@@ -258,8 +258,12 @@ impl Comparison {
             let list = moment.attempts(id);
             let is_in_dlq = matches!(list.state, RecordState::DeadLetter { .. } | RecordState::BeingRedriven);
             self.equal("attempts: dead letters in the DLQ", is_in_dlq.into(), 1);
-            if tries_each_topic && let RecordState::DeadLetter { attempts, .. } = list.state {
-                self.within("attempts: count of a dead letter", attempts.into(), expected.clone());
+            if tries_each_topic && let Some((ConsumerRole::DeadLetter, letter)) = moment.focus.retry_logs().find(id) {
+                self.within(
+                    "attempts: header of a dead letter",
+                    letter.headers.attempt.into(),
+                    expected.clone(),
+                );
             }
             self.failed_attempts(moment, id, &list);
         }

@@ -64,11 +64,10 @@ pub enum RecordState {
         topic: String,
         due_in_us: Micros,
     },
-    /// `partition` and `offset` are those in the DLQ. `attempts` is from the record's header.
+    /// `partition` and `offset` are those in the DLQ.
     DeadLetter {
         partition: u16,
         offset: Offset,
-        attempts: u32,
     },
     BeingRedriven,
     Lost,
@@ -133,7 +132,6 @@ impl RecordState {
             (Some((ConsumerRole::DeadLetter, letter)), _) => Some(Self::DeadLetter {
                 partition: letter.partition,
                 offset: letter.offset,
-                attempts: letter.headers.attempt,
             }),
             (_, Some(blockage)) => Some(Self::Blocking(blockage)),
             (Some((role, waiting)), None) => Some(Self::InRetryTopic {
@@ -160,7 +158,7 @@ impl RecordState {
     /// Returns the command that redrives the record, if it is a dead letter.
     pub fn redrive(&self) -> Option<Command> {
         match *self {
-            Self::DeadLetter { partition, offset, .. } => Some(Command::Redrive(Some((partition, offset)))),
+            Self::DeadLetter { partition, offset } => Some(Command::Redrive(Some((partition, offset)))),
             _ => None,
         }
     }
@@ -180,9 +178,7 @@ impl fmt::Display for RecordState {
             Self::InRetryTopic { topic, due_in_us } => {
                 write!(f, "It waits in {topic}, and is due in {}.", seconds_down(*due_in_us))
             }
-            Self::DeadLetter { attempts, .. } => {
-                write!(f, "It is in the DLQ, after {}.", counted((*attempts).into(), "attempt"))
-            }
+            Self::DeadLetter { .. } => f.write_str("It is in the DLQ."),
             Self::BeingRedriven => f.write_str("It is being redriven."),
             Self::Lost => f.write_str("It is lost: the group will never get it again."),
             Self::Processed => f.write_str("It was processed."),
@@ -249,7 +245,7 @@ mod tests {
             ["", "-retry-1", "-retry-2"].map(|suffix| (format!("{topic}{suffix}"), "PoisonRecord"))
         );
         assert!(record.attempts[1].at_us >= record.attempts[0].at_us + SECOND / 2);
-        assert_eq!(record.state.to_string(), "It is in the DLQ, after 3 attempts.");
+        assert_eq!(record.state.to_string(), "It is in the DLQ.");
 
         let mut run = Run::open(playback.run().plan().clone()).unwrap();
         run.advance_to(10 * SECOND, || true);
