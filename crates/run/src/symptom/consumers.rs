@@ -3,7 +3,7 @@
 use super::{Observed, Severity, Symptom, SymptomKind, partitions_with, process_symptom, records_wait};
 use crate::projections::watch::LagTrend;
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::observe::{BrokerView, ConsumerView, GroupView};
+use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, GroupView};
 use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::{GroupHistory, SpanEnd};
 
@@ -14,6 +14,9 @@ const REBALANCE_US: Micros = 6_000_000;
 /// The longest normal duration of a rebalance with KIP-848. Each step waits for a heartbeat, and heartbeats are less
 /// frequent.
 const RECONCILE_US: Micros = 16_000_000;
+
+/// The smallest lag that counts as growing. After a truncation, the trend can be that of records that are gone.
+const MIN_GROWING_LAG: u64 = 5;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let view = observed.view;
@@ -115,7 +118,8 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
     let free = (0..)
         .zip(freed_us)
         .filter_map(|(index, at)| Some((index, view.now_us.saturating_sub(at?))));
-    let (partitions, lasted): (Vec<u16>, Vec<Micros>) = free.filter(|(_, us)| *us >= HANDOVER_US).unzip();
+    let free = free.filter(|(index, us)| *us >= HANDOVER_US && !is_still_read(view, *index));
+    let (partitions, lasted): (Vec<u16>, Vec<Micros>) = free.unzip();
     let longest_us = lasted.into_iter().max()?;
     let records = unprocessed(observed, &partitions);
     let runs = |consumer: &ConsumerView| *consumer.group == *view.group.id && consumer.process == ProcessState::Running;
@@ -139,6 +143,19 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
     Some(symptom.in_partitions(partitions).in_group().with_size(records))
 }
 
+/// Whether a running consumer has the partition, and the coordinator agrees. A coordinator that is cut off removes
+/// members, too, but its successor knows nothing of that.
+fn is_still_read(view: &ClusterView, index: u16) -> bool {
+    let is_member = |consumer: &ConsumerView| {
+        let mut members = view.group.member_list.iter();
+        members.any(|member| member.consumer == consumer.node.number())
+    };
+    view.consumers.iter().any(|consumer| {
+        let has_it = consumer.owned.iter().any(|owned| owned.partition == index);
+        has_it && consumer.process == ProcessState::Running && is_member(consumer)
+    })
+}
+
 fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
     let Some(topic) = observed.world.topic_id() else { return };
     let view = observed.view;
@@ -150,6 +167,7 @@ fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
         let (kind, severity, verb) = match trend {
             // A truncation or a reset has taken the backlog away.
             _ if records == 0 => continue,
+            Some(LagTrend::Grows) if records < MIN_GROWING_LAG => continue,
             None => continue,
             Some(LagTrend::Grows) => (SymptomKind::LagGrows, Severity::Fault, "falls behind"),
             Some(LagTrend::Stays) => (SymptomKind::LagStays, Severity::Warning, "stays behind"),

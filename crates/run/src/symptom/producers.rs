@@ -11,6 +11,9 @@ use std::collections::BTreeSet;
 /// The longest time for which a partition is unavailable during a clean leader handover.
 const HANDOVER_US: Micros = 100_000;
 
+/// A partition that has acknowledged a write within this time can be written.
+const RECENT_ACK_US: Micros = 500_000;
+
 /// What records in a producer wait for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Awaited {
@@ -60,6 +63,12 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
             slow.push(partition.index);
             slowest_us = took_us.max(slowest_us);
         }
+        // A leader that has not heard of its successor still acknowledges writes.
+        let has_acks = |since_us: Micros| {
+            let recently_us = (since_us + usual_us).max(view.now_us.saturating_sub(RECENT_ACK_US));
+            lanes.iter().any(|lane| lane.acknowledged_us() > recently_us)
+        };
+        let is_out = is_out && !partition.unavailable_since_us.is_some_and(has_acks);
         if (is_out || is_astray) && !partition.offline {
             unwritable.push(partition.index);
         }
