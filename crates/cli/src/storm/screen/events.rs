@@ -171,6 +171,8 @@ impl EventCounts {
         let is_at =
             |record: &FailingRecord, partition, offset| record.partition == partition && record.offset == offset;
         match event.fact {
+            // The thread finishes a poll from before a rebalance. The partition's new owner does not wait for that.
+            Fact::AttemptFailed { partition, .. } if !has_workers && self.revoked.contains(&(node, partition)) => {}
             Fact::AttemptFailed {
                 partition,
                 offset,

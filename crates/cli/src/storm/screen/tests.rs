@@ -98,6 +98,11 @@ fn a_rejected_write_does_not_count_as_written() {
 }
 
 #[test]
+fn a_retry_after_a_revocation_blocks_nothing() {
+    assert_matches("retry-after-a-revocation", "Result: in the DLQ");
+}
+
+#[test]
 fn a_dead_letter_below_an_old_reset_counts() {
     assert_matches("dlq-restarts-below-a-reset", "Result: in the DLQ");
 }

@@ -181,7 +181,12 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
                 .side_roles()
                 .into_iter()
                 .map(|role| focus.group().name_for(role));
-            groups.any(|group| !focus.consumers_of(&group).any(|(number, _)| is_running(number)))
+            groups.any(|group| {
+                // A consumer reads only once it knows where to start.
+                let mut running = focus.consumers_of(&group).filter(|(number, _)| is_running(*number));
+                !running
+                    .any(|(_, consumer)| consumer.owned().len() > 0 && consumer.owned().all(|owned| owned.has_position))
+            })
         }
         _ if words.ends_with(" cannot authenticate") || words.contains("he user ") => evidence.has_refused_clients,
         _ if words.contains(", and blocks ") => !focus.failed_retry_writes().is_empty(),

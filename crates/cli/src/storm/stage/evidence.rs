@@ -37,6 +37,8 @@ pub(super) struct Evidence {
     pub(super) processed_us: BTreeMap<u16, Micros>,
     /// The consumer that last got a position in each partition. A former owner can believe that it still has one.
     readers: BTreeMap<PartitionId, NodeId>,
+    /// The committed offsets that a coordinator had last. They still hold while the group has none.
+    commits: BTreeMap<PartitionId, Option<Offset>>,
     /// The partition to which each subject last went with its plain key.
     pub(super) homes: BTreeMap<KeyId, u16>,
 }
@@ -101,6 +103,11 @@ impl Evidence {
                 && let Some(app) = focus.consumer_app(number)
             {
                 self.count_read(event, app.role(), focus);
+            }
+        }
+        for id in partitions(focus) {
+            if let Some(committed) = focus.committed_offset(focus.group().name(), id) {
+                self.commits.insert(id, committed);
             }
         }
         self.lags.retain(|(at_us, _)| at_us + TREND_US >= focus.now());
@@ -204,7 +211,7 @@ impl Evidence {
         let lag = |id: PartitionId| {
             let replicas = focus.brokers().filter_map(|broker| broker.replica(id));
             let high_watermark = replicas.map(|replica| replica.high_watermark).max().unwrap_or(0);
-            let committed = focus.committed_offset(focus.group().name(), id).flatten();
+            let committed = self.commits.get(&id).copied().flatten();
             // A group without a commit has all records ahead of it.
             high_watermark.saturating_sub(self.position(focus, id).or(committed).unwrap_or(0))
         };

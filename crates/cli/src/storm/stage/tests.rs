@@ -238,6 +238,27 @@ fn a_badge_is_true_of_the_very_partition_that_it_names() {
 }
 
 #[test]
+fn a_deposed_leader_or_coordinator_causes_no_false_badge() {
+    let cases = [
+        // The old leader acknowledges writes, while its successor is down.
+        (
+            "network-cut;@17.5=hold-script;@17.6=add-broker;@19.6=rolling-restart;@25.8=crash:b2;@25.9=crash:b3",
+            25,
+        ),
+        // The old coordinator removes members that the new one keeps.
+        (
+            "before-or-after;@23.1=hold-script;@23.2=consumers:3;@24.2=cut:b3:all;@24.4=consumers:4",
+            32,
+        ),
+    ];
+    for (link, second) in cases {
+        let mut session = Session::open(&format!("v1;scenario={link}"), second * SECOND).unwrap();
+        session.watch(5 * SECOND).unwrap();
+        assert!(session.coverage["stage: badges"].applied > 0, "{link}");
+    }
+}
+
+#[test]
 fn random_presses_show_only_true_sentences() {
     assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
 }
