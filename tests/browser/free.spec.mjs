@@ -50,7 +50,9 @@ test("a click crashes the leader, and the link replays the run", smoke, async ({
 
 test("a design that falls behind says why, and Result offers what helps", async ({ page }) => {
   await open(page, `${EMPTY};rate=100;keys=hot:60;processing.ms=40;room=system;at=10`);
-  await expect(id(page, "caption")).toHaveText(/^This design falls behind: anna sends \d+ a second to .* handles 25$/);
+  await expect(id(page, "caption")).toHaveText(
+    /^This design falls behind: anna is hot\. P1 gets \d+ a second, and 25 are/,
+  );
   await page.getByRole("tab", { name: "Result" }).click();
   await expect(id(page, "behind")).toContainText("Salt the key");
   await expect(id(page, "ledger-unprocessed")).toHaveClass(/\bbad\b/);

@@ -9,12 +9,13 @@ const CUT = `${RUN};at=42;@18=cut:b1:all`;
 // The views with tables show a symptom in HTML. `crates/scene/src/symptom_marks` tests all views with all faults.
 test("the headline and a badge say that records wait for a leader that is cut off", async ({ page }) => {
   const sentence = "393 records wait for broker 1";
-  await open(page, `${CUT};room=log`);
+  await open(page, `${CUT};room=groups`);
   await expect(id(page, "caption").locator("strong")).toHaveText(sentence);
   await expect(id(page, "caption")).toHaveClass(/\bbad\b/);
   await expect(id(page, "trouble-summary")).toContainText(sentence);
   const faults = page.locator("main :is(.symptom-badge.bad, [data-testid=trouble-bad])").filter({ visible: true });
   await expect(faults.first()).toBeInViewport();
+  await expect(faults.first()).toContainText("393 wait in producers");
 });
 
 test("after an action with the mouse in a picture, the shortcuts work", async ({ page }) => {
