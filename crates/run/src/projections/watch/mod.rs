@@ -193,6 +193,11 @@ impl SymptomWatch {
                 .push(Backlog::new(group, event.at, usual_read_us(world, group)));
         }
         if let Some(backlog) = watched.backlogs.iter_mut().find(|backlog| is_own(backlog)) {
+            // A former owner can still be at its last poll, far behind the new one.
+            let is_former_owner = backlog.consumer != 0 && backlog.consumer != event.node.number();
+            if is_former_owner && !matches!(event.fact, Fact::PositionSet { .. }) {
+                return;
+            }
             // Workers pass a record that is stuck, so their last offset says nothing about the backlog.
             let position = match finished {
                 Some(change) if application.workers > 1 => backlog
