@@ -115,7 +115,13 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
     let down = brokers().filter(|node| !focus.is_running(*node)).count() as u64;
     Some(match (words, numbers) {
         ("The cluster is down", []) => down == brokers().count() as u64,
-        ("# brokers are down", &[count]) => count == down,
+        ("# brokers are down", &[count]) => {
+            // A broker that was stopped, removed or only just added has not failed.
+            use ProcessState::{Crashed, DiskLost, Paused, PoweredOff};
+            let has_failed =
+                |node: &NodeId| matches!(focus.process_state(*node), Crashed | DiskLost | Paused | PoweredOff);
+            count == brokers().filter(has_failed).count() as u64
+        }
         ("# brokers are cut off", &[count]) => {
             brokers().filter(|node| is_at_a_cut(focus, *node)).count() as u64 >= count
         }

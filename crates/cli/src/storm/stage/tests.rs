@@ -259,6 +259,13 @@ fn a_deposed_leader_or_coordinator_causes_no_false_badge() {
 }
 
 #[test]
+fn a_former_owner_does_not_make_a_partition_fall_behind() {
+    let actions = "@33.6=hold-script;@33.7=crash:b1;@34.7=consumers:4;@36.7=crash:b2;@51.7=start:b1;@51.7=start:b2;@66.7=crash:b2";
+    let mut session = Session::open(&format!("v1;scenario=slow-not-dead;{actions}"), 67 * SECOND).unwrap();
+    assert_eq!(session.watch(5 * SECOND), Ok(()));
+}
+
+#[test]
 fn random_presses_show_only_true_sentences() {
     assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
 }
