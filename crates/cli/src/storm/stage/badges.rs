@@ -168,7 +168,11 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
         ("Failing records block # partitions", &[count]) => {
             (failing.len() + focus.failed_retry_writes().len()) as u64 >= count
         }
-        ("No consumer is running", []) => !focus.consumers_of(group).any(|(number, _)| is_running(number)),
+        ("No consumer is running", []) => {
+            // Another application can use the same group id for another topic.
+            let mut numbers = focus.consumers_of(group).map(|(number, _)| number);
+            !numbers.any(|number| is_running(number) && focus.shows(NodeId::Consumer(number)))
+        }
         ("# consumers do not read their partitions", &[count]) => {
             let consumers = focus.view().consumers;
             let idle = consumers
