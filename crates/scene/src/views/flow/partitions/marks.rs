@@ -177,7 +177,13 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
     }
 
     let ink = severity_ink(symptom.severity);
-    let (rate_in, rate_out) = (row.partition.in_per_s, row.partition.out_per_s);
+    let rate_in = row.partition.in_per_s;
+    // The measured rate is an average, which outlasts the partition's last reader by seconds.
+    let rate_out = if row.partition.position.is_some() {
+        row.partition.out_per_s
+    } else {
+        0
+    };
     let is_overloaded = symptom.kind == SymptomKind::LagGrows && rate_in > rate_out;
     if !is_overloaded {
         return above(sheet, row, row.strip.rect.x, ink, &[symptom.kind.label().to_owned()]);

@@ -38,6 +38,16 @@ fn a_longer_lag_is_a_longer_stretch_with_its_number() {
 }
 
 #[test]
+fn nothing_leaves_a_partition_without_a_reader() {
+    let playback = open(
+        "empty-cluster;rate=220;processing.ms=8;keys=hot:80;@10=consumers:0",
+        14 * SECOND,
+    );
+    assert!(playback.run().focus().view().partitions[1].out_per_s > 0);
+    assert_eq!(numbers(&picture(&playback), " a second out").into_iter().max(), Some(0));
+}
+
+#[test]
 fn the_rate_into_a_hot_partition_stands_against_the_rate_out() {
     let playback = open_step("hot-partition", 2, 15 * SECOND);
     let picture = picture(&playback);
