@@ -15,9 +15,9 @@ const HEADLINES = [
   /crashed, so broker \d now leads P0/,
   /has restarted, and is back in the ISR/,
   /poison pill blocks P0/,
-  /retry topics led the pill to the DLQ/,
+  /retry topics lead the pill to the DLQ/,
   /bug is fixed, but the dead letter still waits/,
-  /redrive has copied the dead letter/,
+  /redrive copies the dead letter/,
 ];
 
 const says = (page, text) => playUntil(page, (expect) => expect(id(page, "caption")).toContainText(text));

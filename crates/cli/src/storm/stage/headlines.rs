@@ -299,8 +299,8 @@ impl Facts<'_> {
             ("A poison pill blocks P#, because it fails again and again", &[index]) => {
                 !since.poisoned.is_empty() && self.evidence.is_blocked(self.focus, index as u16)
             }
-            ("A poison pill has failed, so it went to a retry topic", []) => since.has_retried_pill,
-            ("A poison pill has failed each attempt, so it went to the DLQ", []) => since.has_dead_pill,
+            ("A poison pill has failed, so it goes to a retry topic", []) => since.has_retried_pill,
+            ("A poison pill has failed each attempt, so it goes to the DLQ", []) => since.has_dead_pill,
             ("A poison pill has failed, so its consumer has skipped it", []) => since.has_skipped_pill,
             _ => return None,
         })
@@ -321,10 +321,10 @@ impl Facts<'_> {
         let is_true = match (&*words, &numbers[..]) {
             ("The consumers are redeployed with retry topics and a DLQ", []) => application.has_dead_letters(),
             ("The consumers are redeployed with retry topics, but no DLQ", []) => !application.has_dead_letters(),
-            ("A retry topic took the pill, so P# continues", &[index]) => {
+            ("A retry topic takes the pill, so P# continues", &[index]) => {
                 evidence.since.has_retried_pill && self.continues(index)
             }
-            ("The retry topics led the pill to the DLQ, so P# continues", &[index]) => {
+            ("The retry topics lead the pill to the DLQ, so P# continues", &[index]) => {
                 evidence.since.has_retried_pill && evidence.since.has_dead_pill && self.continues(index)
             }
             _ => return None,
@@ -359,8 +359,8 @@ impl Facts<'_> {
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
             ("The redrive has started, and has copied nothing yet", []) => copied == 0,
-            ("The redrive has copied the dead letter back for another attempt", []) => copied == 1,
-            ("The redrive has copied # dead letters back for another attempt", &[count]) => copied == count,
+            ("The redrive copies the dead letter back for another attempt", []) => copied == 1,
+            ("The redrive copies # dead letters back for another attempt", &[count]) => copied == count,
             ("The redriven record fails again, because the bug is not fixed", []) => {
                 since.redriven.iter().any(|id| since.poisoned.contains(id))
             }

@@ -128,6 +128,7 @@ fn unblocked(after: &Aftermath) -> Option<u16> {
     if after.is_blocked(index) { None } else { Some(index) }
 }
 
+// A record that moves is in the present tense, because its tile is still on its way when the log has it.
 impl Claim for FailureClaim {
     fn words(&self) -> (HeadlineTone, String) {
         let (tone, text): (HeadlineTone, &str) = match *self {
@@ -137,8 +138,8 @@ impl Claim for FailureClaim {
                 Bad,
                 &format!("A poison pill blocks P{partition}, because it fails again and again"),
             ),
-            Self::PillRetried => (Warn, "A poison pill has failed, so it went to a retry topic"),
-            Self::PillDead => (Warn, "A poison pill has failed each attempt, so it went to the DLQ"),
+            Self::PillRetried => (Warn, "A poison pill has failed, so it goes to a retry topic"),
+            Self::PillDead => (Warn, "A poison pill has failed each attempt, so it goes to the DLQ"),
             Self::PillSkipped => (Warn, "A poison pill has failed, so its consumer has skipped it"),
             Self::Redeployed { has_dlq: true } => (Plain, "The consumers are redeployed with retry topics and a DLQ"),
             Self::Redeployed { has_dlq: false } => {
@@ -146,8 +147,8 @@ impl Claim for FailureClaim {
             }
             Self::PillMoved { partition, is_dead } => {
                 let cause = match is_dead {
-                    true => "The retry topics led the pill to the DLQ",
-                    false => "A retry topic took the pill",
+                    true => "The retry topics lead the pill to the DLQ",
+                    false => "A retry topic takes the pill",
                 };
                 (Plain, &format!("{cause}, so P{partition} continues"))
             }
@@ -168,12 +169,12 @@ impl Claim for FailureClaim {
                 )
             }
             Self::Redriven { count: 0 } => (Plain, "The redrive has started, and has copied nothing yet"),
-            Self::Redriven { count: 1 } => (Good, "The redrive has copied the dead letter back for another attempt"),
+            Self::Redriven { count: 1 } => (Good, "The redrive copies the dead letter back for another attempt"),
             Self::Redriven { count } => {
                 let count = grouped(count);
                 (
                     Good,
-                    &format!("The redrive has copied {count} dead letters back for another attempt"),
+                    &format!("The redrive copies {count} dead letters back for another attempt"),
                 )
             }
             Self::FailsAgain => (Warn, "The redriven record fails again, because the bug is not fixed"),

@@ -37,9 +37,9 @@ fn each_headline_gives_the_consequence_of_the_last_action() {
         (12, "Broker 3 crashed, so broker 1 now leads P0"),
         (10, "Broker 3 has restarted, and is back in the ISR"),
         (4, "A poison pill blocks P0, because it fails again and again"),
-        (12, "The retry topics led the pill to the DLQ, so P0 continues"),
+        (12, "The retry topics lead the pill to the DLQ, so P0 continues"),
         (2, "The bug is fixed, but the dead letter still waits in the DLQ"),
-        (3, "The redrive has copied the dead letter back for another attempt"),
+        (3, "The redrive copies the dead letter back for another attempt"),
     ];
     let mut playback = stage();
     for (preset, (seconds, text)) in Preset::ALL.into_iter().zip(expected) {
