@@ -266,6 +266,20 @@ fn a_former_owner_does_not_make_a_partition_fall_behind() {
 }
 
 #[test]
+fn a_majority_can_return_while_a_broker_stays_down() {
+    // The rolling restart has stopped another broker, and starts it again.
+    let actions = "@6=rolling-restart;@12=power-cut:b2;@18=start:b2;@25.2=power-cut:b1;@27.2=lose-disk:b1";
+    let mut session = Session::open(&format!("{FREE_MODE};{actions}"), 27_200_000).unwrap();
+    assert!(
+        session.line().text.ends_with("have no majority"),
+        "{:?}",
+        session.line()
+    );
+    session.watch(5 * SECOND).unwrap();
+    assert!(!session.line().text.contains("majority"));
+}
+
+#[test]
 fn random_presses_show_only_true_sentences() {
     assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
 }

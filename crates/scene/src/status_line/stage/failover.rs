@@ -39,7 +39,7 @@ enum Consequence {
         /// A partition whose leader is down, and cannot be replaced.
         stuck: Option<u16>,
     },
-    /// The controllers had no majority before.
+    /// The controllers have no majority, for another reason.
     NoMajority,
 }
 
@@ -69,10 +69,15 @@ impl OutageClaim {
 fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
     let focus = after.focus;
     let view = focus.view();
-    if !after.action.before.had_majority {
-        return Consequence::NoMajority;
-    }
     if !focus.controllers_have_majority() {
+        // A broker without a controller takes none with it.
+        let has_controller = view
+            .brokers
+            .iter()
+            .any(|one| one.id == broker && one.controller.is_some());
+        if !after.action.before.had_majority || !has_controller {
+            return Consequence::NoMajority;
+        }
         let is_down = |leader: BrokerId| !focus.is_running(leader.into());
         let stuck = view.partitions.iter().find(|row| row.leader.is_none_or(is_down));
         return Consequence::MajorityLost {
