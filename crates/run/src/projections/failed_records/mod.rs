@@ -233,6 +233,10 @@ impl FailedRecords {
         event: &Event,
         reader: Reader,
     ) -> Option<BlockingRecord> {
+        // A former owner that is paused has not noticed that it has lost the record.
+        self.blocking
+            .retain(|record| record.node == event.node || (record.partition, record.offset) != (partition, offset));
+
         // Workers finish later records while an earlier one still fails.
         let is_passed =
             |record: &BlockingRecord| record.offset == offset || record.offset < offset && !reader.has_workers();

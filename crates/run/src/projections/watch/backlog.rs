@@ -86,7 +86,16 @@ impl Backlog {
 
     /// Records the current position of the consumer that reads the partition.
     pub(super) fn read(&mut self, consumer: u8, position: Offset, high_watermark: Offset) {
-        (self.consumer, self.position) = (consumer, position);
+        // A new owner starts at the committed offset. That step back says nothing about the trend.
+        if consumer != self.consumer {
+            let repeated = self.position.saturating_sub(position);
+            self.samples
+                .iter_mut()
+                .flatten()
+                .for_each(|(_, records)| *records += repeated);
+        }
+        self.consumer = consumer;
+        self.position = position;
         if position >= high_watermark {
             self.trend = None;
         }
