@@ -3,6 +3,7 @@
 use super::evidence::{Evidence, broker_called, leader, partitions};
 use super::sentence::split_numbers;
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId, System};
+use partitura_engine::client::consumer::Consumer;
 use partitura_engine::command::Region;
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_engine::trace::GroupHistory;
@@ -31,8 +32,8 @@ fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus
         let group = focus.group_named(focus.group().name());
         let mut members = group.iter().flat_map(|(_, group)| group.members());
         members.any(|(node, ..)| {
-            let consumer = focus.consumer(node.number()).filter(|_| focus.is_running(node));
-            consumer.is_some_and(|consumer| consumer.owned().any(|owned| owned.partition == id))
+            let mut owned = focus.consumer(node.number()).into_iter().flat_map(Consumer::owned);
+            focus.process_state(node) == ProcessState::Running && owned.any(|owned| owned.partition == id)
         })
     };
     let is_so = |id: PartitionId| match verb {

@@ -280,6 +280,26 @@ fn a_majority_can_return_while_a_broker_stays_down() {
 }
 
 #[test]
+fn a_new_owner_inherits_no_symptom() {
+    let cases = [
+        // It starts at the committed offset, behind the crashed owner.
+        (
+            "before-or-after;@16.3=hold-script;@16.4=crash:b3;@18.4=rolling-restart;@33.4=consumers:3",
+            33_400_000,
+        ),
+        // It processes the record at which the paused owner has failed.
+        (
+            "empty-cluster;rate=20;session.timeout.ms=6000;@5=send:pill:x;@5.001=poison:key:pill;@7=pause:c1;@8=poison:none",
+            8 * SECOND,
+        ),
+    ];
+    for (link, at_us) in cases {
+        let mut session = Session::open(&format!("v1;scenario={link}"), at_us).unwrap();
+        assert_eq!(session.watch(15 * SECOND), Ok(()));
+    }
+}
+
+#[test]
 fn random_presses_show_only_true_sentences() {
     assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
 }
