@@ -191,6 +191,20 @@ impl EventCounts {
                     since_us: event.at,
                 });
             }
+            // After a lost disk, the same offset can hold another record.
+            Fact::AttemptFailed {
+                partition,
+                offset,
+                subject,
+                sequence,
+                ..
+            } => {
+                let same = self
+                    .failing
+                    .iter_mut()
+                    .filter(|record| is_at(record, partition, offset));
+                same.for_each(|record| record.id = (subject, sequence));
+            }
             Fact::RecordProcessed { partition, offset, .. }
             | Fact::RecordSkipped { partition, offset, .. }
             | Fact::RecordSentOn { partition, offset, .. } => {

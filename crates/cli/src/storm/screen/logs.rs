@@ -68,6 +68,8 @@ impl TopicBacklog {
             {
                 return None;
             }
+            // The owner has skipped records by a reset, and has not committed that. Its pending seek decides the rest.
+            [None] if committed.is_some() && events.resets.get(&id).copied() > committed => return None,
             [] | [None] => None,
             [Some(position)] if position <= log.end() => Some(position),
             // Two consumers claim the partition, or its owner has not noticed a truncation yet.

@@ -103,6 +103,16 @@ fn a_retry_after_a_revocation_blocks_nothing() {
 }
 
 #[test]
+fn the_record_that_blocks_is_the_one_at_the_offset_now() {
+    assert_matches("another-record-at-a-blocked-offset", "attempts: blocking records");
+}
+
+#[test]
+fn a_pending_seek_brings_no_skipped_retry_back() {
+    assert_matches("seek-after-a-reset-in-a-retry-topic", "Result: in retry topics");
+}
+
+#[test]
 fn a_dead_letter_below_an_old_reset_counts() {
     assert_matches("dlq-restarts-below-a-reset", "Result: in the DLQ");
 }
