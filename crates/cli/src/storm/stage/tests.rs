@@ -300,6 +300,16 @@ fn a_new_owner_inherits_no_symptom() {
 }
 
 #[test]
+fn a_partition_catches_up_only_while_its_own_lag_shrinks() {
+    // One consumer reads P0 and P1.
+    let mut session = Session::open("v1;scenario=effectively-once;step=2", 18_600_000).unwrap();
+    for (preset, seconds) in [(HotKey, 2), (Salt, 15)] {
+        session.press(Intent::Try(preset)).unwrap();
+        assert_eq!(session.watch(seconds * SECOND), Ok(()));
+    }
+}
+
+#[test]
 fn random_presses_show_only_true_sentences() {
     assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
 }

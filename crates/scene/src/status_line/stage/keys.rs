@@ -126,9 +126,11 @@ fn is_held_up(after: &Aftermath, partition: u16) -> bool {
 fn recovery(after: &Aftermath, partition: u16) -> Recovery {
     let view = after.focus.view();
     let row = view.partitions.get(usize::from(partition));
+    // The trend is that of all partitions of its consumer, which may be working on another one.
+    let shrinks = row.is_some_and(|row| row.out_per_s > row.in_per_s);
     if row.is_some_and(|row| row.unprocessed < CAUGHT_UP) {
         Recovery::CaughtUp
-    } else if after.has(partition, SymptomKind::LagDrains) && !is_held_up(after, partition) {
+    } else if shrinks && after.has(partition, SymptomKind::LagDrains) && !is_held_up(after, partition) {
         Recovery::CatchesUp
     } else {
         Recovery::NotYet
