@@ -80,7 +80,7 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
 
 fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
     for overdue in observed.world.retry_logs().overdue() {
-        let (severity, problem) = if overdue.has_consumers {
+        let (severity, problem) = if overdue.has_consumers || is_read(observed, &overdue.topic) {
             (Severity::Warning, "retries are overdue")
         } else {
             (Severity::Fault, "no consumer reads the retries")
@@ -92,6 +92,19 @@ fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
                 .with_size(overdue.records),
         );
     }
+}
+
+/// Whether a running consumer has a position in this topic. The logs cannot tell while a partition has lost its leader.
+fn is_read(observed: &Observed, topic: &str) -> bool {
+    let world = observed.world;
+    let is_in_topic = |partition: PartitionId| world.names().topic(partition.topic) == topic;
+    world.group().side_roles().into_iter().any(|role| {
+        let group = world.group().name_for(role);
+        let consumers = world.consumers_of(&group);
+        let running = consumers.filter(|(number, _)| world.is_running(NodeId::Consumer(*number)));
+        let mut owned = running.flat_map(|(_, consumer)| consumer.owned());
+        owned.any(|owned| owned.has_position && is_in_topic(owned.partition))
+    })
 }
 
 fn lost_after_failure(observed: &Observed) -> Option<Symptom> {

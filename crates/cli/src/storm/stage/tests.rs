@@ -314,6 +314,17 @@ fn random_presses_show_only_true_sentences() {
     assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
 }
 
+#[test]
+fn sessions_that_once_failed_pass() {
+    let seeds = [
+        27_081_217, // A retry topic loses its last replica, but keeps its consumer.
+        27_081_808, // The same during an upgrade, with a broker that is cut off.
+    ];
+    for seed in seeds {
+        assert_eq!(play(seed).err(), None, "seed {seed}");
+    }
+}
+
 mod sweep {
     use super::*;
 
