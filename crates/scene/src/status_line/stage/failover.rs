@@ -22,7 +22,7 @@ enum Consequence {
     None,
     /// The broker's session has not expired yet.
     Unnoticed,
-    /// The same, and writes wait for the broker.
+    /// The broker's session has not expired yet, and writes wait for the broker.
     WritesWait,
     /// The broker led this partition, and the one with that number does now.
     NewLeader {
