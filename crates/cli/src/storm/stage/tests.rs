@@ -317,6 +317,7 @@ fn random_presses_show_only_true_sentences() {
 #[test]
 fn sessions_that_once_failed_pass() {
     let seeds = [
+        27_080_076, // After a long outage, the last stuck write is acknowledged together with fresh ones.
         27_081_217, // A retry topic loses its last replica, but keeps its consumer.
         27_081_808, // The same during an upgrade, with a broker that is cut off.
     ];

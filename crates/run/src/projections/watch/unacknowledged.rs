@@ -14,12 +14,20 @@ const BUCKET_US: Micros = 50_000;
 /// The maximum number of age buckets. Once it is reached, the last bucket takes all further records.
 const MAX_BUCKETS: usize = 256;
 
+/// Records that were sent one after the other.
+#[derive(Debug, Clone)]
+struct Bucket {
+    first_us: Micros,
+    last_us: Micros,
+    records: u64,
+}
+
 /// The unacknowledged records of one producer for one partition, with their ages.
 #[derive(Debug, Clone)]
 pub(crate) struct Unacknowledged {
     pub(crate) producer: NodeId,
-    /// The time of the first `send()` and the number of records, the oldest bucket first.
-    buckets: VecDeque<(Micros, u64)>,
+    /// The oldest bucket comes first.
+    buckets: VecDeque<Bucket>,
     records: u64,
     /// Whether the last acknowledged records had been stuck. The flag clears at half the threshold, so it does not
     /// flicker.
@@ -46,8 +54,15 @@ impl Unacknowledged {
         self.records += 1;
         let is_full = self.buckets.len() == MAX_BUCKETS;
         match self.buckets.back_mut() {
-            Some((since_us, records)) if is_full || now_us < *since_us + BUCKET_US => *records += 1,
-            _ => self.buckets.push_back((now_us, 1)),
+            Some(bucket) if is_full || now_us < bucket.first_us + BUCKET_US => {
+                bucket.last_us = now_us;
+                bucket.records += 1;
+            }
+            _ => self.buckets.push_back(Bucket {
+                first_us: now_us,
+                last_us: now_us,
+                records: 1,
+            }),
         }
     }
 
@@ -75,36 +90,36 @@ impl Unacknowledged {
     pub(super) fn remove(&mut self, records: u32) {
         let mut left = u64::from(records).min(self.records);
         self.records -= left;
-        while let Some((_, records)) = self.buckets.front_mut() {
-            if *records > left {
-                *records -= left;
+        while let Some(bucket) = self.buckets.front_mut() {
+            if bucket.records > left {
+                // After a long outage, the last bucket spans seconds. Its newest records must not pass for its oldest.
+                bucket.first_us += (bucket.last_us - bucket.first_us) * left / (bucket.records - 1).max(1);
+                bucket.records -= left;
                 return;
             }
-            left -= *records;
+            left -= bucket.records;
             self.buckets.pop_front();
         }
     }
 
     fn age_us(&self, now_us: Micros) -> Micros {
-        self.buckets
-            .front()
-            .map_or(0, |(since_us, _)| now_us.saturating_sub(*since_us))
+        self.oldest_send_us().map_or(0, |at_us| now_us.saturating_sub(at_us))
     }
 
     pub(crate) fn records(&self) -> u64 {
         self.records
     }
 
-    /// Returns whether the records have waited too long. If the partition is unavailable (`is_out`), almost any wait
-    /// beyond `usual_us` is too long.
+    /// Returns whether the records have waited too long. If the partition is unavailable (`is_out`), or the records
+    /// before them were stuck, almost any wait beyond `usual_us` is too long.
     pub(crate) fn is_stuck(&self, now_us: Micros, usual_us: Micros, is_out: bool) -> bool {
-        let patience_us = if is_out { BUCKET_US } else { STUCK_US };
-        self.records > 0 && (self.was_stuck || self.age_us(now_us) > usual_us + patience_us)
+        let patience_us = if is_out || self.was_stuck { BUCKET_US } else { STUCK_US };
+        self.age_us(now_us) > usual_us + patience_us
     }
 
     /// The time of the oldest `send()` that waits.
     pub(crate) fn oldest_send_us(&self) -> Option<Micros> {
-        self.buckets.front().map(|(since_us, _)| *since_us)
+        self.buckets.front().map(|bucket| bucket.first_us)
     }
 
     /// The time of the last acknowledgement, or 0 before the first.
