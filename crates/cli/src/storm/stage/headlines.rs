@@ -291,7 +291,7 @@ impl Facts<'_> {
         let since = &self.evidence.since;
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
-            ("A poison pill is on its way: a record that always fails", []) => {
+            ("A poison pill was sent: a record that always fails", []) => {
                 let mut commands = self.evidence.commands.iter();
                 commands.any(|command| matches!(command.split().1, Command::Send { .. })) && since.poisoned.is_empty()
             }

@@ -3,6 +3,7 @@
 use super::{Aftermath, Claim};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::command::ProcessFault;
+use partitura_engine::log::Log;
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 use partitura_engine::sim::Command;
 use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
@@ -163,7 +164,7 @@ pub(super) struct RestartClaim {
 enum Progress {
     /// The broker has not registered yet, or is still fenced.
     Starting,
-    /// The broker lacks records that the leader of this partition has.
+    /// The broker lacks records that this partition got before the restart.
     Behind {
         partition: u16,
     },
@@ -184,8 +185,8 @@ impl RestartClaim {
             after.action.commands.contains(&start) && after.focus.is_running(broker.id.into())
         };
         let started = view.brokers.iter().filter(is_started);
-        let least = started.clone().map(|broker| progress(&view, broker)).min()?;
-        let slowest = started.filter(|broker| progress(&view, broker) == least);
+        let least = started.clone().map(|broker| progress(after, &view, broker)).min()?;
+        let slowest = started.filter(|broker| progress(after, &view, broker) == least);
         Some(Self {
             numbers: slowest.map(|broker| view.broker_ids.of(broker.id)).collect(),
             progress: least,
@@ -193,27 +194,32 @@ impl RestartClaim {
     }
 }
 
-fn progress(view: &ClusterView, broker: &BrokerView) -> Progress {
+fn progress(after: &Aftermath, view: &ClusterView, broker: &BrokerView) -> Progress {
     let own = view.partitions.iter().filter(|row| row.replicas.contains(&broker.id));
     let mut out_of_sync = own.clone().filter(|row| !row.isr.contains(&broker.id));
     if broker.is_starting || !broker.unfenced {
         Progress::Starting
     } else if own.count() > 0 && out_of_sync.clone().count() == 0 {
         Progress::InSync
-    } else if let Some(row) = out_of_sync.find(|row| has_missed_records(view, row, broker.id)) {
+    } else if let Some(row) = out_of_sync.find(|row| has_missed_records(after, row, broker.id)) {
         Progress::Behind { partition: row.index }
     } else {
         Progress::Running
     }
 }
 
-fn has_missed_records(view: &ClusterView, partition: &PartitionView, broker: BrokerId) -> bool {
-    let log_end = |broker: BrokerId| {
-        let mut replicas = view.replicas.iter();
-        let replica = replicas.find(|one| one.partition == partition.index && one.broker == broker)?;
-        Some(replica.log_end)
+/// Whether the broker lacks a record from before its restart. Any follower lacks the newest ones for a moment.
+fn has_missed_records(after: &Aftermath, partition: &PartitionView, broker: BrokerId) -> bool {
+    let focus = after.focus;
+    let log_of = |broker: BrokerId| {
+        let id = focus.topic_id()?.partition_at(partition.index);
+        Some(focus.replica_at(broker, id)?.log())
     };
-    log_end(broker) < partition.leader.and_then(log_end)
+    let Some(leader) = partition.leader.and_then(log_of) else {
+        return false;
+    };
+    let next = leader.entries_from(log_of(broker).map_or(0, Log::end)).next();
+    next.is_some_and(|entry| entry.batch.sent_us(0) < after.action.at_us)
 }
 
 impl Claim for RestartClaim {

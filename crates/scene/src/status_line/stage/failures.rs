@@ -132,7 +132,7 @@ fn unblocked(after: &Aftermath) -> Option<u16> {
 impl Claim for FailureClaim {
     fn words(&self) -> (HeadlineTone, String) {
         let (tone, text): (HeadlineTone, &str) = match *self {
-            Self::PillSent => (Warn, "A poison pill is on its way: a record that always fails"),
+            Self::PillSent => (Warn, "A poison pill was sent: a record that always fails"),
             Self::PillFailed => (Warn, "A poison pill has failed"),
             Self::PillBlocks { partition } => (
                 Bad,
