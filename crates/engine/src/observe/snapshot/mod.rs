@@ -72,7 +72,7 @@ impl World {
 
     /// Returns the partition's high watermark. Without a live leader, returns the highest one among its replicas,
     /// because committed records do not disappear.
-    pub(crate) fn readable_end(&self, partition: PartitionId) -> Offset {
+    pub fn readable_end(&self, partition: PartitionId) -> Offset {
         let leader = self.image().leader(partition);
         if let Some(replica) = self.leader_replica(partition)
             && leader.is_some_and(|leader| self.is_alive(leader.into()))

@@ -166,10 +166,13 @@ impl Sheet<'_> {
                 }
                 continue;
             };
-            #[cfg(test)]
-            self.drawing.logs.last_mut().unwrap().cells.push((record, rect));
-
             let mut tile = self.stored_tile(picture, &record, rect);
+            #[cfg(test)]
+            if let Some(log) = self.drawing.logs.last_mut() {
+                log.cells.push((record, rect));
+                log.looks.push(tile.look);
+            }
+
             // Of a record's tiles in several logs, the youngest gets the name.
             let in_place = || Travel {
                 age_ms: self.age_ms(record.sent_us),

@@ -5,7 +5,7 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::playing::{go_to, open};
-use partitura_draw::Rect;
+use partitura_draw::{RecordLook, Rect};
 use partitura_engine::log::LogEntry;
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RecordId;
@@ -18,6 +18,8 @@ pub(crate) struct DrawnLog {
     pub(crate) id: String,
     pub(crate) rect: Rect,
     pub(crate) cells: Vec<(StoredRecord, Rect)>,
+    /// The state that each cell shows.
+    pub(crate) looks: Vec<RecordLook>,
     /// The records of the log that the strip could show, by offset. They are not looked up as the strip does it.
     stored: BTreeMap<u64, RecordId>,
     has_records: bool,
@@ -43,6 +45,7 @@ impl DrawnLog {
             id: picture.id.to_owned(),
             rect: strip.rect,
             cells: Vec::new(),
+            looks: Vec::new(),
             stored: stored.map(|(offset, record)| (offset, record.id())).collect(),
             has_records: all.any(|(offset, _)| offset >= log.start()),
         }

@@ -11,6 +11,10 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "The committed offset. After a crash, the group reads on from here.",
         ),
         (
+            tile(RecordLook::Uncommitted).shapes(),
+            "A record that the ISR does not have yet. No consumer can read it, so it is no part of the lag.",
+        ),
+        (
             tile(RecordLook::Late).shapes(),
             "A record that was read after a later one with its key.",
         ),

@@ -85,6 +85,10 @@ pub(super) fn draw(
 /// Returns the state of a stored record for the shown group. `has_handled` tells whether the group has got an offset.
 fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> RecordLook {
     let offset = record.offset;
+    // These are no part of the lag. While writes flow, a record is committed too soon for the eye.
+    if row.stuck > 0 && offset >= row.high_watermark {
+        return RecordLook::Uncommitted;
+    }
     let is_read = if let Some(state) = row.shared {
         match state.records.iter().find(|in_flight| in_flight.offset == offset) {
             Some(in_flight)

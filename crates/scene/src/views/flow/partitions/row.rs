@@ -20,6 +20,7 @@ pub(in crate::views::flow) struct Row<'f> {
     pub(in crate::views::flow) strip: Strip,
     /// The offset at which the strip ends. Later records are still drawn on their way to it.
     pub(super) end: Offset,
+    pub(super) high_watermark: Offset,
     /// The next offset of each of the picture's groups; `None` for one that has no consumer and no committed offset.
     pub(in crate::views::flow) cursors: Vec<Option<Offset>>,
     /// The committed offset of the shown group, if it is drawn.
@@ -103,6 +104,7 @@ impl<'f> Row<'f> {
             bounds,
             strip: sheet.strip(bounds.strip, &content, flow.names_keys),
             end,
+            high_watermark: sheet.world.readable_end(id),
             cursors,
             committed,
             shared,

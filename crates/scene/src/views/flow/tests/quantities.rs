@@ -191,6 +191,19 @@ fn records_that_wait_for_a_broker_pile_up_above_their_strip() {
 }
 
 #[test]
+fn records_above_the_high_watermark_do_not_look_like_lag() {
+    // The crashed follower is still in the ISR, so the leader of P0 commits nothing.
+    let playback = open("empty-cluster;rate=20;processing.ms=8;@6=crash:b1", 12 * SECOND);
+    let picture = picture(&playback);
+    let looks = &picture.log("lane-0").looks;
+    assert_eq!(picture.hotspot("lane-0").value, Some(0));
+    assert!(
+        looks.contains(&RecordLook::Uncommitted) && !looks.contains(&RecordLook::Plain),
+        "{looks:?}"
+    );
+}
+
+#[test]
 fn a_record_that_is_read_stays_in_its_strip_until_it_is_deleted() {
     let mut playback = open(
         "empty-cluster;partitions=1;@5=send:anna:one;@5.5=send:dan:two;@15=delete-records:0:1",
