@@ -98,7 +98,7 @@ fn outlined_shape(outline: &Outline, paint: &Paint) -> Html {
         Outline::Path(d) => {
             html! {
                 <path
-                    d={d.clone()}
+                    d={d.to_svg()}
                     {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} stroke-linecap={ends}
                     fill-opacity={fill_opacity} stroke-opacity={stroke_opacity}
                 />

@@ -78,7 +78,7 @@ impl Course {
     /// Appends the curve to `path`.
     pub fn add_to(self, path: &mut PathData) {
         let start = self.at(0.0);
-        self.continue_path(path.add('M', &[start.x, start.y]));
+        self.continue_path(path.move_to(start.x, start.y));
     }
 
     fn continue_path(self, path: &mut PathData) {
@@ -86,11 +86,11 @@ impl Course {
         let from = self.at(0.0);
         let middle = between(from, to, 0.5);
         match self {
-            Self::Horizontal(..) => path.add('C', &[middle.x, from.y, middle.x, to.y, to.x, to.y]),
-            Self::Vertical(..) => path.add('C', &[from.x, middle.y, to.x, middle.y, to.x, to.y]),
-            Self::Arc(.., 0.0) => path.add('L', &[to.x, to.y]),
-            Self::Arc(.., rise) => path.add('Q', &[middle.x, middle.y - 2.0 * rise, to.x, to.y]),
-            Self::Turn(_, corner, _) => path.add('Q', &[corner.x, corner.y, to.x, to.y]),
+            Self::Horizontal(..) => path.cubic_to([middle.x, from.y, middle.x, to.y, to.x, to.y]),
+            Self::Vertical(..) => path.cubic_to([from.x, middle.y, to.x, middle.y, to.x, to.y]),
+            Self::Arc(.., 0.0) => path.line_to(to.x, to.y),
+            Self::Arc(.., rise) => path.quadratic_to([middle.x, middle.y - 2.0 * rise, to.x, to.y]),
+            Self::Turn(_, corner, _) => path.quadratic_to([corner.x, corner.y, to.x, to.y]),
         };
     }
 }

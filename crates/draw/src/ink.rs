@@ -179,6 +179,6 @@ impl Paint {
 
     /// Returns a shape that draws `path` with this paint.
     pub fn path(self, path: PathData) -> Shape {
-        Shape::Painted(Outline::Path(path.0), self)
+        Shape::Painted(Outline::Path(path), self)
     }
 }

@@ -33,7 +33,7 @@ pub use ink::{Ink, Paint};
 pub use label::{Align, Label, text_at, text_on_baseline};
 pub use length::px;
 pub use motion::Motion;
-pub use path::PathData;
+pub use path::{EllipseArc, PathData, Segment, Sweep};
 pub use shape::{Layer, Outline, Shape};
 pub use sprites::Sprites;
 pub use strip::{Section, Strip, StripContent};

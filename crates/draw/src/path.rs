@@ -1,12 +1,58 @@
-//! Paths in SVG's syntax.
+//! Paths. They hold numbers, so that two of the same structure can be blended.
 
 use crate::length::write_length;
 use crate::{Point, Rect, between};
-use std::f64::consts::TAU;
+use std::f64::consts::{PI, TAU};
 
-/// A path in SVG's syntax, to a tenth of a unit.
+/// One step of a path. All coordinates are absolute.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Segment {
+    /// Begins a new part of the path.
+    Move(Point),
+    /// A straight line.
+    Line(Point),
+    /// A quadratic Bézier curve: its control point and its end.
+    Quadratic([Point; 2]),
+    /// A cubic Bézier curve: its two control points and its end.
+    Cubic([Point; 3]),
+    /// An arc of an ellipse, which begins where the path is.
+    Arc(EllipseArc),
+    /// A whole rectangle, with its corner radius.
+    Box(Rect, f64),
+    /// A line back to where this part of the path began.
+    Close,
+}
+
+/// An arc of an axis-aligned ellipse. Angles are in radians, clockwise from the right.
+#[derive(Debug, Clone, Copy, PartialEq)]
+#[allow(missing_docs)] // Plain data.
+pub struct EllipseArc {
+    pub centre: Point,
+    pub radius_x: f64,
+    pub radius_y: f64,
+    pub start: f64,
+    /// The angle that the arc covers. It is negative for an anticlockwise arc.
+    pub sweep: f64,
+}
+
+impl EllipseArc {
+    fn at(&self, share: f64) -> Point {
+        let (sin, cos) = (self.start + share * self.sweep).sin_cos();
+        Point::new(self.centre.x + self.radius_x * cos, self.centre.y + self.radius_y * sin)
+    }
+}
+
+/// The direction of an arc.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub enum Sweep {
+    Clockwise,
+    Anticlockwise,
+}
+
+/// A path: lines, curves and rectangles that share one paint.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct PathData(pub(crate) String);
+pub struct PathData(pub(crate) Vec<Segment>);
 
 impl PathData {
     /// Whether nothing was added.
@@ -14,14 +60,124 @@ impl PathData {
         self.0.is_empty()
     }
 
-    /// Adds a command of SVG with its numbers.
-    pub fn add(&mut self, command: char, numbers: &[f64]) -> &mut Self {
-        self.0.push(command);
-        for number in numbers {
-            write_length(&mut self.0, *number);
-            self.0.push(' ');
-        }
+    /// The segments, in drawing order.
+    pub fn segments(&self) -> &[Segment] {
+        &self.0
+    }
+
+    /// The point at which the path begins.
+    pub fn start(&self) -> Option<Point> {
+        self.0.first().and_then(Segment::end)
+    }
+
+    /// The point at which the path ends.
+    pub fn end(&self) -> Option<Point> {
+        self.0.iter().rev().find_map(Segment::end)
+    }
+
+    fn add(&mut self, segment: Segment) -> &mut Self {
+        self.0.push(segment);
         self
+    }
+
+    /// Begins a new part of the path.
+    pub fn move_to(&mut self, x: f64, y: f64) -> &mut Self {
+        self.add(Segment::Move(Point::new(x, y)))
+    }
+
+    /// Adds a straight line.
+    pub fn line_to(&mut self, x: f64, y: f64) -> &mut Self {
+        self.add(Segment::Line(Point::new(x, y)))
+    }
+
+    /// Adds a quadratic Bézier curve: its control point, and then its end.
+    pub fn quadratic_to(&mut self, [control_x, control_y, x, y]: [f64; 4]) -> &mut Self {
+        self.add(Segment::Quadratic([Point::new(control_x, control_y), Point::new(x, y)]))
+    }
+
+    /// Adds a cubic Bézier curve: its two control points, and then its end.
+    pub fn cubic_to(&mut self, [x1, y1, x2, y2, x, y]: [f64; 6]) -> &mut Self {
+        self.add(Segment::Cubic([
+            Point::new(x1, y1),
+            Point::new(x2, y2),
+            Point::new(x, y),
+        ]))
+    }
+
+    /// Adds the shorter arc of an ellipse that leads to `to`. As in SVG, radii that are too small to get there grow.
+    pub fn arc_to(&mut self, (radius_x, radius_y): (f64, f64), sweep: Sweep, to: Point) -> &mut Self {
+        let from = self.end().unwrap_or(to);
+        // In units of the radii, the ellipse is a circle.
+        let (dx, dy) = ((to.x - from.x) / radius_x, (to.y - from.y) / radius_y);
+        let half_chord = (dx * dx + dy * dy).sqrt() / 2.0;
+        if !half_chord.is_normal() {
+            return self.line_to(to.x, to.y);
+        }
+
+        let sign = if sweep == Sweep::Clockwise { 1.0 } else { -1.0 };
+        let half_angle = half_chord.min(1.0).asin();
+        let scale = half_chord.max(1.0);
+        let mut arc = EllipseArc {
+            centre: Point::default(),
+            radius_x: scale * radius_x,
+            radius_y: scale * radius_y,
+            start: dy.atan2(dx) - sign * (PI / 2.0 + half_angle),
+            sweep: 2.0 * sign * half_angle,
+        };
+        let start = arc.at(0.0);
+        arc.centre = Point::new(from.x - start.x, from.y - start.y);
+        self.add(Segment::Arc(arc))
+    }
+
+    /// Adds a line back to where this part of the path began.
+    pub fn close(&mut self) -> &mut Self {
+        self.add(Segment::Close)
+    }
+
+    /// Returns the path in SVG's syntax, to a tenth of a unit.
+    pub fn to_svg(&self) -> String {
+        let mut text = String::new();
+        let mut write = |command: char, numbers: &[f64]| {
+            text.push(command);
+            for (index, number) in numbers.iter().enumerate() {
+                text.extend((index > 0).then_some(' '));
+                write_length(&mut text, *number);
+            }
+        };
+        for segment in &self.0 {
+            match *segment {
+                Segment::Move(to) => write('M', &[to.x, to.y]),
+                Segment::Line(to) => write('L', &[to.x, to.y]),
+                Segment::Quadratic([control, to]) => write('Q', &[control.x, control.y, to.x, to.y]),
+                Segment::Cubic([first, second, to]) => write('C', &[first.x, first.y, second.x, second.y, to.x, to.y]),
+                // Two halves, because an arc cannot end where it begins.
+                Segment::Arc(arc) => {
+                    for to in [arc.at(0.5), arc.at(1.0)] {
+                        let is_clockwise = f64::from(arc.sweep > 0.0);
+                        write('A', &[arc.radius_x, arc.radius_y, 0.0, 0.0, is_clockwise, to.x, to.y]);
+                    }
+                }
+                Segment::Box(rect, r) => {
+                    let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
+                    write('M', &[rect.x + r, rect.y]);
+                    let sides = [
+                        ('h', w, [r, 0.0, r, r]),
+                        ('v', h, [0.0, r, -r, r]),
+                        ('h', -w, [-r, 0.0, -r, -r]),
+                        ('v', -h, [0.0, -r, r, -r]),
+                    ];
+                    for (side, length, corner) in sides {
+                        write(side, &[length]);
+                        if r > 0.0 {
+                            write('q', &corner);
+                        }
+                    }
+                    write('z', &[]);
+                }
+                Segment::Close => write('z', &[]),
+            }
+        }
+        text
     }
 
     /// Creates a polyline through `points`.
@@ -34,7 +190,12 @@ impl PathData {
     /// Adds straight lines through the points.
     pub fn add_lines(&mut self, points: &[(f64, f64)]) {
         for (index, (x, y)) in points.iter().enumerate() {
-            self.add(if index == 0 { 'M' } else { 'L' }, &[*x, *y]);
+            let point = Point::new(*x, *y);
+            self.add(if index == 0 {
+                Segment::Move(point)
+            } else {
+                Segment::Line(point)
+            });
         }
     }
 
@@ -56,7 +217,7 @@ impl PathData {
 
     /// Closes the outline with a line back to its first point.
     pub fn closed(mut self) -> Self {
-        self.add('z', &[]);
+        self.close();
         self
     }
 
@@ -66,14 +227,18 @@ impl PathData {
         for (index, point) in points.iter().enumerate() {
             let (Some(before), Some(after)) = (index.checked_sub(1).map(|index| points[index]), points.get(index + 1))
             else {
-                path.add(if index == 0 { 'M' } else { 'L' }, &[point.x, point.y]);
+                path.add(if index == 0 {
+                    Segment::Move(*point)
+                } else {
+                    Segment::Line(*point)
+                });
                 continue;
             };
             let near = |other: Point| between(*point, other, (radius / point.distance(other).max(1e-6)).min(0.5));
             let from = near(before);
             let to = near(*after);
-            path.add('L', &[from.x, from.y])
-                .add('Q', &[point.x, point.y, to.x, to.y]);
+            path.line_to(from.x, from.y)
+                .quadratic_to([point.x, point.y, to.x, to.y]);
         }
         path
     }
@@ -81,36 +246,26 @@ impl PathData {
     /// Adds a Bézier curve that is horizontal at both ends.
     pub fn add_curve(&mut self, from: Point, to: Point) {
         let middle = (from.x + to.x) / 2.0;
-        self.add('M', &[from.x, from.y])
-            .add('C', &[middle, from.y, middle, to.y, to.x, to.y]);
+        self.move_to(from.x, from.y)
+            .cubic_to([middle, from.y, middle, to.y, to.x, to.y]);
     }
 
     /// Adds a rectangle with the corner radius `corner`.
     pub fn add_box(&mut self, rect: Rect, corner: f64) {
-        let r = corner.min(rect.w / 2.0).min(rect.h / 2.0);
-        let w = rect.w - 2.0 * r;
-        let h = rect.h - 2.0 * r;
-        self.add('M', &[rect.x + r, rect.y]).add('h', &[w]);
-        if r > 0.0 {
-            self.add('q', &[r, 0.0, r, r]).add('v', &[h]).add('q', &[0.0, r, -r, r]);
-            self.add('h', &[-w]).add('q', &[-r, 0.0, -r, -r]).add('v', &[-h]);
-            self.add('q', &[0.0, -r, r, -r]);
-        } else {
-            self.add('v', &[h]).add('h', &[-w]);
-        }
-        self.add('z', &[]);
+        self.add(Segment::Box(rect, corner.min(rect.w / 2.0).min(rect.h / 2.0).max(0.0)));
     }
 
     /// Creates an arc that covers the fraction `share` of a circle, clockwise from its top.
     pub fn arc(centre: Point, radius: f64, share: f64) -> Self {
         let mut path = Self::default();
-        path.add('M', &[centre.x, centre.y - radius]);
-        // Two halves, because an arc cannot end where it begins.
-        for angle in [0.5, 1.0].map(|part| part * share.clamp(0.0, 1.0) * TAU) {
-            let x = centre.x + radius * angle.sin();
-            let y = centre.y - radius * angle.cos();
-            path.add('A', &[radius, radius, 0.0, 0.0, 1.0, x, y]);
-        }
+        path.move_to(centre.x, centre.y - radius);
+        path.add(Segment::Arc(EllipseArc {
+            centre,
+            radius_x: radius,
+            radius_y: radius,
+            start: -PI / 2.0,
+            sweep: share.clamp(0.0, 1.0) * TAU,
+        }));
         path
     }
 
@@ -131,5 +286,37 @@ impl PathData {
         let y = (tip.y - from.y) / length * size;
         let wing = |side: f64| (tip.x - x + side * y, tip.y - y - side * x);
         self.add_lines(&[wing(0.8), (tip.x, tip.y), wing(-0.8)]);
+    }
+}
+
+impl Segment {
+    fn end(&self) -> Option<Point> {
+        match *self {
+            Self::Move(to) | Self::Line(to) | Self::Quadratic([_, to]) | Self::Cubic([.., to]) => Some(to),
+            Self::Arc(arc) => Some(arc.at(1.0)),
+            Self::Box(rect, _) => Some(Point::new(rect.x, rect.y)),
+            Self::Close => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_arc_bulges_to_its_side_and_ends_at_its_goal() {
+        let svg = |radii, sweep| {
+            PathData::default()
+                .move_to(0.0, 0.0)
+                .arc_to(radii, sweep, Point::new(8.0, 0.0))
+                .to_svg()
+        };
+        assert_eq!(svg((4.0, 2.0), Sweep::Clockwise), "M0 0A4 2 0 0 1 4 -2A4 2 0 0 1 8 0");
+        assert_eq!(
+            svg((5.0, 5.0), Sweep::Anticlockwise),
+            "M0 0A5 5 0 0 0 4 2A5 5 0 0 0 8 0"
+        );
+        assert_eq!(svg((2.0, 2.0), Sweep::Clockwise), "M0 0A4 4 0 0 1 4 -4A4 4 0 0 1 8 0");
     }
 }

@@ -1,6 +1,6 @@
 //! The elements of a picture. SVG and the canvas both read these, so a record looks the same in both.
 
-use crate::{Ink, Label, Paint, Point, Rect};
+use crate::{Ink, Label, Paint, PathData, Point, Rect};
 use std::rc::Rc;
 
 /// The geometry of a shape, without its paint.
@@ -10,8 +10,8 @@ pub enum Outline {
     Rect(Rect, f64),
     /// A circle, with its centre and radius.
     Circle(Point, f64),
-    /// A path in SVG's syntax.
-    Path(String),
+    /// Any other outline.
+    Path(PathData),
 }
 
 /// One element of the picture.

@@ -120,7 +120,7 @@ impl Writer {
             }
             Outline::Path(d) => {
                 self.svg += "<path";
-                self.attribute("d", Some(d.trim_end()));
+                self.attribute("d", Some(&d.to_svg()));
             }
         }
         match paint.fill {

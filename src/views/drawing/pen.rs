@@ -147,7 +147,7 @@ impl CanvasPen {
                 .context
                 .round_rect_with_f64(rect.x, rect.y, rect.w, rect.h, *corner),
             Outline::Circle(centre, radius) => self.context.arc(centre.x, centre.y, *radius, 0.0, TAU),
-            Outline::Path(d) => return Path2d::new_with_path_string(d).ok(),
+            Outline::Path(d) => return Path2d::new_with_path_string(&d.to_svg()).ok(),
         };
         None
     }

@@ -1,6 +1,6 @@
 //! The symbol of a consumer: a person in a ring. The ring shows the fraction of time that the consumer is busy.
 
-use crate::{Ink, PathData, Point, Shape, around, text_at};
+use crate::{Ink, PathData, Point, Shape, Sweep, around, text_at};
 use std::f64::consts::TAU;
 
 /// The status of a consumer, as its symbol shows it.
@@ -155,9 +155,11 @@ pub(super) fn person(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let bottom = centre.y + 0.9 * radius;
     let half = 0.85 * radius;
     let mut shoulders = PathData::default();
-    shoulders
-        .add('M', &[centre.x - half, bottom])
-        .add('A', &[half, 0.82 * radius, 0.0, 0.0, 1.0, centre.x + half, bottom]);
+    shoulders.move_to(centre.x - half, bottom).arc_to(
+        (half, 0.82 * radius),
+        Sweep::Clockwise,
+        Point::new(centre.x + half, bottom),
+    );
     let head = Point::new(centre.x, centre.y - 0.52 * radius);
     [
         ink.fill().circle(head, 0.46 * radius),

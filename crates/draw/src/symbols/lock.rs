@@ -1,6 +1,6 @@
 //! The padlock and key symbols.
 
-use crate::{Ink, Paint, PathData, Point, Shape, around};
+use crate::{Ink, Paint, PathData, Point, Shape, Sweep, around};
 
 /// Draws a padlock that is `size` pixels high. `foot` is the middle of its bottom edge.
 pub fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
@@ -8,8 +8,12 @@ pub fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
     let radius = 0.23 * size;
     let mut shackle = PathData::lines(&[(foot.x - radius, body.y), (foot.x - radius, body.y - 0.12 * size)]);
     shackle
-        .add('a', &[radius, radius, 0.0, 0.0, 1.0, 2.0 * radius, 0.0])
-        .add('V', &[body.y]);
+        .arc_to(
+            (radius, radius),
+            Sweep::Clockwise,
+            Point::new(foot.x + radius, body.y - 0.12 * size),
+        )
+        .line_to(foot.x + radius, body.y);
     [
         ink.stroke(0.12 * size).path(shackle),
         ink.fill().rect(body, 0.1 * size),

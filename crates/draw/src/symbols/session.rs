@@ -1,6 +1,6 @@
 //! The symbols for timeouts, heartbeats and sessions.
 
-use crate::{Ink, PathData, Point, Shape, text_at};
+use crate::{Ink, PathData, Point, Shape, Sweep, text_at};
 
 /// Draws a countdown ring for a timeout. `left` is the remaining fraction, from 0 to 1.
 pub fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
@@ -63,10 +63,10 @@ fn heart_outline(centre: Point, width: f64) -> PathData {
     let x = |x: f64| centre.x + x * unit;
     let y = |y: f64| centre.y + y * unit;
     let bow = 4.2 * unit;
-    path.add('M', &[x(0.0), y(7.0)])
-        .add('C', &[x(-5.0), y(3.2), x(-8.0), y(0.4), x(-8.0), y(-3.0)])
-        .add('A', &[bow, bow, 0.0, 0.0, 1.0, x(0.0), y(-4.4)])
-        .add('A', &[bow, bow, 0.0, 0.0, 1.0, x(8.0), y(-3.0)])
-        .add('C', &[x(8.0), y(0.4), x(5.0), y(3.2), x(0.0), y(7.0)]);
+    path.move_to(x(0.0), y(7.0))
+        .cubic_to([x(-5.0), y(3.2), x(-8.0), y(0.4), x(-8.0), y(-3.0)])
+        .arc_to((bow, bow), Sweep::Clockwise, Point::new(x(0.0), y(-4.4)))
+        .arc_to((bow, bow), Sweep::Clockwise, Point::new(x(8.0), y(-3.0)))
+        .cubic_to([x(8.0), y(0.4), x(5.0), y(3.2), x(0.0), y(7.0)]);
     path.closed()
 }

@@ -1,7 +1,7 @@
 //! The symbols for Kafka Connect and databases.
 
 use super::cross_symbol;
-use crate::{Ink, PathData, Point, Rect, Shape, around};
+use crate::{Ink, PathData, Point, Rect, Shape, Sweep, around};
 
 /// A plug, the symbol of Kafka Connect. It reaches about `size` to each side.
 pub fn plug(centre: Point, size: f64) -> PathData {
@@ -22,12 +22,16 @@ pub fn plug(centre: Point, size: f64) -> PathData {
 /// Both ends curve by `bow` pixels.
 pub fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
     let mut side = PathData::default();
-    side.add('M', &[body.x, top]).add('V', &[body.bottom()]);
-    side.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), body.bottom()])
-        .add('V', &[top]);
-    side.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.x, top]);
+    side.move_to(body.x, top).line_to(body.x, body.bottom());
+    side.arc_to(
+        (body.w / 2.0, bow),
+        Sweep::Anticlockwise,
+        Point::new(body.right(), body.bottom()),
+    )
+    .line_to(body.right(), top);
+    side.arc_to((body.w / 2.0, bow), Sweep::Anticlockwise, Point::new(body.x, top));
     let mut whole = side.clone();
-    whole.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), top]);
+    whole.arc_to((body.w / 2.0, bow), Sweep::Anticlockwise, Point::new(body.right(), top));
     [side, whole]
 }
 

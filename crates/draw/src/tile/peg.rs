@@ -1,7 +1,7 @@
 //! Draws a field of a record as a peg on the record's right side, like the tab of a jigsaw piece. A reader of the field
 //! has a socket with the same outline.
 
-use crate::{PathData, Point, Rect};
+use crate::{PathData, Point, Rect, Sweep};
 
 /// The shape of a peg, the tab that represents a field of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -45,15 +45,16 @@ impl Peg {
         match self.form {
             PegForm::Round => {
                 path.add_lines(&[first, at(0.5, -1.0)]);
-                path.add('a', &[half, half, 0.0, 0.0, 1.0, 0.0, size]);
-                path.add('H', &[top.x]);
+                let (x, y) = at(0.5, 1.0);
+                path.arc_to((half, half), Sweep::Clockwise, Point::new(x, y))
+                    .line_to(top.x, y);
             }
             PegForm::Square => path.add_lines(&[first, at(1.0, -1.0), at(1.0, 1.0), last]),
             PegForm::Pointed => path.add_lines(&[first, at(1.0, 0.0), last]),
             PegForm::Forked => path.add_lines(&[first, at(1.0, -1.0), at(0.55, 0.0), at(1.0, 1.0), last]),
             PegForm::Slanted => path.add_lines(&[first, at(0.35, -1.0), at(1.0, 1.0), last]),
         }
-        path.add('z', &[]);
+        path.close();
     }
 }
 

@@ -4,7 +4,7 @@ use super::Lamp;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, text_at};
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Sweep, text_at};
 use std::f64::consts::PI;
 
 /// The maximum vertical distance from one lamp to the next, in pixels.
@@ -85,9 +85,13 @@ fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
     let foot = centre.y + size * 0.28;
     let heart = Point::new(centre.x, centre.y + size * 0.04);
     let mut dome = PathData::lines(&[(heart.x - radius, foot), (heart.x - radius, heart.y)]);
-    dome.add('A', &[radius, radius, 0.0, 0.0, 1.0, heart.x + radius, heart.y])
-        .add('V', &[foot])
-        .add('z', &[]);
+    dome.arc_to(
+        (radius, radius),
+        Sweep::Clockwise,
+        Point::new(heart.x + radius, heart.y),
+    )
+    .line_to(heart.x + radius, foot)
+    .close();
     let paint = lit.map_or(Ink::Cell.fill().edged(Ink::Edge, 1.2), Ink::fill);
     let foot = Rect::new(heart.x - radius * 1.35, foot, radius * 2.7, size * 0.09);
     let mut shapes = vec![paint.path(dome), Ink::Edge.fill().rect(foot, 1.5)];

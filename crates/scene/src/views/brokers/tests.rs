@@ -33,7 +33,7 @@ fn x_of(shapes: &[Shape]) -> f64 {
     let Some(Shape::Painted(Outline::Path(path), _)) = shapes.last() else {
         panic!("no path in {shapes:?}")
     };
-    path[1..].split(' ').next().unwrap().parse().unwrap()
+    path.start().unwrap().x
 }
 
 /// The broker above whose copy the crown of P0 is.

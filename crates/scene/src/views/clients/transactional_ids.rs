@@ -166,7 +166,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
                 let until = lane.x(next.at_us, now);
                 line.add_lines(&[(from, y), (until, y)]);
                 if is_same_id(next) && by.producer != lane.producer {
-                    line.add('L', &[until, by.key_y()]);
+                    line.line_to(until, by.key_y());
                     line.add_arrow(Point::new(until, y), Point::new(until, by.key_y()), 8.0);
                 }
             }

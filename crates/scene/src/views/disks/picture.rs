@@ -46,9 +46,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     scene.machines.iter().for_each(|machine| draw_machine(sheet, machine));
     for (partition, [from, bend, to]) in &scene.catch_up_arrows {
         let mut arrow = PathData::default();
-        arrow
-            .add('M', &[from.x, from.y])
-            .add('Q', &[bend.x, bend.y, to.x, to.y]);
+        arrow.move_to(from.x, from.y).quadratic_to([bend.x, bend.y, to.x, to.y]);
         arrow.add_arrow(*bend, *to, 8.0);
         sheet
             .front

@@ -1,6 +1,6 @@
 //! The icons of the picture *Other brokers*. Each fills its rectangle.
 
-use partitura_draw::{Ink, PathData, Point, Rect, Shape};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, Sweep};
 
 /// Returns the point at the fractions `x` of the width and `y` of the height of `rect`.
 fn at(rect: Rect, x: f64, y: f64) -> (f64, f64) {
@@ -70,11 +70,11 @@ pub(super) fn cloud(rect: Rect) -> Shape {
     let top = (0..=bumps).map(|step| rim(step, -1.0));
     let corners: Vec<Point> = top.chain((0..=bumps).rev().map(|step| rim(step, 1.0))).collect();
     let mut path = PathData::default();
-    path.add('M', &[corners[0].x, corners[0].y]);
+    path.move_to(corners[0].x, corners[0].y);
     for (from, to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
         let is_end = (from.x - to.x).abs() < 1.0;
         let radius = from.distance(*to) * if is_end { 0.5 } else { 0.64 };
-        path.add('A', &[radius, radius, 0.0, 0.0, 1.0, to.x, to.y]);
+        path.arc_to((radius, radius), Sweep::Clockwise, *to);
     }
     Ink::Cell.fill().edged(Ink::Soft, 1.5).path(path)
 }

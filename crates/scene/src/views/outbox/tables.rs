@@ -99,8 +99,8 @@ fn link(layout: &Layout, line: usize, is_torn: bool) -> Vec<Shape> {
     let half = |end: f64| {
         let mut path = PathData::default();
         let torn = middle + 0.2 * (end - middle);
-        path.add('M', &[end, y])
-            .add('Q', &[(end + 3.0 * torn) / 4.0, y, torn, y + sag]);
+        path.move_to(end, y)
+            .quadratic_to([(end + 3.0 * torn) / 4.0, y, torn, y + sag]);
         Ink::Bad.stroke(2.5).path(path)
     };
     vec![half(from), half(to)]

@@ -179,7 +179,7 @@ fn shield(centre: Point, radius: f64) -> [Shape; 2] {
         at(0.8, 0.1),
     ]);
     for (bend, end) in [(at(0.7, 0.7), at(0.0, 1.0)), (at(-0.7, 0.7), at(-0.8, 0.1))] {
-        outline.add('Q', &[bend.0, bend.1, end.0, end.1]);
+        outline.quadratic_to([bend.0, bend.1, end.0, end.1]);
     }
     let tick = PathData::lines(&[at(-0.38, 0.0), at(-0.1, 0.3), at(0.4, -0.32)]);
     [Ink::Ok.fill().path(outline), Ink::Paper.stroke(0.2 * radius).path(tick)]

@@ -172,7 +172,7 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
         let tip = levels.caption - 0.5 * font;
         let side = 0.55 * font;
         let mut head = PathData::lines(&[(x, tip - 2.0), (x + side, tip + font), (x - side, tip + font)]);
-        head.add('z', &[]);
+        head.close();
         let stem = PathData::lines(&[(x, levels.floor + 2.0), (x, tip)]);
         shapes.extend([Ink::Focus.stroke(2.5).path(stem), Ink::Focus.fill().path(head)]);
         let label = |away: f64| {

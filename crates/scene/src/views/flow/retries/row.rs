@@ -198,7 +198,7 @@ impl SideRow<'_> {
 
         let left = (first.sent_us + delay_us).saturating_sub(sheet.now) as f64 / delay_us.max(1) as f64;
         let mut sector = PathData::arc(centre, radius, left);
-        sector.add('L', &[centre.x, centre.y]);
+        sector.line_to(centre.x, centre.y);
         vec![
             Ink::Warn.stroke(1.5).circle(centre, radius),
             Ink::Warn.fill().path(sector.closed()),

@@ -42,15 +42,10 @@ fn strokes(picture: &Drawing, prefix: &str) -> Vec<Stroke> {
         let Shape::Painted(Outline::Path(path), paint) = shape else {
             return None;
         };
-        let numbers = path.split(|letter: char| letter.is_ascii_alphabetic() || letter == ' ');
-        let numbers = Vec::from_iter(numbers.filter_map(|number| number.parse().ok()));
-        let [x, y, .., end_x, end_y] = numbers[..] else {
-            return None;
-        };
         Some(Stroke {
             width: paint.stroke?.1,
-            start: Point::new(x, y),
-            end: Point::new(end_x, end_y),
+            start: path.start()?,
+            end: path.end()?,
         })
     };
     picture.shapes_of(prefix).filter_map(stroke).collect()

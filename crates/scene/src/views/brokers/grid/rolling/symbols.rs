@@ -1,7 +1,7 @@
 //! The shapes of a rolling restart: a version, a barrier, an hourglass.
 
 use partitura_draw::symbols::{cross_symbol, ring};
-use partitura_draw::{Colour, Ink, PathData, Point, Shape, around};
+use partitura_draw::{Colour, Ink, PathData, Point, Shape, Sweep, around};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::BrokerRestartState;
 use std::f64::consts::PI;
@@ -84,7 +84,7 @@ fn star(centre: Point, radius: f64) -> PathData {
         (centre.x + reach * angle.sin(), centre.y - reach * angle.cos())
     };
     let mut path = PathData::lines(&Vec::from_iter((0..2 * STAR_POINTS).map(corner)));
-    path.add('z', &[]);
+    path.close();
     path
 }
 
@@ -142,7 +142,7 @@ fn open_arms(centre: Point, height: f64, tip: Point, ink: Ink) -> Shape {
 
 pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
     let mut glass = PathData::scaled_lines(centre, radius, &GLASS);
-    glass.add('z', &[]);
+    glass.close();
     let sand = PathData::scaled_lines(centre, radius, &SAND);
     [
         Ink::Paper.fill().edged(Ink::Warn, 2.0).path(glass),
@@ -153,20 +153,20 @@ pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
 /// Draws the operator of a rolling restart as a wrench in a disc.
 pub(super) fn operator(centre: Point, radius: f64) -> [Shape; 2] {
     let unit = radius / WRENCH_UNITS;
+    let jaw = (JAW_RADIUS * unit, JAW_RADIUS * unit);
+    // The jaw goes the long way around, past the point where the handle joins it.
+    let back = Point::new(
+        centre.x + WRENCH_HANDLE[1].0 * radius,
+        centre.y + WRENCH_HANDLE[1].1 * radius,
+    );
     let mut wrench = PathData::scaled_lines(centre, radius, &WRENCH_HANDLE);
     wrench
-        .add('M', &[centre.x + JAW_FAR * unit, centre.y - JAW_NEAR * unit])
-        .add(
-            'A',
-            &[
-                JAW_RADIUS * unit,
-                JAW_RADIUS * unit,
-                0.0,
-                1.0,
-                1.0,
-                centre.x + JAW_NEAR * unit,
-                centre.y - JAW_FAR * unit,
-            ],
+        .move_to(centre.x + JAW_FAR * unit, centre.y - JAW_NEAR * unit)
+        .arc_to(jaw, Sweep::Clockwise, back)
+        .arc_to(
+            jaw,
+            Sweep::Clockwise,
+            Point::new(centre.x + JAW_NEAR * unit, centre.y - JAW_FAR * unit),
         );
     [
         Ink::Text.fill().circle(centre, radius),
