@@ -17,6 +17,7 @@ pub mod chart;
 pub mod console;
 mod design;
 pub mod export;
+pub mod forecast;
 pub mod free_mode;
 pub mod guess;
 pub mod handout;

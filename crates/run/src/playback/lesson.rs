@@ -1,6 +1,7 @@
 //! Plays a lesson: each step waits for an answer or for its button, plays its clip, and pauses.
 
 use super::{IntentOutcome, Playback, Seek};
+use crate::forecast::{ClipLoad, Forecast};
 use crate::guess::{GivenAnswer, Guess};
 use crate::headline::Headline;
 use crate::outlook::Outlook;
@@ -180,6 +181,36 @@ impl Playback {
         self.step().is_some_and(|step| self.now() >= step.until_us())
     }
 
+    /// Whether a lesson stands at the end of its open clip, or of the time that the step's control has played.
+    pub fn has_clip_ended(&self) -> bool {
+        self.is_lesson() && self.is_clip_over() && !self.is_playing() && self.pause_at.is_none()
+    }
+
+    /// Whether the open step plays its script, or one of its answers.
+    fn plays_clip(&self) -> bool {
+        self.is_lesson() && !self.has_left_lesson() && self.control_use().is_none()
+    }
+
+    /// What the logs will have to show until the open clip ends, once a lookahead has found that out.
+    pub fn clip_load(&self) -> Option<&ClipLoad> {
+        self.forecast.as_ref().filter(|_| self.plays_clip())?.load()
+    }
+
+    /// Whether the open clip needs a lookahead that has not ended.
+    pub(super) fn lacks_forecast(&self) -> bool {
+        let has_strips = || matches!(self.step_view(), ViewId::Flow | ViewId::Brokers);
+        self.plays_clip() && self.step().is_some() && !self.is_clip_over() && self.clip_load().is_none() && has_strips()
+    }
+
+    /// Advances that lookahead while `may_go_on` allows.
+    pub(super) fn forecast_clip(&mut self, may_go_on: &mut dyn FnMut() -> bool) {
+        if self.lacks_forecast() {
+            let scenario = self.run().plan().scenario.clone();
+            let start = || Forecast::new(&mut self.runs.left, &scenario.steps[self.step]);
+            self.forecast.get_or_insert_with(start).play(may_go_on);
+        }
+    }
+
     /// Whether the lesson's later scripted commands are suppressed because the user has changed the run.
     pub fn is_script_held(&self) -> bool {
         let mut actions = self.run().plan().actions.iter();
@@ -242,6 +273,7 @@ impl Playback {
         self.counted = None;
         self.ahead = None;
         self.outlook = None;
+        self.forecast = None;
         self.runs.iter_mut().for_each(|(_, run)| run.open_step(step));
     }
 
@@ -256,14 +288,12 @@ impl Playback {
 
     /// The speed of the clip while it plays a wait fast; `None` at all other times.
     fn fast_speed(&self) -> Option<Speed> {
-        self.playing_clip()
-            .filter(|_| self.player.is_playing())?
-            .fast_speed_at(self.now(), self.speed())
+        self.playing_clip()?.fast_speed_at(self.now(), self.speed())
     }
 
     /// Whether the clip plays a wait, and faster than real time.
     pub fn is_fast_forward(&self) -> bool {
-        self.fast_speed().is_some_and(|speed| speed.virtual_per_wall() > 1.0)
+        self.player.is_playing() && self.fast_speed().is_some_and(|speed| speed.virtual_per_wall() > 1.0)
     }
 
     /// The speed at which the run plays now: that of a fast part of the clip, or else the chosen one.

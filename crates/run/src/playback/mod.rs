@@ -24,6 +24,7 @@ pub use lesson::SkippedWait;
 pub use live::Following;
 pub use mode::{DraftedStep, Editing, Mode};
 
+use crate::forecast::Forecast;
 use crate::guess::Guess;
 use crate::headline::Headline;
 use crate::intent::Intent;
@@ -62,6 +63,8 @@ pub struct Playback {
     waits: Vec<std::ops::Range<Micros>>,
     /// Looks ahead for the result of the last change.
     outlook: Option<Outlook>,
+    /// Looks ahead to the end of the open clip.
+    forecast: Option<Forecast>,
     /// The result of the last change, as the lookahead has found it.
     ahead: Option<Headline>,
     /// Why settings could not be changed, by name.
@@ -167,6 +170,7 @@ impl Playback {
             later: None,
             waits: Vec::new(),
             outlook: None,
+            forecast: None,
             ahead: None,
             problems: ShortMap::new(),
             run_number: 0,
@@ -262,6 +266,7 @@ impl Playback {
             }
             return true;
         }
+        self.forecast_clip(&mut may_go_on);
         let now = self.now();
         let Some(target) = self.player.frame_at(self.speed_now(), wall_us, now) else {
             return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);

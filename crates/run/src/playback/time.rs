@@ -222,7 +222,10 @@ impl Playback {
     /// Whether [`Playback::frame`] has background work to do while the run is paused.
     pub fn has_spare_work(&self) -> bool {
         let has_work = |run: &Run| run.lacks_events() || (self.scouts && run.has_to_scout(self.span()));
-        self.outlook.is_some() || self.later.is_some() || self.runs.iter().any(|(_, run)| has_work(run))
+        self.outlook.is_some()
+            || self.lacks_forecast()
+            || self.later.is_some()
+            || self.runs.iter().any(|(_, run)| has_work(run))
     }
 
     /// Uses the rest of a frame to speed up later seeks. Scouts run only during a pause: a playing run leaves keyframes

@@ -82,6 +82,8 @@ pub struct Routes {
     /// The number of the workload's subjects seen so far.
     known: usize,
     has_many_parts: bool,
+    /// When the rule for the keys last changed, as by a salt.
+    pub rule_changed_us: Micros,
 }
 
 impl Routes {
@@ -161,6 +163,7 @@ impl Routes {
     }
 
     pub(super) fn rule_changed(&mut self, now: Micros) {
+        self.rule_changed_us = now;
         self.load_changed(now);
         for of in &mut self.subjects {
             of.has_stale = true;
