@@ -86,6 +86,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
             class="page"
             data-mode="lesson"
             data-view={playback.step_view().name()}
+            data-question={playback.step().and_then(|step| step.ask.as_ref()).map(|_| "")}
             data-side="none"
             data-step={number.to_string()}
             data-at={playback.step().map(|step| (step.at_us as f64 / 1e6).to_string())}
