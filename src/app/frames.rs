@@ -1,21 +1,23 @@
-//! The frame loop: advances the run, and a few times a second signals which part of the page is due for a redraw.
+//! The frame loop: advances the run, paints the pictures, and a few times a second signals which parts of the page are
+//! due for a redraw.
 //!
-//! Yew takes no part in a frame. It draws one part of the page at a time, as [`RedrawSchedule`] decides.
+//! Yew takes part only in those frames, as [`RedrawSchedule`] decides.
 //!
 //! The loop sleeps while the run is paused, until [`crate::browser::wake_frames`] is called. The run's background work
 //! continues on a timer, which draws nothing.
 
 use crate::browser::{media, now_ms, set_frame_waker, wake_frames};
 use crate::components::transport::ClockNodes;
-use crate::context::RunContext;
+use crate::context::{PageState, RunContext};
 use crate::timeline::Playhead;
+use crate::views::drawing::Canvases;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_format::clock_us;
 use partitura_run::heap;
 use partitura_run::playback::Playback;
-use partitura_run::redraw::{FrameTimes, Motion, RedrawSchedule};
+use partitura_run::redraw::{DuePart, FrameTimes, Motion, RedrawSchedule, Timestep, play_steps};
 use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;
@@ -41,6 +43,7 @@ const DESKTOP_MEMORY_BYTES: usize = 1_000_000_000;
 struct Targets {
     clock: Rc<ClockNodes>,
     playhead: Rc<Playhead>,
+    canvases: Rc<Canvases>,
 }
 
 /// The handle of the frame loop, which ends when this is dropped.
@@ -63,7 +66,7 @@ struct State {
 
 impl State {
     /// Plays until the wall clock reaches `deadline_ms`, or the memory runs out. Returns whether the run may have moved.
-    fn play(&self, playback: &mut Playback, wall_ms: f64, deadline_ms: f64) -> bool {
+    fn play(&self, playback: &mut Playback, step_us: u64, deadline_ms: f64) -> bool {
         // A server's run cannot be restarted from the page.
         let has_budget = !playback.run().is_live();
         let is_over_budget = || has_budget && heap::allocated() > self.memory_budget_bytes;
@@ -71,7 +74,7 @@ impl State {
         let is_moving = playback.is_playing() || playback.seek().is_some();
         let may_go_on = || now_ms() < deadline_ms && !(is_moving && is_over_budget());
 
-        let has_moved = playback.frame((wall_ms * 1000.0) as u64, may_go_on);
+        let has_moved = playback.frame(step_us, may_go_on);
         playback.enforce_memory_budget(is_over_budget);
         has_moved
     }
@@ -80,6 +83,7 @@ impl State {
 /// What was drawn last, and when.
 #[derive(Default)]
 struct Drawn {
+    timestep: Timestep,
     turns: RedrawSchedule,
     summed_ms: f64,
     /// The virtual time that the clock shows.
@@ -95,6 +99,7 @@ impl Frames {
             targets: Targets {
                 clock: context.dispatch().get(),
                 playhead: context.dispatch().get(),
+                canvases: context.dispatch().get(),
             },
             next_frame: RefCell::default(),
             next_spare_work: RefCell::default(),
@@ -159,9 +164,12 @@ fn sleep(state: &Rc<State>) {
 
 fn spare_work(state: &Rc<State>) {
     let started = now_ms();
-    let has_news = state
-        .context
-        .advance(|page| (state.play(&mut page.playback, started, started + BUDGET_MS), None));
+    let has_news = state.context.advance(|page| {
+        (
+            state.play(&mut page.playback, (started * 1000.0) as u64, started + BUDGET_MS),
+            None,
+        )
+    });
     if has_news {
         state.context.redraw();
     } else {
@@ -171,49 +179,61 @@ fn spare_work(state: &Rc<State>) {
 
 fn frame(state: &Rc<State>, wall_ms: f64) {
     let started = now_ms();
+    let now_us = (wall_ms * 1000.0) as u64;
     let mut drawn = state.drawn.borrow_mut();
     let sum_up = wall_ms - drawn.summed_ms >= SUMMED_EVERY_MS;
-    let due = state.context.advance(|page| {
-        let playback = &mut page.playback;
-        let leaps = playback.seek().is_some();
-        let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
-        let motion = match state.play(playback, wall_ms, started + budget_ms) {
-            false => Motion::Resting,
-            true if playback.is_seeking() => Motion::Seeking,
-            true => Motion::Playing,
-        };
-        let due = drawn.turns.next(motion, playback.is_comparing(), wall_ms);
-        // A change makes the browser lay out and composite the page, so these wait for a frame that does that anyway.
-        let is_due = due.is_some() || motion == Motion::Resting;
-        if is_due {
-            state.targets.playhead.move_to(playback.run().now());
-        }
-        write_clock(&state.targets.clock, playback.run().now(), is_due, &mut drawn);
-        if motion != Motion::Resting {
-            wake_frames();
-        }
-        if sum_up {
-            drawn.summed_ms = wall_ms;
-            publish_keyframes(playback);
-        }
-        if let Some(news) = playback.take_news() {
-            page.say(news);
-        }
-        (due, due)
-    });
+    if sum_up {
+        drawn.summed_ms = wall_ms;
+        publish_keyframes(&state.context.read().playback);
+    }
+    let steps = drawn.timestep.due(now_us);
+    let due = state
+        .context
+        .advance(|page| (take_steps(state, page, &steps, started, &mut drawn), None));
 
-    let times = state.times.clone();
-    let took = move || {
+    let (times, canvases) = (state.times.clone(), state.targets.canvases.clone());
+    let paint = move || {
+        canvases.paint(now_us);
         times.borrow_mut().add((now_ms() - started) as f32);
         if let Some(p95) = sum_up.then(|| times.borrow().p95()).flatten() {
             publish("data-frame-p95", format_args!("{:.1}", f64::from(p95)));
         }
     };
-    match due {
-        None => took(),
-        // Yew draws after this call, and before the browser. What is spawned now runs after that.
-        Some(_) => spawn_local(async move { took() }),
+    let Some(&step_us) = steps.last().filter(|_| !due.is_empty()) else {
+        return paint();
+    };
+    state.targets.canvases.draw_for(step_us);
+    due.into_iter()
+        .for_each(|part| state.context.advance(|_| ((), Some(part))));
+    // Yew draws after this call, and before the browser. What is spawned now runs after that.
+    spawn_local(async move { paint() });
+}
+
+/// Advances the run by the `steps` of a frame that began at `started_ms`. Returns the parts that are due for a redraw.
+fn take_steps(state: &State, page: &mut PageState, steps: &[u64], started_ms: f64, drawn: &mut Drawn) -> Vec<DuePart> {
+    let Some(&last_us) = steps.last() else {
+        return Vec::new();
+    };
+    let playback = &mut page.playback;
+    let leaps = playback.seek().is_some();
+    let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
+    let motion = play_steps(playback, steps, |playback, step_us| {
+        state.play(playback, step_us, started_ms + budget_ms)
+    });
+    let due = drawn.turns.next(motion, last_us);
+    // A change makes the browser lay out and composite the page, so these wait for a frame that does that anyway.
+    let is_due = !due.is_empty() || motion == Motion::Resting;
+    if is_due {
+        state.targets.playhead.move_to(playback.run().now());
     }
+    write_clock(&state.targets.clock, playback.run().now(), is_due, drawn);
+    if motion != Motion::Resting {
+        wake_frames();
+    }
+    if let Some(news) = playback.take_news() {
+        page.say(news);
+    }
+    due
 }
 
 fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn) {

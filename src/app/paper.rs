@@ -2,6 +2,7 @@
 
 use crate::browser::announce;
 use crate::compare::ComparisonTable;
+use crate::components::printing::Printing;
 use crate::components::theme::Theme;
 use crate::context::{Pace, use_run};
 use crate::lesson::{LessonText, Task};
@@ -11,7 +12,7 @@ use std::pin::pin;
 use std::task;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-use yewdux::use_dispatch;
+use yewdux::{use_dispatch, use_store};
 
 /// Opens the browser's print dialog.
 pub(super) fn print() {
@@ -31,10 +32,10 @@ fn draw_now() {
 /// Title, step and metrics while the browser prints. `static/css/print.css` puts them around the picture.
 #[partitura_component::component]
 pub(super) fn Paper() -> Html {
-    let is_printing = use_state_eq(|| false);
-    let context = use_run(if *is_printing { Pace::Controls } else { Pace::Still });
+    let (printing, setter) = use_store::<Printing>();
+    let is_printing = printing.0;
+    let context = use_run(if is_printing { Pace::Controls } else { Pace::Still });
     let theme = use_dispatch::<Theme>();
-    let setter = is_printing.setter();
     use_effect_with((), move |()| {
         let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_printing)| {
             let theme = theme.clone();
@@ -42,14 +43,14 @@ pub(super) fn Paper() -> Html {
             EventListener::new(&gloo::utils::window(), event, move |_| {
                 // Paper is white, whatever the theme is.
                 if is_printing { Theme::Light } else { *theme.get() }.apply();
-                setter.set(is_printing);
+                setter.set(Printing(is_printing));
                 draw_now();
             })
         });
         move || drop(listeners)
     });
     let page = context.read();
-    if !*is_printing || !page.layout.view.is_of_the_run() {
+    if !is_printing || !page.layout.view.is_of_the_run() {
         return Html::default();
     }
     let run = page.playback.run();

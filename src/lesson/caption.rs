@@ -5,6 +5,7 @@ use crate::components::icon::{Icon, icon_svg};
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::status_line::status_line;
 use crate::context::{Pace, use_run, use_unless_seeking};
+use crate::views::drawing::use_with_picture;
 use partitura_format::time_exact;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
@@ -28,14 +29,15 @@ pub fn time_symbol(playback: &Playback) -> Html {
     }
 }
 
-/// Renders the status line and the metric of the step. They are updated together with the picture, so that all three
-/// show the same moment.
+/// Renders the status line and the metric of the step. They change when the picture does, so that all three show the same
+/// moment.
 #[partitura_component::component]
 fn LineAndMetric() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
     let playback = &context.read().playback;
     let draw = || html! { <>{ line(playback, &context.shown(Side::Left).symptoms) }{ metric(playback) }</> };
-    use_unless_seeking(playback, draw)
+    let html = use_unless_seeking(playback, draw);
+    use_with_picture(&context, html)
 }
 
 pub fn metric(playback: &Playback) -> Html {

@@ -1,5 +1,6 @@
 // The run as a visitor uses it: playing, pausing, steps, settings and links.
 
+import { paintedDots } from "./canvas.mjs";
 import {
   expect,
   expectAccessibleEverywhere,
@@ -7,7 +8,6 @@ import {
   goOn,
   id,
   open,
-  paintedPixels,
   pause,
   playUntil,
   set,
@@ -24,7 +24,7 @@ const events = async (page) => Number((await text(page, "events")).replace(/\D/g
 test("a run plays with records in flight, stands still in a pause, and moves by a single step", async ({ page }) => {
   await open(page, GRID);
   const before = await text(page, "clock");
-  await playUntil(page, async (expect) => expect(await paintedPixels(page), "records in flight").toBeGreaterThan(50));
+  await playUntil(page, async (expect) => expect(await paintedDots(page), "records in flight").toBeGreaterThan(0));
   await playUntil(page, async (expect) => expect(await text(page, "clock")).not.toBe(before));
   await expect(id(page, "brokers")).toContainText("leader");
   await expect(id(page, "row-P0")).toHaveAccessibleName(/P0/);

@@ -81,12 +81,12 @@ for (const [size, guess] of [[phone, "Add a random number"], [{ width: 1280, hei
     await expect(page.getByRole("img")).toBeInViewport({ ratio: 0.99 });
     await expectAccessible(page);
     await expectNothingSticksOut(page);
-    const parts = seen(page, ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture");
+    const parts = seen(page, ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture, canvas");
     const positions = () =>
       parts.evaluateAll((all) =>
         all.map((part) => {
           const { x, y, width, height } = part.getBoundingClientRect();
-          return `${part.matches("svg") ? "picture" : part.textContent}: ${[x, y, width, height].map(Math.round)}`;
+          return `${part.matches("svg, canvas") ? "picture" : part.textContent}: ${[x, y, width, height].map(Math.round)}`;
         }),
       );
     const before = await positions();

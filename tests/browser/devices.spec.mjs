@@ -14,7 +14,7 @@ test("a low window keeps its picture, and a question its first answer", async ({
   ]) {
     await page.setViewportSize({ width, height });
     await frames(page, 4);
-    expect((await id(page, "flights").boundingBox()).height).toBeGreaterThanOrEqual(minPicture);
+    expect((await id(page, "canvas").boundingBox()).height).toBeGreaterThanOrEqual(minPicture);
   }
   await visit(page, "./#v1;scenario=broker-dies;step=2");
   await expect(id(page, "answer-1")).toBeInViewport({ ratio: 1 });
@@ -106,7 +106,7 @@ test.describe("on a phone", () => {
     await id(page, "more").click();
     await page.getByRole("menuitem", { name: /^Console/ }).click();
     await frames(page, 4);
-    const [picture, console] = [await id(page, "flights").boundingBox(), await page.locator(".console").boundingBox()];
+    const [picture, console] = [await id(page, "canvas").boundingBox(), await page.locator(".console").boundingBox()];
     expect(console.y - picture.y).toBeGreaterThanOrEqual(160);
   });
 

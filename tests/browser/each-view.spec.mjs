@@ -1,6 +1,7 @@
 // Each view opens, and draws a lesson that plays.
 
 import { readFileSync } from "node:fs";
+import { paintedTexts } from "./canvas.mjs";
 import { lessonsWith, viewsOf } from "./lessons.mjs";
 import { expect, expectNothingSticksOut, frames, open, phone, test } from "./support.mjs";
 
@@ -18,11 +19,12 @@ test("each view opens", { tag: views.map((view) => `@view-${view}`) }, async ({ 
     await test.step(view, async () => {
       await open(page, `./#v1;scenario=${lesson};at=4;room=${view}`);
       await expect(page.locator(".page")).toHaveAttribute("data-view", view);
-      const content = page.locator(".drawing-picture text, .keys-view, .groups");
+      const content = page.locator(".drawing-canvas, .keys-view, .groups");
       for (const size of sizes) {
         await page.setViewportSize(size);
         await frames(page, 3);
         await expect(content.filter({ visible: true }).first()).toBeVisible();
+        if (view !== "keys") expect(await paintedTexts(page)).not.toEqual([]);
         await expectNothingSticksOut(page);
       }
     });

@@ -1,6 +1,7 @@
 // The editor for lessons.
 
 import { readFileSync } from "node:fs";
+import { paintedTexts } from "./canvas.mjs";
 import { field, partitura, press, saved } from "./handouts.mjs";
 import { arrive, expect, expectAccessible, frames, id, set, test, visit } from "./support.mjs";
 
@@ -91,7 +92,7 @@ async function recordStep(page, title, act) {
 }
 
 test("a click on a part of the picture marks it, in each view that has parts", async ({ page }) => {
-  const labels = page.locator(".stage-area [data-lesson-label]");
+  const labels = () => arrive(page).then(() => paintedTexts(page));
   // The cursor in a new label folds all other parts.
   const show = async (view) => {
     await unfold(page, "What it shows");
@@ -117,10 +118,10 @@ test("a click on a part of the picture marks it, in each view that has parts", a
     await area.click({ position: { x: 5, y: view === "log" ? (await area.boundingBox()).height - 4 : 5 } });
     await expect(field(page, `Label of ${part}`)).toBeFocused();
     await page.keyboard.type(`in ${view}`);
-    await expect(labels.filter({ hasText: `in ${view}` }).first()).toBeAttached();
+    expect(await labels()).toContain(`in ${view}`);
     await expect(page.getByRole("menu")).toHaveCount(0);
     await press(page, `Remove the mark of ${part}`);
-    await expect(labels.filter({ hasText: `in ${view}` })).toHaveCount(0);
+    expect(await labels()).not.toContain(`in ${view}`);
   }
 
   await show("flow");
@@ -131,7 +132,7 @@ test("a click on a part of the picture marks it, in each view that has parts", a
   await press(page, "Preview");
   await expect(id(page, "step-title")).toHaveText("Marks");
   await arrive(page);
-  await expect(id(page, "tags")).toContainText("this one");
+  expect(await labels()).toContain("this one");
 });
 
 test("a draft outlasts a wrong click, a second tab and a full storage", async ({ page, context, site }) => {

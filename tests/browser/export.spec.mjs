@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { HOT, layer, openFlow } from "./flow.mjs";
+import { HOT, openFlow } from "./flow.mjs";
 import { expect, frames, id, open, openInBrokers, playInRealTime, test } from "./support.mjs";
 
 const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -92,10 +92,10 @@ test("picture, step and metrics print on one page, dark on white", async ({ page
 
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
-  const paper = page.locator(".paper");
-  for (const part of [layer(page, "consumer-3"), id(paper, "step-title"), id(paper, "left-lag")])
+  const [paper, picture] = [page.locator(".paper"), page.locator(".drawing-picture")];
+  for (const part of [picture, id(paper, "step-title"), id(paper, "left-lag")])
     await expect(part).toBeInViewport({ ratio: 0.99 });
-  await expect(layer(page, "rows").getByText("P0")).toHaveCSS("fill", "rgb(27, 31, 36)");
+  await expect(picture.getByText("P0", { exact: true })).toHaveCSS("fill", "rgb(27, 31, 36)");
   await expect(page.locator(".panel.right")).toBeHidden();
   await page.emulateMedia({ media: null });
 });
@@ -191,7 +191,7 @@ test("a playing flow prints on one page, dark on white, with its lanes and its n
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const picture = page.locator(".drawing-picture");
-  for (const part of [layer(page, "lane-3"), layer(page, "consumer-4"), picture.getByText("GOAL Messi")])
+  for (const part of [picture, picture.getByText("GOAL Messi")])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   await expect(picture.getByText("P0", { exact: true })).toHaveCSS("fill", "rgb(27, 31, 36)");
   await expect(id(page, "flow-key")).toBeHidden();

@@ -23,8 +23,5 @@ export async function openFlow(page, parts) {
   await settle(page);
 }
 
-/** The shapes that draw one part of the picture, such as `lane-3-pile`. */
-export const layer = (page, name) => page.locator(`[data-layer="${name}"]`);
-
 /** The things that can be clicked, by the start of their names. */
 export const things = (page, start) => page.locator(`.drawing-things rect${start && `[data-testid^="${start}"]`}`);

@@ -1,6 +1,7 @@
 // The view Flow, as a visitor uses it. The runs are made in their links, so that no test depends on a lesson's text.
 
-import { CALM, HOT, layer, openFlow, POISON, settle, things } from "./flow.mjs";
+import { paintedDots, paintedTexts } from "./canvas.mjs";
+import { CALM, HOT, openFlow, POISON, settle, things } from "./flow.mjs";
 import { partitura } from "./handouts.mjs";
 import {
   arrive,
@@ -9,7 +10,6 @@ import {
   expectNothingSticksOut,
   frames,
   id,
-  paintedPixels,
   phone,
   playInRealTime,
   playUntil,
@@ -48,7 +48,7 @@ test("a very long key stays inside the page, and an empty one sends nothing", as
   await id(page, "flow-key").fill("W".repeat(200));
   await settle(page);
   await expectNothingSticksOut(page);
-  await expect(layer(page, "hash")).toBeInViewport({ ratio: 1 });
+  await expect(id(page, "flow-hash")).toBeInViewport({ ratio: 1 });
   expect(page.url()).not.toContain("send:");
 
   await expectAccessibleInBothThemes(page);
@@ -57,7 +57,8 @@ test("a very long key stays inside the page, and an empty one sends nothing", as
 test("a click on a key shows its hash, and a click on that leads to the view Keys", async ({ page }) => {
   await openFlow(page, `${CALM};at=4`);
   await id(page, "key-carla").click();
-  await expect(layer(page, "hash")).toHaveText(new RegExp(`"carla".*P${partitionOf("carla", 3)}$`));
+  await arrive(page);
+  expect((await paintedTexts(page)).join(" ")).toMatch(new RegExp(`"carla".* = . P${partitionOf("carla", 3)}`));
 
   await id(page, "flow-hash").click();
   await expectView(page, "keys");
@@ -156,14 +157,14 @@ test("the picture is one stop of Tab, the arrows move in it, and Enter opens a t
 test("records fly on the canvas; with reduced motion nothing does, and the backlog still grows", async ({ page }) => {
   await openFlow(page, `${HOT};at=6`);
   await playInRealTime(page);
-  await playUntil(page, async (expect) => expect(await paintedPixels(page)).toBeGreaterThan(200));
+  await playUntil(page, async (expect) => expect(await paintedDots(page)).toBeGreaterThan(10));
   await page.emulateMedia({ reducedMotion: "reduce" });
   await frames(page, 3);
   const lane = id(page, `lane-${partitionOf("anna", 4)}`);
   const before = await value(lane);
   for (let looks = 0; looks < 4; looks++) {
     await frames(page, 3);
-    expect(await paintedPixels(page)).toBe(0);
+    expect(await paintedDots(page)).toBe(0);
   }
   expect(await value(lane)).toBeGreaterThan(before);
 });

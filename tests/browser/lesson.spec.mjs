@@ -1,5 +1,6 @@
 // A lesson has a question, a guess, an event and an answer. The lesson pauses when the user changes the run.
 
+import { paintedTexts } from "./canvas.mjs";
 import {
   arrive,
   expect,
@@ -135,14 +136,13 @@ test.describe("on a phone", () => {
 
 test("the last picture stays while the run is on its way to a step", async ({ page }) => {
   await visit(page, "./#v1;scenario=no-key-at-all;step=1");
-  const picture = page.locator(".drawing-picture");
-  const before = await picture.innerHTML();
+  const before = await paintedTexts(page);
   await page
     .getByRole("button", { name: /^Step 3/ })
     .last()
     .click();
   await expect(page.locator(".seeking")).toBeVisible();
-  expect(await picture.innerHTML()).toBe(before);
+  expect(await paintedTexts(page)).toEqual(before);
   await arrive(page);
-  expect(await picture.innerHTML()).not.toBe(before);
+  expect(await paintedTexts(page)).not.toEqual(before);
 });

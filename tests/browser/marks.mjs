@@ -9,15 +9,14 @@ export async function unseenMarks() {
   const all = (selector) => [...document.querySelectorAll(selector)];
 
   /** Whether the window and all that clips the element show it whole. A thing that is larger must fill them. */
-  function isInView(element) {
+  function isInView(element, box = element.getBoundingClientRect()) {
     const seen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
     for (let outer = element.parentElement; outer !== document.body; outer = outer.parentElement) {
       if (getComputedStyle(outer).overflowY === "visible" && !outer.matches(".stage-area")) continue;
-      const box = outer.getBoundingClientRect();
-      for (const side of ["left", "top"]) seen[side] = Math.max(seen[side], box[side]);
-      for (const side of ["right", "bottom"]) seen[side] = Math.min(seen[side], box[side]);
+      const clip = outer.getBoundingClientRect();
+      for (const side of ["left", "top"]) seen[side] = Math.max(seen[side], clip[side]);
+      for (const side of ["right", "bottom"]) seen[side] = Math.min(seen[side], clip[side]);
     }
-    const box = element.getBoundingClientRect();
     const fits = (from, to) => {
       const shown = Math.min(box[to], seen[to]) - Math.max(box[from], seen[from]);
       return shown > 0 && shown + SLACK_PX >= Math.min(box[to] - box[from], seen[to] - seen[from]);
@@ -29,18 +28,16 @@ export async function unseenMarks() {
   function problemOf({ name, label }) {
     const areas = all(".stage-area [data-mark]").filter((area) => area.dataset.mark === name);
     if (areas.length === 0) return "is not drawn";
-    if (!areas.some(isInView)) return "is out of view";
+    if (!areas.some((area) => isInView(area))) return "is out of view";
     if (label === undefined) return null;
     const plain = (text) => text.replace(/\s/g, " ");
     const says = (text) =>
       plain(text).includes(plain(label)) || (text.endsWith("…") && plain(label).startsWith(plain(text.slice(0, -1))));
-    const isLabel = ({ textContent: text, nextElementSibling: next }) =>
-      says(text) || (plain(label).startsWith(`${plain(text)} `) && says(`${text} ${next?.textContent}`));
-    // The label of a record can be a part of the picture, as in the list of what was read.
-    const texts = name.startsWith("record ") ? "text" : "[data-lesson-label] text";
-    const labels = all(`.stage-area ${texts}`).filter(isLabel);
+    const isLabel = ({ text }, index, texts) =>
+      says(text) || (plain(label).startsWith(`${plain(text)} `) && says(`${text} ${texts[index + 1]?.text}`));
+    const labels = painted(".stage-area").texts.filter(isLabel);
     if (labels.length === 0) return `has no label "${label}"`;
-    return labels.some(isInView) ? null : `has its label "${label}" out of view`;
+    return labels.some(({ canvas, box }) => isInView(canvas, box)) ? null : `has its label "${label}" out of view`;
   }
 
   const isOnItsWay = () => all('.seeking, [data-testid="later"]').length > 0;
@@ -49,7 +46,7 @@ export async function unseenMarks() {
 
   const marks = () => all("[data-marked]").map((mark) => mark.dataset);
   const problems = marks().map(() => "is never marked");
-  for (let frame = 0, still = 0; problems.some(Boolean) && still < 4 && frame < MAX_FRAMES; frame++) {
+  for (let frame = 0, still = 0; problems.some(Boolean) && still < 6 && frame < MAX_FRAMES; frame++) {
     const isDue = (mark, index) => mark.name !== undefined && problems[index];
     marks().forEach((mark, index) => {
       if (isDue(mark, index)) problems[index] = problemOf(mark);

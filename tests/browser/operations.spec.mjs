@@ -1,13 +1,13 @@
 // Running a cluster: the ways from an alert and from a refused client to their causes.
 
-import { layer } from "./flow.mjs";
+import { paintedTexts } from "./canvas.mjs";
 import { arrive, expect, expectAccessibleInBothThemes, id, open, phone, test } from "./support.mjs";
 
 const causes = (page) => page.getByRole("complementary", { name: /^Settings/ });
 
 test("an alert leads to its cause", async ({ page }) => {
   await open(page, "./#v1;scenario=alerts;room=brokers;at=10.000");
-  await expect(layer(page, "lamps")).toContainText("Off");
+  expect((await paintedTexts(page)).join()).toContain("Off");
   await expect(id(page, "why-OfflinePartitionsCount")).toHaveCount(0);
   await expectAccessibleInBothThemes(page);
   await id(page, "why-UnderReplicatedPartitions").click();

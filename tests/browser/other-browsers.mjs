@@ -8,6 +8,7 @@ import { after, afterEach, before, describe, test } from "node:test";
 import { Builder, By } from "selenium-webdriver";
 import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
+import { watchCanvases } from "./canvas.mjs";
 import { installClock } from "./clock.mjs";
 import { CORE_LESSONS, lessonsWith } from "./lessons.mjs";
 import { dist, serve } from "./server.mjs";
@@ -55,7 +56,7 @@ function addTestScript({ url }, response) {
   if (url === "/test.js") {
     return send(
       "text/javascript",
-      `delete Navigator.prototype.serviceWorker; (${collectErrors})(); (${installClock})();`,
+      `delete Navigator.prototype.serviceWorker; (${collectErrors})(); (${installClock})(); (${watchCanvases})();`,
     );
   }
   if (!url.endsWith("/")) return false;
@@ -130,7 +131,7 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
           if (await has("answer-number")) await driver.findElement(byId("answer-number")).sendKeys("1");
           await press("answer-1", "answer-check", "play-clip", "finish-clip");
           assert.equal(await has("verdict"), questions.get(lesson).includes(step), `the verdict of step ${step}`);
-          await playUntil(async () => (await driver.findElements(By.css("#app .stage-area svg text"))).length > 5);
+          await playUntil(async () => (await driver.executeScript("return painted().texts.length")) > 5);
           await press("next");
         }
       });

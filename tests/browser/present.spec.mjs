@@ -5,7 +5,7 @@ import { arrive, expect, expectAccessible, frames, id, playUntil, test, visit } 
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-const CONSUMERS = '[data-layer^="consumer-"]';
+const CONSUMERS = '[data-testid^="consumer-"]';
 const PAIR = "./#v1;scenario=hot-partition;partitions=6;consumers=6;at=18.000;vs.key=none;room=brokers";
 
 async function present(page, address) {
@@ -91,7 +91,7 @@ test("type has 1/40 of the height with two runs side by side, and in the view Gr
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
   await visit(page, "./#v1;scenario=stop-the-world;at=30;room=groups");
-  await expect(page.locator('.slide [data-layer="lane-P0"]').first()).toBeVisible();
+  await expect(page.locator('.slide [data-testid="row-P0"]').first()).toBeVisible();
   await expectReadable(page);
 });
 

@@ -71,12 +71,12 @@ for (const [lesson, steps] of lessonsWith(/^choice = |^goal = /m)) {
 test("a wrong answer runs and fails, and one press tries the next", async ({ page }) => {
   const waiting = async () => Number((await id(page, "figure").textContent()).match(/\d+$/));
   await visit(page, "./#v1;scenario=salting;step=2");
-  const before = await page.locator('[data-layer^="consumer-"]').count();
+  const before = await page.locator('.drawing-things [data-testid^="consumer-"]').count();
   await page.keyboard.press("1");
   await expect(id(page, "watch")).toHaveText("Trying: Add consumers");
   await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Add consumers: that does not work."));
   await arrive(page);
-  expect(await page.locator('[data-layer^="consumer-"]').count()).toBeGreaterThan(before);
+  expect(await page.locator('.drawing-things [data-testid^="consumer-"]').count()).toBeGreaterThan(before);
   expect(await waiting()).toBeGreaterThan(150);
   await expect(id(page, "step-title")).toHaveCount(0);
   await expectAccessibleEverywhere(page);

@@ -12,6 +12,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test as base, expect } from "@playwright/test";
+import { watchCanvases } from "./canvas.mjs";
 import { installClock } from "./clock.mjs";
 import { WAIT_LIMIT_MS } from "./limits.mjs";
 import { serve } from "./server.mjs";
@@ -53,6 +54,7 @@ export const test = base.extend({
     // A service worker would hide requests from the tests, and stay for the next one. offline.spec.mjs has one.
     await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     await stopTime(context);
+    await context.addInitScript(watchCanvases);
     if (trace === "off") await context.addInitScript(skipPainting);
     complaints.listen(context, site.origin);
     await use(context);
@@ -171,15 +173,6 @@ export const id = (page, name) => page.getByTestId(name);
 /** Reads the number that an element shows, from the attribute that the page keeps for tests. */
 export const value = async (locator) => Number(await locator.getAttribute("data-value"));
 
-/** Counts the painted pixels on the canvas with the records in flight. */
-export const paintedPixels = (page) =>
-  id(page, "flights").evaluate((canvas) => {
-    const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
-    let painted = 0;
-    for (let i = 3; i < data.length; i += 4) painted += data[i] > 0;
-    return painted;
-  });
-
 /** Opens a page of the app like a visitor, and waits until the run is at the moment of its link. */
 export async function visit(page, address = "./") {
   await page.goto(address);
@@ -283,10 +276,10 @@ export const frames = (page, count = 1) =>
   );
 
 /**
- * Lets the run reach its moment, which takes one frame because the page's clock stands still, and then lets the page
- * draw.
+ * Lets the run reach its moment, which takes one frame because the page's clock stands still, and then lets the
+ * picture come to rest.
  */
-export const arrive = (page) => frames(page, 4);
+export const arrive = (page) => frames(page, 5);
 
 /** Draws frames, three at a time, until the check passes. The check must use the `expect` that it receives, which does not wait. */
 export async function playUntil(page, check) {

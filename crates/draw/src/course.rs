@@ -1,6 +1,6 @@
 //! The centre line of a band, the thick line that shows a flow of records.
 
-use crate::{PathData, Point, between, on_curve};
+use crate::{PathData, Point, Route, between, on_curve};
 
 /// One segment of the centre line of a band, along which records travel.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -16,10 +16,9 @@ pub enum Course {
 }
 
 impl Course {
-    /// Returns the lines through `points`, with turns of at most `radius` at the corners.
+    /// Returns the lines through `points`, with turns of at most `radius` at the corners. Some can have no length, so
+    /// that the same number of points always gives the same structure, which an animation can blend.
     pub fn through(points: &[Point], radius: f64) -> Vec<Self> {
-        let mut points = points.to_vec();
-        points.dedup();
         let (Some(&first), Some(&last)) = (points.first(), points.last()) else {
             return Vec::new();
         };
@@ -31,7 +30,7 @@ impl Course {
             // A line between two corners is shared by both turns.
             let share = if index + 3 == points.len() { 1.0 } else { 0.5 };
             let radius = radius.min(at.distance(corner)).min(share * corner.distance(after));
-            let near = |other: Point| between(corner, other, radius / corner.distance(other));
+            let near = |other: Point| between(corner, other, radius / corner.distance(other).max(1e-9));
             courses.extend([
                 Self::Arc(at, near(before), 0.0),
                 Self::Turn(near(before), corner, near(after)),
@@ -39,7 +38,6 @@ impl Course {
             at = near(after);
         }
         courses.push(Self::Arc(at, last, 0.0));
-        courses.retain(|course| course.span() > 0.0);
         courses
     }
 
@@ -107,17 +105,6 @@ pub fn path_along(courses: &[Course]) -> PathData {
 
 /// Returns the point at the fraction `share`, from 0 to 1, of the length of the polyline through `points`.
 pub fn point_along(points: &[Point], share: f64) -> Point {
-    let pieces = || {
-        points
-            .windows(2)
-            .map(|ends| (ends[0], ends[1], ends[0].distance(ends[1])))
-    };
-    let mut rest = share * pieces().map(|(.., length)| length).sum::<f64>();
-    for (from, to, length) in pieces() {
-        if rest < length {
-            return between(from, to, rest / length);
-        }
-        rest -= length;
-    }
-    points.last().copied().unwrap_or(Point::new(0.0, 0.0))
+    let route = Route::new(points.iter().copied());
+    route.at(share * route.length())
 }

@@ -166,6 +166,14 @@ impl Label {
         self
     }
 
+    /// Returns the letters of the text, which stay the same while a number in it changes.
+    pub fn words(&self) -> String {
+        self.text
+            .chars()
+            .filter(|letter| letter.is_ascii_alphabetic())
+            .collect()
+    }
+
     /// Returns a generous estimate of the text's width, in pixels.
     pub fn width(&self) -> f64 {
         self.text.chars().count() as f64 * self.size * self.em()

@@ -5,18 +5,18 @@
 //!
 //! **Invariant:** nothing here depends on a run, the engine or a browser.
 
+mod animation;
 mod arrow_keys;
 mod colour;
 mod course;
-mod dot;
+mod flights;
 mod geometry;
 mod ink;
 mod label;
 mod length;
-mod motion;
 mod path;
+mod route;
 mod shape;
-mod sprites;
 mod strip;
 mod svg;
 pub mod symbols;
@@ -24,19 +24,19 @@ mod tag_layout;
 mod theme;
 mod tile;
 
+pub use animation::{Animation, FrameShape, Transition};
 pub use arrow_keys::ArrowKey;
 pub use colour::{Colour, KeyMark};
 pub use course::{Course, path_along, point_along};
-pub use dot::Dot;
+pub use flights::{Flights, TileMotion};
 pub use geometry::{Point, Rect, around, between, on_curve};
 pub use ink::{Ink, Paint};
 pub use label::{Align, Label, text_at, text_on_baseline};
 pub use length::px;
-pub use motion::Motion;
 pub use path::{EllipseArc, PathData, Segment, Sweep};
-pub use shape::{Layer, Outline, Shape};
-pub use sprites::Sprites;
-pub use strip::{Section, Strip, StripContent};
+pub use route::Route;
+pub use shape::{Group, Layer, Outline, Placement, Scale, Shape, Transit, id_of, ungrouped};
+pub use strip::{Pitch, Strip};
 pub use svg::{StaticPicture, escaped, svg_elements, svg_file};
 pub use tag_layout::{TagLayout, TagPositions};
 pub use theme::Theme;

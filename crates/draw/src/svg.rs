@@ -1,7 +1,6 @@
 //! Writes shapes as SVG. An exported file uses no CSS, because slide and drawing programs support only part of it.
 
-use crate::{Ink, Outline, Paint, Shape, Theme, px, text_at};
-use partitura_format::joined;
+use crate::{Ink, Outline, Paint, Shape, Theme, px, text_at, ungrouped};
 use std::fmt::Write;
 
 /// A static picture: a list of shapes, from back to front.
@@ -57,7 +56,7 @@ pub fn svg_elements(shapes: &[Shape], theme: Option<Theme>) -> String {
         svg: String::new(),
         theme,
     };
-    shapes.iter().for_each(|shape| writer.shape(shape));
+    ungrouped(shapes).iter().for_each(|shape| writer.shape(shape));
     writer.svg
 }
 
@@ -79,27 +78,11 @@ impl Writer {
                 if label.mono {
                     self.styled("font-family", "--mono");
                 }
-                self.text(label.ink, &label.text);
+                self.styled("fill", label.ink.token());
+                let _ = write!(self.svg, ">{}</text>", escaped(&label.text));
             }
-            Shape::Letters { letters, y, size, ink } if self.theme.is_none() => self.letters(letters, *y, *size, *ink),
-            // Only browsers support an x for each letter of a text, so a file gets one element per letter.
-            Shape::Letters { letters, y, size, ink } => {
-                letters.chunks(1).for_each(|one| self.letters(one, *y, *size, *ink));
-            }
+            Shape::Group(_) => {}
         }
-    }
-
-    fn letters(&mut self, letters: &[(char, f64)], y: f64, size: f64, ink: Ink) {
-        self.svg += "<text";
-        self.attribute("x", Some(&joined(letters.iter().map(|(_, x)| px(*x)), " ")));
-        self.lengths(&[("y", y), ("font-size", size)]);
-        self.svg += " text-anchor=\"middle\" font-weight=\"600\"";
-        self.text(ink, &String::from_iter(letters.iter().map(|(letter, _)| letter)));
-    }
-
-    fn text(&mut self, ink: Ink, text: &str) {
-        self.styled("fill", ink.token());
-        let _ = write!(self.svg, ">{}</text>", escaped(text));
     }
 
     fn outline(&mut self, outline: &Outline, paint: &Paint) {

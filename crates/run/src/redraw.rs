@@ -1,7 +1,9 @@
-//! Decides which part of the page is drawn again in a frame. The parts take turns, so that no frame draws the whole
-//! page.
+//! Divides display time into the fixed steps in which the run advances, and decides which parts of the page are drawn
+//! again in a frame.
 
 use crate::Side;
+use crate::playback::Playback;
+use partitura_lesson::Speed;
 use tiny_sort::stable::sort_by;
 
 /// A part of the page that is due to be re-rendered.
@@ -29,63 +31,87 @@ pub enum Motion {
     Seeking,
 }
 
-/// How often each picture is drawn while the run moves.
-const EVERY_MS: f64 = 100.0;
+/// The display time from one drawing of a picture to the next while the run plays, in microseconds.
+pub const TICK_US: u64 = 100_000;
+/// The run advances in steps of this length. Several for each tick spread its work over the frames.
+const STEP_US: u64 = 20_000;
 /// How often the controls are drawn while the run moves. They show text and numbers, which cannot be read any faster.
-const CONTROLS_EVERY_MS: f64 = 200.0;
+const CONTROLS_EVERY_US: u64 = 2 * TICK_US;
 /// How often the whole page is drawn during a seek. This is rare, because drawing slows the seek down.
-const SEEKING_EVERY_MS: f64 = 2_000.0;
+const SEEKING_EVERY_US: u64 = 2_000_000;
+
+/// A fixed timestep. The run advances and is drawn at the same display times, whatever the frame rate is.
+#[derive(Debug, Default)]
+pub struct Timestep {
+    last_us: u64,
+}
+
+impl Timestep {
+    /// Returns the times of the steps that are due in the frame at `now_us`. They end at a tick, so that the run is drawn
+    /// exactly there. A late frame makes up for at most one tick.
+    pub fn due(&mut self, now_us: u64) -> Vec<u64> {
+        let tick_us = now_us / TICK_US * TICK_US;
+        let end_us = if tick_us > self.last_us { tick_us } else { now_us };
+        let steps = self.last_us.max(tick_us.saturating_sub(TICK_US)) / STEP_US + 1..=end_us / STEP_US;
+        self.last_us = self.last_us.max(end_us);
+        steps.map(|step| step * STEP_US).collect()
+    }
+}
+
+/// Takes the `steps` of a frame. `play` advances the playback to a display time, and returns whether the run has moved.
+pub fn play_steps(playback: &mut Playback, steps: &[u64], mut play: impl FnMut(&mut Playback, u64) -> bool) -> Motion {
+    let mut has_moved = false;
+    // Without a pace to keep, one step does all that a frame has time for.
+    let has_pace = playback.speed() != Speed::Max;
+    for &step_us in steps
+        .iter()
+        .skip(if has_pace { 0 } else { steps.len().saturating_sub(1) })
+    {
+        has_moved |= play(playback, step_us);
+    }
+    match has_moved {
+        false => Motion::Resting,
+        true if playback.is_seeking() => Motion::Seeking,
+        true => Motion::Playing,
+    }
+}
 
 /// Schedules the redraws of the page's parts, based on when each was last drawn.
 #[derive(Debug, Default)]
 pub struct RedrawSchedule {
-    left_ms: f64,
-    right_ms: f64,
-    controls_ms: f64,
-    progress_ms: f64,
+    controls_us: u64,
+    progress_us: u64,
     motion: Motion,
 }
 
 impl RedrawSchedule {
-    /// Returns the part to redraw in this frame, or `None` if none is due. Picks the most overdue part, so that even a
-    /// slow machine shows all parts.
-    pub fn next(&mut self, motion: Motion, comparing: bool, wall_ms: f64) -> Option<DuePart> {
+    /// Returns the parts to redraw after the step at `step_us`, which is the last of its frame.
+    pub fn next(&mut self, motion: Motion, step_us: u64) -> Vec<DuePart> {
         use Motion::{Playing, Resting, Seeking};
+        let waited_us = step_us.saturating_sub(self.controls_us);
         match (std::mem::replace(&mut self.motion, motion), motion) {
-            // No time passes in the first frame. A picture of it would only delay the first one that shows a change.
-            (Resting, Resting | Playing) => None,
-            (Playing, Playing) => self.next_part(comparing, wall_ms),
-            (Seeking, Seeking) if wall_ms - self.controls_ms < SEEKING_EVERY_MS => {
-                let is_due = wall_ms - self.progress_ms >= EVERY_MS;
-                is_due.then(|| self.progress_ms = wall_ms).map(|()| DuePart::Progress)
+            (Resting, Resting) => Vec::new(),
+            (Resting | Playing, Playing) => {
+                let is_tick = step_us.is_multiple_of(TICK_US);
+                let mut due = Vec::from_iter(Side::ALL.map(DuePart::Picture).into_iter().filter(|_| is_tick));
+                // The controls take a frame without pictures, unless the machine is so slow that there is none.
+                let patience_us = if is_tick { TICK_US } else { 0 };
+                if waited_us >= CONTROLS_EVERY_US + patience_us {
+                    self.controls_us = step_us - patience_us;
+                    due.push(DuePart::Controls);
+                }
+                due
+            }
+            (Seeking, Seeking) if waited_us < SEEKING_EVERY_US => {
+                let is_due = step_us >= self.progress_us + TICK_US;
+                Vec::from_iter(is_due.then(|| self.progress_us = step_us).map(|()| DuePart::Progress))
             }
             (before, _) => {
-                (self.left_ms, self.right_ms) = (wall_ms, wall_ms);
-                (self.controls_ms, self.progress_ms) = (wall_ms, wall_ms);
+                (self.controls_us, self.progress_us) = (step_us, step_us);
                 // A paused run starts to move only after a change, which has already redrawn the page.
-                (before != Resting).then_some(DuePart::All)
+                Vec::from_iter((before != Resting).then_some(DuePart::All))
             }
         }
-    }
-
-    fn next_part(&mut self, comparing: bool, wall_ms: f64) -> Option<DuePart> {
-        let mut parts = vec![
-            (&mut self.left_ms, DuePart::Picture(Side::Left)),
-            (&mut self.controls_ms, DuePart::Controls),
-        ];
-        if comparing {
-            parts.insert(1, (&mut self.right_ms, DuePart::Picture(Side::Right)));
-        }
-        let apart_ms = EVERY_MS / (parts.len() + 1) as f64;
-        let is_early = parts.iter().any(|(drawn_ms, _)| wall_ms - **drawn_ms < apart_ms);
-        let due_ms = |(drawn_ms, part): &(&mut f64, DuePart)| match part {
-            DuePart::Controls => **drawn_ms + CONTROLS_EVERY_MS,
-            _ => **drawn_ms + EVERY_MS,
-        };
-        let next = parts.into_iter().min_by(|a, b| due_ms(a).total_cmp(&due_ms(b)));
-        let (drawn_ms, due) = next.filter(|part| !is_early && wall_ms >= due_ms(part))?;
-        *drawn_ms = wall_ms;
-        Some(due)
     }
 }
 
@@ -122,62 +148,79 @@ impl FrameTimes {
 mod tests {
     use super::*;
 
-    /// The parts that are drawn in these frames of a moving run.
-    fn drawn(comparing: bool, frames: u32, frame_ms: f64) -> Vec<DuePart> {
-        let mut turns = RedrawSchedule::default();
-        let walls = (0..=frames).map(|frame| 1_000.0 + f64::from(frame) * frame_ms);
-        walls
-            .filter_map(|wall_ms| turns.next(Motion::Playing, comparing, wall_ms))
+    /// Plays for three seconds at this frame rate. Returns the times of all steps, and the parts that are drawn.
+    fn play(frames_per_s: u64) -> (Vec<u64>, Vec<(u64, DuePart)>) {
+        let (mut timestep, mut schedule) = (Timestep::default(), RedrawSchedule::default());
+        let (mut steps, mut drawn) = (Vec::new(), Vec::new());
+        for frame in 1..=3 * frames_per_s {
+            let due = timestep.due(frame * 1_000_000 / frames_per_s);
+            if let Some(&step_us) = due.last() {
+                drawn.extend(
+                    schedule
+                        .next(Motion::Playing, step_us)
+                        .into_iter()
+                        .map(|part| (step_us, part)),
+                );
+            }
+            steps.extend(due);
+        }
+        (steps, drawn)
+    }
+
+    fn times_of(drawn: &[(u64, DuePart)], wanted: DuePart) -> Vec<u64> {
+        drawn
+            .iter()
+            .filter(|(_, part)| *part == wanted)
+            .map(|(at_us, _)| *at_us)
             .collect()
     }
 
-    fn count(all: &[DuePart], due: DuePart) -> usize {
-        all.iter().filter(|one| **one == due).count()
-    }
-
     #[test]
-    fn a_picture_is_drawn_about_ten_times_a_second_and_the_controls_five_times() {
-        for (comparing, sides) in [(false, &Side::ALL[..1]), (true, &Side::ALL[..])] {
-            let all = drawn(comparing, 60, 16.7);
-            for side in sides {
-                assert!(
-                    (8..=10).contains(&count(&all, DuePart::Picture(*side))),
-                    "{side:?}: {all:?}"
-                );
-            }
-            assert!((4..=5).contains(&count(&all, DuePart::Controls)), "{all:?}");
+    fn the_steps_and_the_pictures_do_not_depend_on_the_frame_rate() {
+        for frames_per_s in [10, 20, 60, 144] {
+            let (steps, drawn) = play(frames_per_s);
+            assert_eq!(steps, Vec::from_iter((1..=150).map(|step| step * STEP_US)));
+            assert_eq!(
+                times_of(&drawn, DuePart::Picture(Side::Left)),
+                Vec::from_iter((1..=30).map(|tick| tick * TICK_US))
+            );
+            assert!(
+                (11..=15).contains(&times_of(&drawn, DuePart::Controls).len()),
+                "{drawn:?}"
+            );
         }
     }
 
     #[test]
-    fn the_first_frame_in_which_time_passes_draws_the_picture() {
-        let mut turns = RedrawSchedule::default();
-        let due = [1_000.0, 1_016.0].map(|wall_ms| turns.next(Motion::Playing, false, wall_ms));
-        assert_eq!(due, [None, Some(DuePart::Picture(Side::Left))]);
+    fn the_controls_have_frames_of_their_own() {
+        let times = times_of(&play(60).1, DuePart::Controls);
+        assert!(times.iter().all(|at_us| at_us % TICK_US > 0), "{times:?}");
     }
 
     #[test]
-    fn a_slow_machine_shows_every_part() {
-        assert_eq!(count(&drawn(false, 30, 150.0), DuePart::Controls), 15);
-        assert_eq!(count(&drawn(true, 30, 150.0), DuePart::Controls), 10);
+    fn a_late_frame_makes_up_for_one_tick() {
+        assert_eq!(Timestep::default().due(5_030_000).len(), 5);
     }
 
     #[test]
     fn everything_is_drawn_once_when_the_run_pauses() {
-        let mut turns = RedrawSchedule::default();
-        turns.next(Motion::Playing, false, 1_000.0);
-        assert_eq!(turns.next(Motion::Resting, false, 1_001.0), Some(DuePart::All));
-        assert_eq!(turns.next(Motion::Resting, false, 2_000.0), None);
+        let mut schedule = RedrawSchedule::default();
+        schedule.next(Motion::Playing, 1_000_000);
+        assert_eq!(schedule.next(Motion::Resting, 1_020_000), [DuePart::All]);
+        assert_eq!(schedule.next(Motion::Resting, 2_000_000), []);
     }
 
     #[test]
     fn a_seek_draws_its_progress_and_then_the_moment_that_it_reaches() {
-        let mut turns = RedrawSchedule::default();
-        let frames = (0..60).map(|frame| 1_000.0 + f64::from(frame) * 50.0);
-        let drawn: Vec<_> = frames.filter_map(|at| turns.next(Motion::Seeking, false, at)).collect();
-        assert_eq!((count(&drawn, DuePart::Progress), count(&drawn, DuePart::All)), (28, 1));
-        assert_eq!(drawn.len(), 29);
-        assert_eq!(turns.next(Motion::Playing, false, 4_000.0), Some(DuePart::All));
+        let mut schedule = RedrawSchedule::default();
+        let steps = (0..60).map(|step| 1_000_000 + step * 50_000);
+        let drawn = Vec::from_iter(steps.flat_map(|at_us| schedule.next(Motion::Seeking, at_us)));
+        let count = |part| drawn.iter().filter(|one| **one == part).count();
+        assert_eq!(
+            (count(DuePart::Progress), count(DuePart::All), drawn.len()),
+            (28, 1, 29)
+        );
+        assert_eq!(schedule.next(Motion::Playing, 4_000_000), [DuePart::All]);
     }
 
     #[test]

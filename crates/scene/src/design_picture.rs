@@ -2,11 +2,11 @@
 
 use crate::choices::Choices;
 use crate::details::ShownDetails;
-use crate::drawing::DrawingRequest;
+use crate::drawing::{DrawingRequest, ViewState};
 use crate::shown::ShownRun;
 use crate::style::Style;
 use crate::views::DrawnView;
-use partitura_draw::{Motion, StaticPicture};
+use partitura_draw::StaticPicture;
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run, Side};
@@ -43,6 +43,6 @@ pub fn still_picture(
         choices: &Choices::default(),
         wants_description: true,
     };
-    let drawing = DrawnView::of(view)?.draw(request, Motion::default().at(0.0, true, false));
-    Some(drawing.still(playback.run()))
+    let drawing = DrawnView::of(view)?.draw(request, &mut ViewState::default());
+    Some(drawing.still())
 }

@@ -3,6 +3,7 @@
 use crate::details::ShownDetails;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Pointer, Step};
+use partitura_run::forecast::ClipLoad;
 use partitura_run::playback::Playback;
 use partitura_run::projections::traffic::NamedRecord;
 
@@ -37,8 +38,10 @@ pub struct Style<'a> {
     pub(crate) hides_losses: bool,
     /// The playback speed, as virtual time per unit of wall-clock time.
     pub(crate) speed: f64,
-    /// Whether the run is playing.
-    pub(crate) is_playing: bool,
+    /// Whether the clip has ended, so that all records are drawn where they have arrived.
+    pub(crate) is_at_rest: bool,
+    /// What the logs will have to show in the open clip, once that is known.
+    pub(crate) forecast: Option<&'a ClipLoad>,
 }
 
 /// The record that a reader has sent with a typed key.
@@ -76,7 +79,8 @@ impl<'a> Style<'a> {
             hides_remedies: playback.is_asking() && playback.action_question().is_some(),
             hides_losses: playback.has_only_earlier_losses(),
             speed: playback.speed_now().virtual_per_wall(),
-            is_playing: playback.is_playing(),
+            is_at_rest: playback.has_clip_ended(),
+            forecast: playback.clip_load(),
         }
     }
 }

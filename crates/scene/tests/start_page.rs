@@ -1,13 +1,13 @@
 //! Checks that the start page in `index.html`, visible before the app loads, matches the
 //! scenarios. `UPDATE=1` rewrites it.
 
-use partitura_draw::{Motion, escaped, svg_elements};
+use partitura_draw::{escaped, svg_elements};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, EMPTY, ListedLesson, MovedLesson, SUBJECTS, Scenario, ViewId};
 use partitura_run::Side;
 use partitura_run::link::{Link, MovedLink};
 use partitura_run::preset::Preset;
 use partitura_scene::choices::Choices;
-use partitura_scene::drawing::DrawingRequest;
+use partitura_scene::drawing::{DrawingRequest, ViewState};
 use partitura_scene::lesson::live;
 use partitura_scene::shown::ShownRun;
 use partitura_scene::style::Style;
@@ -88,7 +88,7 @@ fn live() -> String {
     };
     let drawing = DrawnView::of(ViewId::Flow)
         .unwrap()
-        .draw(request, Motion::default().at(0.0, true, false));
+        .draw(request, &mut ViewState::default());
     let elements: String = drawing
         .layers
         .iter()

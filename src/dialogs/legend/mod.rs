@@ -5,13 +5,12 @@ mod character_keys;
 pub use character_keys::CharacterKeys;
 
 use crate::components::dialog::Dialog;
-use crate::components::shapes::Shapes;
 use crate::components::svg::px;
 use crate::context::{Pace, RunContext, use_run};
+use partitura_draw::svg_elements;
 use partitura_scene::details::ShownDetails;
 use partitura_scene::drawing::SAMPLE;
 use partitura_scene::views::legend;
-use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
 
@@ -65,7 +64,7 @@ pub fn Legend() -> Html {
         let [width, height] = [SAMPLE.w, SAMPLE.h].map(px);
         let sample = html! {
             <svg class="drawing-picture" {width} {height} aria-hidden="true">
-                <Shapes name="sample" shapes={Rc::from(shapes)} />
+                { Html::from_html_unchecked(svg_elements(&shapes, None).into()) }
             </svg>
         };
         row(sample, &meaning)

@@ -18,8 +18,8 @@ pub fn svg(context: &RunContext) -> String {
     let page = context.read();
     let shown = context.dispatch::<ShownDrawings>().get();
     let runs = page.playback.runs().iter();
-    let still = |(side, run)| {
-        let still = shown.of(side)?.still(run);
+    let still = |(side, _)| {
+        let still = shown.of(side)?.still();
         Some(
             match StatusLine::from_playback(&page.playback, side, &context.shown(side).symptoms) {
                 Some(line) => line

@@ -1,6 +1,6 @@
 //! The components shared by all drawn views. A view adds only its own buttons.
 
-mod animator;
+mod canvas;
 mod choose;
 pub mod file;
 mod hit_areas;
@@ -8,6 +8,7 @@ mod pen;
 mod picture;
 mod state;
 
+pub use canvas::{Canvases, use_with_picture};
 pub use picture::DrawnPicture;
 pub use state::{PictureChoices, use_choices};
 
@@ -32,7 +33,6 @@ pub fn DrawingView(&DrawingViewProps { view, side }: &DrawingViewProps) -> Html 
     let size = use_size(container.clone());
     html! {
         <div class="drawing-area" ref={container} data-picture="">
-            // The key resets the animation, so that no record moves from one view into the next.
             { for size.map(|size| html! { <DrawnPicture key={view.name()} {view} {side} {size} /> }) }
         </div>
     }

@@ -1,154 +1,260 @@
-//! Draws the shapes of a scene on a canvas.
+//! Paints the frames of a picture on a canvas.
 
 use crate::browser::{clear, context_of, theme_values};
-use partitura_draw::{Align, Dot, Ink, Outline, Paint, Shape};
+use gloo::utils::{document_element, window};
+use partitura_draw::{Align, FrameShape, Ink, Label, Outline, Paint, Rect, Segment, Shape};
 use partitura_engine::base::ShortMap;
 use std::f64::consts::TAU;
-use tiny_sort::stable::sort_by_key;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::{Array, parse_float};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// The size of the canvas's font. Each text is scaled from it, because setting a font is slow, and tiles have many
-/// sizes.
-const FONT_PX: f64 = 12.0;
+/// What a pen depends on, beside its canvas.
+#[derive(PartialEq)]
+struct Surroundings {
+    size: (f64, f64),
+    pixel_ratio: f64,
+    /// The attributes of the root element that hold the theme and the zoom of a slide.
+    attributes: [Option<String>; 2],
+}
 
-/// Draws shapes on a canvas, in the colours of one theme.
+impl Surroundings {
+    fn now(size: (f64, f64)) -> Self {
+        Self {
+            size,
+            pixel_ratio: window().device_pixel_ratio(),
+            attributes: ["data-theme", "style"].map(|name| document_element().get_attribute(name)),
+        }
+    }
+}
+
+/// A colour: an ink, mixed with this many percent of another.
+type Mix = (Ink, Option<(Ink, u8)>);
+
+/// What the canvas is set to. Each call that changes it is slow, so none is repeated.
+#[derive(Default, Clone)]
+struct Settings {
+    fill: Option<Mix>,
+    stroke: Option<Mix>,
+    alpha: Option<f64>,
+    line_width: Option<f64>,
+    is_dashed: Option<bool>,
+    is_flat: Option<bool>,
+    /// The font size in quarters of a pixel, and whether it is bold, and monospace.
+    font: Option<(u32, bool, bool)>,
+    align: Option<Align>,
+}
+
+/// Stores `value`, and returns whether it is new.
+fn changes<T: PartialEq + Copy>(setting: &mut Option<T>, value: T) -> bool {
+    setting.replace(value) != Some(value)
+}
+
+/// Paints on one canvas, in the colours of one theme.
 pub(super) struct CanvasPen {
     context: CanvasRenderingContext2d,
-    /// A cache of the theme's colours. Each is read from the styles on first use.
+    surroundings: Surroundings,
+    /// The theme's colours. Each is read from the styles on first use.
     colours: ShortMap<Ink, String>,
-    family: String,
-    /// The current text style of the canvas: whether it is bold, and its alignment.
-    style: (Option<bool>, Option<Align>),
-    /// How much a slide enlarges the picture.
-    zoom: f64,
+    /// The font families: the usual one, and the monospace one.
+    families: [String; 2],
+    settings: Settings,
 }
 
 impl CanvasPen {
-    pub(super) fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
+    /// Gives `canvas` the size, in CSS pixels, and returns a pen for it.
+    pub(super) fn new(canvas: &HtmlCanvasElement, size: (f64, f64)) -> Option<Self> {
         let read = theme_values();
+        let context = context_of(canvas)?;
+        let zoom = Some(parse_float(&read("--zoom", "1"))).filter(|zoom| *zoom > 0.0);
+        clear(&context, size, zoom.unwrap_or(1.0));
+        context.set_line_join("round");
         Some(Self {
-            context: context_of(canvas)?,
+            context,
+            surroundings: Surroundings::now(size),
             colours: ShortMap::new(),
-            family: read("--sans", "sans-serif"),
-            style: (None, None),
-            zoom: Some(parse_float(&read("--zoom", "1")))
-                .filter(|zoom| *zoom > 0.0)
-                .unwrap_or(1.0),
+            families: [read("--sans", "sans-serif"), read("--mono", "monospace")],
+            settings: Settings::default(),
         })
     }
 
-    pub(super) fn clear(&self, (width, height): (f64, f64)) {
-        self.context.clear_rect(0.0, 0.0, width, height);
+    /// Whether the pen was made for another canvas, size or theme.
+    pub(super) fn is_stale(&self, canvas: &HtmlCanvasElement, size: (f64, f64)) -> bool {
+        self.context.canvas().as_ref() != Some(canvas) || self.surroundings != Surroundings::now(size)
     }
 
-    /// Resizes the canvas to `size`, and clears it.
-    pub(super) fn fit(&mut self, size: (f64, f64)) {
-        // Resizing a canvas resets its font.
-        if clear(&self.context, size, self.zoom) {
-            self.style = (None, None);
-        }
-    }
-
-    fn use_ink(&mut self, ink: Ink, set: fn(&CanvasRenderingContext2d, &str)) {
-        let colour = self.colours.or_insert_with(ink, || theme_values()(ink.token(), "#999"));
-        set(&self.context, colour);
-    }
-
-    /// Draws the dots, with one path for all dots of the same colour.
-    pub(super) fn dots(&mut self, dots: &mut [Dot]) {
-        sort_by_key(dots, |dot| (!dot.is_quiet, dot.ink));
-        for alike in dots.chunk_by(|a, b| (a.is_quiet, a.ink) == (b.is_quiet, b.ink)) {
-            let (paint, radius) = alike[0].look();
-            self.use_ink(alike[0].ink, CanvasRenderingContext2d::set_fill_style_str);
-            self.context.set_global_alpha(paint.opacity);
+    /// Replaces what the canvas shows.
+    pub(super) fn paint(&mut self, frame: &[FrameShape]) {
+        let (width, height) = self.surroundings.size;
+        self.context.clear_rect(0.0, 0.0, width + 1.0, height + 1.0);
+        for shapes in frame.chunk_by(|a, b| a.clip == b.clip) {
+            let Some(clip) = shapes[0].clip else {
+                shapes.iter().for_each(|one| self.shape(one));
+                continue;
+            };
+            let outside = self.settings.clone();
+            self.context.save();
             self.context.begin_path();
-            for Dot { centre, .. } in alike {
-                self.context.move_to(centre.x + radius, centre.y);
-                let _ = self.context.arc(centre.x, centre.y, radius, 0.0, TAU);
-            }
-            self.context.fill();
+            // An edge between two pixels would need a mask, which is slow.
+            let (left, right) = (clip.x.round(), clip.right().round());
+            self.context.rect(left, clip.y.floor(), right - left, clip.h.ceil());
+            self.context.clip();
+            shapes
+                .iter()
+                .filter(|one| !is_left_of(&one.shape, left))
+                .for_each(|one| self.shape(one));
+            self.context.restore();
+            self.settings = outside;
         }
     }
 
-    pub(super) fn shape(&mut self, shape: &Shape) {
-        match shape {
-            Shape::Painted(outline, paint) => self.fill_and_stroke(outline, paint),
+    fn shape(&mut self, one: &FrameShape) {
+        let [fill, stroke] = [0, 1].map(|index| {
+            let own = one.shape.inks()[index]?;
+            let other = one
+                .other_inks
+                .as_ref()
+                .and_then(|(shape, share)| Some((shape.inks()[index]?, (100.0 * share) as u8)));
+            Some((own, other.filter(|(ink, _)| *ink != own)))
+        });
+        if let Some(mix) = fill.filter(|mix| changes(&mut self.settings.fill, *mix)) {
+            let colour = self.colour(mix);
+            self.context.set_fill_style_str(&colour);
+        }
+        if let Some(mix) = stroke.filter(|mix| changes(&mut self.settings.stroke, *mix)) {
+            let colour = self.colour(mix);
+            self.context.set_stroke_style_str(&colour);
+        }
+        match &*one.shape {
+            Shape::Painted(outline, paint) => {
+                self.set_alpha(one.opacity * paint.opacity);
+                self.fill_and_stroke(outline, paint);
+            }
             Shape::Text(label) => {
-                self.begin_text(label.ink, label.strong, label.align);
-                self.write(&label.text, (label.at.x, label.at.y), label.size);
+                self.set_alpha(one.opacity);
+                self.write(label);
             }
-            Shape::Letters { letters, y, size, ink } => {
-                self.begin_text(*ink, true, Align::Middle);
-                for (letter, x) in letters {
-                    self.write(letter.encode_utf8(&mut [0; 4]), (*x, *y), *size);
-                }
-            }
+            Shape::Group(_) => {}
         }
     }
 
-    fn begin_text(&mut self, ink: Ink, is_strong: bool, align: Align) {
-        self.use_ink(ink, CanvasRenderingContext2d::set_fill_style_str);
-        self.context.set_global_alpha(1.0);
-        if self.style.0.replace(is_strong) != Some(is_strong) {
-            let weight = if is_strong { 600 } else { 400 };
-            self.context.set_font(&format!("{weight} {FONT_PX}px {}", self.family));
+    fn colour(&mut self, (ink, other): Mix) -> String {
+        let mut of = |ink: Ink| {
+            self.colours
+                .or_insert_with(ink, || theme_values()(ink.token(), "#999"))
+                .clone()
+        };
+        match other {
+            Some((other, percent)) => format!("color-mix(in srgb, {}, {} {percent}%)", of(ink), of(other)),
+            None => of(ink),
         }
-        if self.style.1.replace(align) != Some(align) {
-            self.context.set_text_align(match align {
+    }
+
+    fn set_alpha(&mut self, alpha: f64) {
+        if changes(&mut self.settings.alpha, alpha) {
+            self.context.set_global_alpha(alpha.clamp(0.0, 1.0));
+        }
+    }
+
+    fn write(&mut self, label: &Label) {
+        let quarters = (4.0 * label.size).round() as u32;
+        if changes(&mut self.settings.font, (quarters, label.strong, label.mono)) {
+            let weight = if label.strong { 600 } else { 400 };
+            let (whole, hundredths) = (quarters / 4, quarters % 4 * 25);
+            let family = &self.families[usize::from(label.mono)];
+            self.context
+                .set_font(&format!("{weight} {whole}.{hundredths}px {family}"));
+        }
+        if changes(&mut self.settings.align, label.align) {
+            self.context.set_text_align(match label.align {
                 Align::Start => "start",
                 Align::Middle => "center",
                 Align::End => "end",
             });
         }
-    }
-
-    fn write(&self, text: &str, (x, y): (f64, f64), size: f64) {
-        let scale = size / FONT_PX;
-        self.context.save();
-        let _ = self.context.transform(scale, 0.0, 0.0, scale, x, y);
-        let _ = self.context.fill_text(text, 0.0, 0.0);
-        self.context.restore();
+        let _ = self.context.fill_text(&label.text, label.at.x, label.at.y);
     }
 
     fn fill_and_stroke(&mut self, outline: &Outline, paint: &Paint) {
-        let path = self.trace(outline);
-        self.context.set_global_alpha(paint.opacity);
-        if let Some(ink) = paint.fill {
-            self.use_ink(ink, CanvasRenderingContext2d::set_fill_style_str);
-            match &path {
-                Some(path) => self.context.fill_with_path_2d(path),
-                None => self.context.fill(),
+        let context = &self.context;
+        // A single rectangle is much faster than a path with many.
+        if let (Outline::Path(path), None) = (outline, paint.stroke)
+            && path
+                .segments()
+                .iter()
+                .all(|segment| matches!(segment, Segment::Box(_, 0.0)))
+        {
+            for segment in path.segments() {
+                if let Segment::Box(rect, _) = segment {
+                    context.fill_rect(rect.x, rect.y, rect.w, rect.h);
+                }
             }
+            return;
         }
-        if let Some((ink, width)) = paint.stroke {
-            self.use_ink(ink, CanvasRenderingContext2d::set_stroke_style_str);
-            let dashes = Paint::DASHES
-                .into_iter()
-                .filter(|_| paint.is_dashed)
-                .map(JsValue::from_f64);
-            let _ = self.context.set_line_dash(&dashes.collect::<Array>());
-            self.context.set_line_width(width);
-            self.context.set_line_cap("round");
-            match &path {
-                Some(path) => self.context.stroke_with_path(path),
-                None => self.context.stroke(),
-            }
+
+        context.begin_path();
+        match outline {
+            Outline::Rect(rect, corner) => self.trace(&Segment::Box(*rect, *corner)),
+            Outline::Circle(centre, radius) => _ = context.arc(centre.x, centre.y, *radius, 0.0, TAU),
+            Outline::Path(path) => path.segments().iter().for_each(|segment| self.trace(segment)),
         }
+        if paint.fill.is_some() {
+            context.fill();
+        }
+
+        let Some((_, width)) = paint.stroke.filter(|(_, width)| *width > 0.0) else {
+            return;
+        };
+        if changes(&mut self.settings.line_width, width) {
+            context.set_line_width(width);
+        }
+        if changes(&mut self.settings.is_flat, paint.is_flat) {
+            context.set_line_cap(if paint.is_flat { "butt" } else { "round" });
+        }
+        if changes(&mut self.settings.is_dashed, paint.is_dashed) {
+            let dashes = Paint::DASHES.into_iter().filter(|_| paint.is_dashed);
+            let _ = context.set_line_dash(&dashes.map(JsValue::from_f64).collect::<Array>());
+        }
+        context.stroke();
     }
 
-    /// Sets `outline` as the current path of the canvas. An outline in SVG syntax needs a slower `Path2d`, which is
-    /// returned instead.
-    fn trace(&self, outline: &Outline) -> Option<Path2d> {
-        self.context.begin_path();
-        let _ = match outline {
-            Outline::Rect(rect, corner) => self
-                .context
-                .round_rect_with_f64(rect.x, rect.y, rect.w, rect.h, *corner),
-            Outline::Circle(centre, radius) => self.context.arc(centre.x, centre.y, *radius, 0.0, TAU),
-            Outline::Path(d) => return Path2d::new_with_path_string(&d.to_svg()).ok(),
-        };
-        None
+    /// Adds `segment` to the canvas's path.
+    fn trace(&self, segment: &Segment) {
+        let context = &self.context;
+        match *segment {
+            Segment::Move(to) => context.move_to(to.x, to.y),
+            Segment::Line(to) => context.line_to(to.x, to.y),
+            Segment::Quadratic([control, to]) => context.quadratic_curve_to(control.x, control.y, to.x, to.y),
+            Segment::Cubic([first, second, to]) => {
+                context.bezier_curve_to(first.x, first.y, second.x, second.y, to.x, to.y)
+            }
+            Segment::Arc(arc) => {
+                let (centre, end) = (arc.centre, arc.start + arc.sweep);
+                let _ = context.ellipse_with_anticlockwise(
+                    centre.x,
+                    centre.y,
+                    arc.radius_x,
+                    arc.radius_y,
+                    0.0,
+                    arc.start,
+                    end,
+                    arc.sweep < 0.0,
+                );
+            }
+            Segment::Box(Rect { x, y, w, h }, corner) if corner > 0.0 => {
+                _ = context.round_rect_with_f64(x, y, w, h, corner)
+            }
+            Segment::Box(Rect { x, y, w, h }, _) => context.rect(x, y, w, h),
+            Segment::Close => context.close_path(),
+        }
+    }
+}
+
+/// Whether a cell or its text has scrolled out of its strip, whose visible part begins at `left`.
+fn is_left_of(shape: &Shape, left: f64) -> bool {
+    match shape {
+        Shape::Painted(Outline::Rect(rect, _), _) => rect.right() < left - 2.0,
+        Shape::Text(label) => label.bounds().right() < left,
+        _ => false,
     }
 }

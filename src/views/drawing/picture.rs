@@ -1,25 +1,23 @@
-//! The one component for all drawn views: a drawing as SVG, and above it the canvas of its records in flight.
+//! The one component for all drawn views: a canvas, and above it the areas that can be clicked.
 
-use super::animator::{Animator, FindUnderWay};
+use super::Canvases;
 use super::choose::choose;
 use super::hit_areas::HitAreas;
 use super::state::{ShownDrawings, use_choices};
 use crate::board::{self, BoardMarks};
-use crate::browser::now_ms;
-use crate::components::shapes::Shapes;
-use crate::components::svg::px;
+use crate::browser::{now_ms, prefers_reduced_motion, wake_frames};
+use crate::components::printing::Printing;
 use crate::context::{Pace, use_run, use_unless_seeking};
 use crate::views::mark_area::mark_areas;
-use partitura_draw::Shape;
+use partitura_draw::svg_elements;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::redraw::DuePart;
 use partitura_scene::drawing::{Drawing, DrawingRequest};
 use partitura_scene::style::Style;
 use partitura_scene::views::DrawnView;
-use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 /// The minimum interval between updates of the picture's text description while the run plays. It is long because
 /// screen readers read the text aloud.
@@ -41,30 +39,27 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let side = props.side;
     let context = use_run(Pace::Picture(props.side));
     let choices = use_choices(props.is_preview);
-    let animator = use_mut_ref(Animator::default);
-    let canvas = use_node_ref();
+    let canvases = context.dispatch::<Canvases>().get();
+    let canvas = use_memo((), |()| canvases.add((!props.is_preview).then_some(side)));
+    let element = use_node_ref();
+    let size = use_mut_ref(|| props.size);
+    let is_printing = use_store_value::<Printing>().0;
     let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
     let on_choice = use_memo(side, |&side| {
         context.callback_of(side, move |context, choice| choose(context, side, choice))
     });
-    let under_way = use_memo(side, |&side| -> FindUnderWay {
-        let context = context.clone();
-        Rc::new(move |drawing, found| drawing.add_under_way(context.read().run(side), found))
-    });
+    let at_us = canvases.drawing_time_us();
     use_effect({
-        let animator = animator.clone();
-        let canvas = canvas.clone();
-        // The headline and the counter are drawn along with the picture, so that all show one moment.
-        let redraw = context.callback(move |context, ()| context.advance(|_| ((), Some(DuePart::Picture(side)))));
+        let (canvas, element, size) = (canvas.clone(), element.clone(), size.clone());
         move || {
-            if let Some(canvas) = canvas.cast() {
-                Animator::show(&animator, &canvas, redraw);
+            if let Some(element) = element.cast() {
+                canvas.borrow_mut().show(&element, *size.borrow(), at_us);
+                wake_frames();
             }
         }
     });
     let page = context.read();
     let playback = &page.playback;
-    animator.borrow_mut().is_frozen = playback.is_seeking();
     use_unless_seeking(playback, || {
         let Some(view) = DrawnView::of(props.view) else {
             return Html::default();
@@ -81,9 +76,10 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             choices: &choices,
             wants_description: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
         };
-        let jumps = (playback.run_number(), playback.jumps());
-        let drawing =
-            (animator.borrow_mut()).lay_out(|motion| view.draw(request, motion), &under_way, is_playing, jumps);
+        let animator = &mut canvas.borrow_mut().animator;
+        animator.is_motion_reduced = prefers_reduced_motion();
+        let drawing = Rc::new(animator.draw(at_us, view, playback, request));
+        size.replace(drawing.size);
         if request.wants_description {
             *described = (now_ms(), drawing.sentences.join(" ").into());
         }
@@ -96,8 +92,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         html! {
             <div class="drawing-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
                 <p id={summary} class="visually-hidden" data-testid="stage-summary">{ described.1.clone() }</p>
-                { svg(&drawing, &animator) }
-                <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
+                <canvas ref={element} class="drawing-canvas" aria-hidden="true" data-testid="canvas" />
+                if is_printing { { svg(&drawing) } }
                 if !props.is_preview {
                     <HitAreas
                         drawing={drawing.clone()}
@@ -114,33 +110,12 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     })
 }
 
-/// Renders a drawing as SVG. Records in flight are included at their destinations, but are only visible in print.
-fn svg(drawing: &Drawing, animator: &RefCell<Animator>) -> Html {
-    let draw = |in_flight: bool| drawing.draw_travellers(|tile| animator.borrow().is_in_flight(tile) == in_flight);
-    let [records, names] = draw(false);
-    let [flying, flying_names] = draw(true);
-    let labels: Rc<[Shape]> = drawing.labels.iter().chain(&*names).cloned().collect();
+/// Renders a drawing as SVG, which is sharp on paper.
+fn svg(drawing: &Drawing) -> Html {
     let (width, height) = drawing.size;
-    let view_box = format!("0 0 {width} {height}");
-    html! {
-        <svg class="drawing-picture" width={px(width)} height={px(height)} viewBox={view_box} aria-hidden="true">
-            <g>
-                { for drawing.layers.iter().filter(|layer| !layer.shapes.is_empty()).map(|layer| html! {
-                    <Shapes
-                        key={&*layer.id}
-                        name={layer.id.clone()}
-                        shapes={layer.shapes.clone()}
-                        scrolled={layer.scrolled}
-                    />
-                }) }
-            </g>
-            <Shapes name="hints" shapes={Rc::<[Shape]>::from(&*drawing.hints)} />
-            <Shapes name="travellers" shapes={records} />
-            <g class="in-flight"><Shapes name="in-flight" shapes={flying} /></g>
-            <g data-lesson-label="" data-testid="tags">
-                <Shapes name="labels" shapes={labels} />
-                <g class="in-flight"><Shapes name="names" shapes={flying_names} /></g>
-            </g>
-        </svg>
-    }
+    let elements = svg_elements(&drawing.still().shapes, None);
+    let size = format!(r#"width="{width}" height="{height}" viewBox="0 0 {width} {height}""#);
+    Html::from_html_unchecked(
+        format!(r#"<svg class="drawing-picture" {size} aria-hidden="true">{elements}</svg>"#).into(),
+    )
 }

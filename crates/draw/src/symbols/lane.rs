@@ -44,17 +44,15 @@ pub fn open_lane(rect: Rect, slot: Rect, symptom: Option<Ink>) -> Vec<Shape> {
             .path(outline),
     );
     shapes.push(super::empty_slots([slot], Ink::Edge));
-    if right + MARGIN < rect.right() {
-        // The space into which the log will grow is fainter.
-        let onward = Rect::new(right, rect.y, rect.right() + MARGIN - right, rect.h);
-        shapes.push(Ink::Cell.fill().faded(ONWARD_OPACITY).rect(onward, 0.0));
-    }
+    // The space into which the log will grow is fainter.
+    let onward = Rect::new(right, rect.y, rect.right() + MARGIN - right, rect.h);
+    shapes.push(Ink::Cell.fill().faded(ONWARD_OPACITY).rect(onward, 0.0));
     shapes
 }
 
 /// Draws an ellipsis in front of the first cell of `strip`, for the older records that are out of view.
 pub fn more_records(strip: &Strip) -> Shape {
-    let right = strip.sections.first().map_or(strip.rect.x, |first| first.left);
+    let right = strip.left();
     let pitch = ((right - strip.rect.x) / 3.5).min(6.0);
     let mut dots = PathData::default();
     for dot in 0..3 {

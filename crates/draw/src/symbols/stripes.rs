@@ -1,6 +1,6 @@
 //! Striped bars, for records that are too many for a tile each.
 
-use crate::{Ink, PathData, Rect, Shape};
+use crate::{Ink, PathData, Placement, Rect, Scale, Shape};
 
 /// Like [`striped`], but with exactly one stripe for each record if they fit, because a reader counts a few stripes.
 pub fn striped_records(rect: Rect, records: u64, ink: Ink) -> Vec<Shape> {
@@ -21,11 +21,22 @@ pub fn striped_records(rect: Rect, records: u64, ink: Ink) -> Vec<Shape> {
 
 /// Draws a striped bar in one colour, for records whose key colours are not shown.
 pub fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
+    const PITCH: f64 = 5.0;
+    // A bar that shrinks is longer in a frame than in its last drawing.
+    const MARGIN: f64 = 100.0;
     let mut path = PathData::default();
-    for stripe in 0..(rect.w / 5.0).ceil() as usize {
-        let near = 5.0 * stripe as f64;
-        let width = (rect.w - near).min(4.0);
-        path.add_box(Rect::new(rect.right() - near - width, rect.y, width, rect.h), 0.0);
+    for stripe in 1..=((rect.w + MARGIN) / PITCH) as u32 {
+        let x = rect.right() - PITCH * f64::from(stripe);
+        path.add_box(Rect::new(x + 1.0, rect.y, PITCH - 1.0, rect.h), 0.0);
     }
-    vec![ink.fill().path(path)]
+    let scale = Scale {
+        clip: Rect {
+            h: rect.h.max(1.0),
+            ..rect
+        },
+        origin: rect.right(),
+        pitch: PITCH,
+    };
+    let band = Shape::group(0, Placement::Band, vec![ink.fill().path(path)]);
+    vec![Shape::group("stripes", Placement::Strip(scale), vec![band])]
 }

@@ -14,7 +14,7 @@ use crate::{KeyMark, Point, Rect};
 use std::iter::once;
 
 /// Identifies a tile within a picture. The id is stable over time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct TileId {
     /// The id of the record's subject, the entity that the record is about.
     pub subject: u32,
@@ -72,7 +72,7 @@ impl RecordLook {
 pub struct Travel {
     /// The points that the tile has passed, starting with its origin.
     pub route: Vec<Point>,
-    /// How long ago the tile set off, in milliseconds of wall-clock time.
+    /// How long ago the tile set off, in milliseconds on the screen.
     pub age_ms: f64,
     /// The tile that must arrive before this one sets off, as a record before its copy.
     pub after: Option<TileId>,

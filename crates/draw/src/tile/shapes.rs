@@ -2,7 +2,7 @@
 
 use super::{RecordLook, Tile, outline, pegged};
 use crate::tag_layout::TAG_PADDING;
-use crate::{Ink, Paint, PathData, Point, Rect, Shape, text_at};
+use crate::{Ink, PathData, Placement, Point, Rect, Shape, text_at};
 
 /// The opacity of a record that is dimmed because other records are highlighted.
 const QUIET: f64 = 0.6;
@@ -27,49 +27,7 @@ struct Line {
     y: f64,
 }
 
-/// The style of a plain tile. Tiles with the same style are drawn as one path.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct PlainLook {
-    ink: Ink,
-    is_quiet: bool,
-    is_hollow: bool,
-    is_read: bool,
-}
-
-impl PlainLook {
-    /// The paint of the box, and the colour of its letters.
-    fn paint(self) -> (Paint, Ink) {
-        let opacity = if self.is_quiet { QUIET } else { 1.0 };
-        match self.is_hollow {
-            _ if self.is_read => (self.ink.fill().faded(READ_OPACITY), Ink::Soft),
-            true => (Ink::Paper.fill().edged(self.ink, 1.5).faded(opacity), Ink::Text),
-            false => (self.ink.fill().faded(opacity), Ink::OnKey),
-        }
-    }
-}
-
 impl Tile {
-    /// Returns the tile's style if it is only a box with letters, and so can share a path with other tiles. Otherwise
-    /// `None`.
-    fn plain_look(&self) -> Option<PlainLook> {
-        let look = |ink, is_quiet| PlainLook {
-            ink,
-            is_quiet,
-            is_hollow: self.look == RecordLook::Uncommitted,
-            is_read: self.look == RecordLook::Read,
-        };
-        match self.look {
-            _ if !self.pegs.is_empty() || self.title.is_some() || self.timer.is_some() => None,
-            RecordLook::Plain | RecordLook::Uncommitted | RecordLook::Read => {
-                Some(look(Ink::Key(self.mark.colour), self.is_quiet))
-            }
-
-            RecordLook::Failed if self.rect.h < 13.0 => Some(look(Ink::Warn, false)),
-            RecordLook::Dead if self.rect.h < 13.0 => Some(look(Ink::Bad, false)),
-            _ => None,
-        }
-    }
-
     fn opacity(&self) -> f64 {
         if self.is_quiet { QUIET } else { 1.0 }
     }
@@ -105,6 +63,11 @@ impl Tile {
         let centre = self.rect.centre();
         let key = Ink::Key(self.mark.colour);
         let corner = outline::corner(rect);
+        // A tile that only lies in its layer covers nothing, and so needs no backing.
+        let is_plain = matches!(
+            self.look,
+            RecordLook::Plain | RecordLook::Read | RecordLook::Uncommitted
+        );
         let mut shapes = Vec::new();
         let radius = rect.w.hypot(rect.h) / 2.0 + 3.0;
         if let Some(left) = self.timer {
@@ -122,7 +85,7 @@ impl Tile {
                     .edged(Ink::Text, 1.5)
                     .rect(rect.inset(-2.5), corner + 2.0),
             );
-        } else if rect.h >= 13.0 {
+        } else if rect.h >= 13.0 && (self.travel.is_some() || !is_plain) {
             shapes.push(Ink::Paper.fill().rect(rect.inset(-1.0), corner + 1.0));
         }
         let (paint, letters) = match self.look {
@@ -241,52 +204,13 @@ impl Tile {
     }
 }
 
-/// Draws tiles without their names. Plain tiles are merged into one path for each colour and one text for each row.
-pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
-    // Sorted, so that a path stays the same element of the page while the tiles change.
-    let mut paths: Vec<(PlainLook, PathData)> = Vec::new();
-    let mut rows: Vec<Shape> = Vec::new();
-    let mut words: Vec<Shape> = Vec::new();
-    for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {
-        let index = paths.partition_point(|(other, _)| *other < look);
-        if paths.get(index).is_none_or(|(other, _)| *other != look) {
-            paths.insert(index, (look, PathData::default()));
-        }
-        paths[index].1.add_record(tile.rect);
-        for Line { text, size, y } in tile.lines().into_iter().flatten() {
-            let ink = look.paint().1;
-            // A row of tiles gives each letter the same width, which is too coarse for words.
-            if text.chars().count() > 2 && text.chars().any(char::is_alphabetic) {
-                words.push(ink.text(text_at(tile.rect.centre().x, y, size, text).strong().middle()));
-                continue;
-            }
-
-            let left = tile.rect.centre().x - size * text.chars().map(em).sum::<f64>() / 2.0;
-            let own = text.chars().scan(left, |x, letter| {
-                *x += size * em(letter);
-                Some((letter, *x - size * em(letter) / 2.0))
-            });
-            let y = y + 0.36 * size;
-            // A row of tiles has up to two lines.
-            let same_row = rows.iter_mut().rev().take(2).find_map(|row| match row {
-                Shape::Letters {
-                    letters,
-                    y: baseline,
-                    size: other_size,
-                    ink: other_ink,
-                } if (*baseline, *other_size, *other_ink) == (y, size, ink) => Some(letters),
-                _ => None,
-            });
-            match same_row {
-                Some(letters) => letters.extend(own),
-                None => {
-                    let letters = own.collect();
-                    rows.push(Shape::Letters { letters, y, size, ink });
-                }
-            }
-        }
-    }
-    let paths = paths.into_iter().map(|(look, path)| look.paint().0.path(path));
-    let special = tiles.filter(|tile| tile.plain_look().is_none()).flat_map(Tile::shapes);
-    paths.chain(rows).chain(words).chain(special).collect()
+/// Draws tiles without their names, each as a group.
+pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile>) -> Vec<Shape> {
+    let at_rest = |tile: &Tile| Tile {
+        travel: None,
+        ..tile.clone()
+    };
+    tiles
+        .map(|tile| Shape::group(tile.id, Placement::Layout, at_rest(tile).shapes()))
+        .collect()
 }

@@ -1,7 +1,7 @@
 //! Texts that are only drawn where they cover no other text.
 
 use super::sheet::Sheet;
-use partitura_draw::{Ink, Label, Rect, Shape};
+use partitura_draw::{Ink, Label, Placement, Rect, Shape, id_of};
 
 /// How a caption stands out from what is behind it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,8 +24,17 @@ impl CaptionStyle {
     }
 }
 
+/// A text with its variants.
+pub(super) struct Caption {
+    /// The id of the layer that the caption was written after. It tells the same words about two things apart.
+    about: u64,
+    style: CaptionStyle,
+    variants: Vec<Label>,
+}
+
 /// A caption that covers no other text.
 pub(super) struct PlacedCaption {
+    about: u64,
     pub(super) frame: Rect,
     style: CaptionStyle,
     label: Label,
@@ -35,16 +44,19 @@ impl Sheet<'_> {
     /// Draws the first of `variants` that is inside the picture and covers no other text and no named record. If there
     /// is none, nothing is drawn. An earlier caption has priority.
     pub(crate) fn caption(&mut self, style: CaptionStyle, variants: impl IntoIterator<Item = Label>) {
-        self.captions.push((style, variants.into_iter().collect()));
+        self.captions.push(Caption {
+            about: id_of(self.drawing.layers.last().map(|layer| &layer.id)),
+            style,
+            variants: variants.into_iter().collect(),
+        });
     }
 
-    /// Returns the bounds of the texts so far that are on a tile, or of the other texts and the named records.
-    pub(super) fn taken_space(&self, on_tiles: bool) -> Vec<Rect> {
-        let shapes = self.drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
-        let texts = shapes.filter(|shape| matches!(shape, Shape::Text(label) if (label.ink == Ink::OnKey) == on_tiles));
-        let named = self.drawing.tiles.iter().filter(|tile| tile.is_named() && !on_tiles);
+    /// Returns the bounds of the texts so far that are not on a tile, and of the named records.
+    pub(super) fn taken_space(&self) -> Vec<Rect> {
+        let shapes = self.drawing.layers.iter().flat_map(|layer| &layer.shapes);
+        let named = self.drawing.tiles.iter().filter(|tile| tile.is_named());
         let named = named.map(|tile| tile.rect.inset(-3.0));
-        texts.filter_map(Shape::text_bounds).chain(named).collect()
+        shapes.filter_map(Shape::text_bounds).chain(named).collect()
     }
 
     /// Chooses a variant of each caption that none of the step's `tags` covers.
@@ -54,14 +66,24 @@ impl Sheet<'_> {
         }
 
         let picture = Rect::new(0.0, 0.0, self.drawing.size.0, self.drawing.size.1);
-        let mut taken = [&self.taken_space(false), &self.taken_space(true), tags].concat();
+        let mut taken = [&self.taken_space(), &self.named_cells, tags].concat();
         let mut placed = Vec::new();
-        for &(style, ref variants) in &self.captions {
+        for &Caption {
+            about,
+            style,
+            ref variants,
+        } in &self.captions
+        {
             let is_free = |frame: Rect| picture.contains(&frame) && !taken.iter().any(|other| other.overlaps(&frame));
             if let Some(label) = variants.iter().find(|label| is_free(style.frame(label))).cloned() {
                 let frame = style.frame(&label);
                 taken.push(frame);
-                placed.push(PlacedCaption { frame, style, label });
+                placed.push(PlacedCaption {
+                    about,
+                    frame,
+                    style,
+                    label,
+                });
             }
         }
         placed
@@ -69,7 +91,13 @@ impl Sheet<'_> {
 
     pub(super) fn draw_captions(&mut self, captions: Vec<PlacedCaption>) {
         let mut shapes = Vec::new();
-        for PlacedCaption { frame, style, label } in captions {
+        for PlacedCaption {
+            about,
+            frame,
+            style,
+            label,
+        } in captions
+        {
             // The width of a text is only an estimate, so a pill has it in its middle.
             let centred = label.clone().middle().at(frame.centre().x, label.at.y);
             let on_pill = if matches!(label.ink, Ink::Key(_)) {
@@ -78,12 +106,13 @@ impl Sheet<'_> {
                 Ink::Paper
             };
             let pill = |ink: Ink| ink.fill().rect(frame, frame.h / 2.0);
-            match style {
-                CaptionStyle::Plain => shapes.push(Shape::Text(label)),
-                CaptionStyle::Patched => shapes.extend([pill(Ink::Paper), Shape::Text(centred)]),
-                CaptionStyle::Filled => shapes.extend([pill(label.ink), on_pill.text(centred)]),
-            }
-            self.drawing.before_dots.push(frame);
+            let name = (about, label.words());
+            let own = match style {
+                CaptionStyle::Plain => vec![Shape::Text(label)],
+                CaptionStyle::Patched => vec![pill(Ink::Paper), Shape::Text(centred)],
+                CaptionStyle::Filled => vec![pill(label.ink), on_pill.text(centred)],
+            };
+            shapes.push(Shape::group(name, Placement::Layout, own));
         }
         self.layer("free-captions", shapes);
     }

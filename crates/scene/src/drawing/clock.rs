@@ -11,7 +11,7 @@ pub(crate) struct WallClock {
     pub(super) now: Micros,
     /// Virtual time per unit of wall-clock time.
     pub(super) speed: f64,
-    /// Records that set off before this time are at rest.
+    /// What has set off up to this time is at rest.
     pub(super) travels_since_us: Micros,
 }
 
@@ -23,6 +23,15 @@ impl WallClock {
 
     /// Whether a record that set off at `at_us` may still be drawn on its way.
     pub(crate) fn is_recent(self, at_us: Micros) -> bool {
-        at_us >= self.travels_since_us && self.age_ms(at_us) < RECENT_MS
+        at_us > self.travels_since_us && self.age_ms(at_us) < RECENT_MS
+    }
+
+    /// Returns how far a change has come that began at `at_us`, and takes `ms` on the screen: from 0 to 1.
+    pub(crate) fn progress(self, at_us: Micros, ms: f64) -> f64 {
+        if self.is_recent(at_us) {
+            (self.age_ms(at_us) / ms).min(1.0)
+        } else {
+            1.0
+        }
     }
 }

@@ -25,7 +25,6 @@ impl Sheet<'_> {
             captions = self.place_captions(&tags);
         }
         self.draw_captions(captions);
-        self.drawing.before_dots.extend(tags);
         self.note_records();
         let is_selected = |hotspot: &&Hotspot| {
             hotspot.click.target.is_some() && hotspot.click.target == self.request.choices.selected
@@ -57,13 +56,7 @@ impl Sheet<'_> {
         let mut marks = pointed.ringed_now();
         marks.retain(|(name, _)| !self.unmarked.iter().any(|other| other == name));
         let has_tags = !marks.is_empty() || !self.notes.is_empty() || self.drawing.tiles.iter().any(Tile::is_named);
-        let [taken, on_tiles] = [false, true].map(|on_tiles| {
-            if has_tags {
-                self.taken_space(on_tiles)
-            } else {
-                Vec::new()
-            }
-        });
+        let taken = if has_tags { self.taken_space() } else { Vec::new() };
         let drawing = &mut self.drawing;
         // In a picture without replicas, a partition stands for its leader.
         for name in pointed.marks.iter().filter_map(|mark| mark.name.as_ref()) {
@@ -85,8 +78,8 @@ impl Sheet<'_> {
         let font = self.min_font.max(MIN_TAG_FONT);
         let mut label_layout = TagLayout::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), font, taken)
             .avoiding(take(&mut self.kept_clear))
-            .sparing([captions, on_tiles].concat())
-            .continuing(take(&mut self.motion.tags));
+            .sparing([&captions[..], &self.named_cells].concat())
+            .continuing(take(&mut self.state.tags));
         drawing.tiles.iter_mut().for_each(|tile| label_layout.name(tile));
         for (near, text) in self.notes.drain(..) {
             drawing.labels.extend(label_layout.label(near, &text));
@@ -104,7 +97,7 @@ impl Sheet<'_> {
                     .flat_map(|text| label_layout.tied_label(rect.inset(-2.0), text)),
             );
         }
-        self.motion.tags = label_layout.finish();
+        self.state.tags = label_layout.finish();
     }
 
     /// Registers the records as targets that a step can highlight. A highlighted key gets the bounds of its first

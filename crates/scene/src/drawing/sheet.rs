@@ -1,7 +1,9 @@
 //! The builder of a drawing: its inputs, and the methods with which a view adds to it.
 
-use super::{Drawing, DrawingRequest};
-use crate::drawing::{CaptionStyle, Click, Hotspot, StoredRecord, WallClock};
+use super::captions::Caption;
+use super::edge::Stream;
+use super::{Drawing, DrawingRequest, ViewState};
+use crate::drawing::{Click, Hotspot, StoredRecord, WallClock};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::style::Style;
@@ -9,7 +11,7 @@ use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
 use partitura_board::PartId;
 use partitura_draw::symbols::Badge;
-use partitura_draw::{Ink, Label, Layer, Motion, Point, Rect, Shape, Tile, text_at};
+use partitura_draw::{Ink, Label, Layer, Point, Rect, Shape, Tile, text_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::projections::traffic::RecordId;
@@ -39,8 +41,10 @@ pub(crate) struct Sheet<'r> {
     pub(crate) min_font: f64,
     /// Whether the records are few enough for each to travel as a tile. Otherwise a sample is shown as dots.
     pub(crate) follows_each_record: bool,
-    /// The virtual time since which records travel as tiles without a break.
+    /// What has set off up to this virtual time is drawn at rest, because an earlier drawing had it so.
     pub(super) travels_since_us: Micros,
+    /// The same for the records that travel only because [`Sheet::follows_each_record`] is set.
+    pub(crate) followed_since_us: Micros,
     /// The longest name among the frequent keys.
     pub(super) longest_key: &'r str,
     /// Whether the picture lists the names of the keys, so that an initial on a tile can be looked up.
@@ -62,15 +66,18 @@ pub(crate) struct Sheet<'r> {
     pub(crate) notes: Vec<(Rect, String)>,
     /// The targets whose shapes carry the step's label themselves, by their names.
     pub(super) unmarked: Vec<String>,
-    pub(super) captions: Vec<(CaptionStyle, Vec<Label>)>,
+    pub(super) captions: Vec<Caption>,
+    /// The cells of strips that have the name of a key on them, which a label should not cover.
+    pub(super) named_cells: Vec<Rect>,
     /// The records in the cells of strips.
     pub(crate) stored_records: Vec<(StoredRecord, Rect)>,
     pub(crate) drawing: Drawing,
-    pub(crate) motion: &'r mut Motion,
+    pub(super) streams: Vec<Stream>,
+    pub(crate) state: &'r mut ViewState,
 }
 
 impl<'r> Sheet<'r> {
-    pub(crate) fn new(request: DrawingRequest<'r>, motion: &'r mut Motion) -> Self {
+    pub(crate) fn new(request: DrawingRequest<'r>, state: &'r mut ViewState) -> Self {
         let DrawingRequest {
             run,
             style,
@@ -80,7 +87,7 @@ impl<'r> Sheet<'r> {
         } = request;
         let speed = style.speed;
         let texts = run.focus().world().dictionary();
-        motion.begin(size, run.now(), speed);
+        let is_steady = state.begin(run.now(), speed) && !style.is_at_rest;
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
         let followed = request.choices.record.as_ref().filter(|_| !style.hides_results);
         let followed = followed.map(|name| (name, Some(name.label())));
@@ -124,7 +131,8 @@ impl<'r> Sheet<'r> {
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
             min_font: Tile::MIN_FONT,
             follows_each_record: false,
-            travels_since_us: 0,
+            travels_since_us: state.holds_since("steady", is_steady),
+            followed_since_us: run.now(),
             longest_key: frequent
                 .max_by_key(|name| Tile::width_for(name, 100.0) as u32)
                 .unwrap_or_default(),
@@ -139,13 +147,14 @@ impl<'r> Sheet<'r> {
             kept_clear: Vec::new(),
             unmarked: Vec::new(),
             captions: Vec::new(),
+            named_cells: Vec::new(),
             stored_records: Vec::new(),
             drawing: Drawing {
                 size,
-                has_jumped: motion.has_jumped(),
                 ..Drawing::default()
             },
-            motion,
+            streams: Vec::new(),
+            state,
         };
         if style.has_large_text {
             sheet.use_large_text();
@@ -154,17 +163,14 @@ impl<'r> Sheet<'r> {
     }
 
     pub(crate) fn finish(mut self) -> Drawing {
-        let layer = |id: &str, shapes: Vec<Shape>| Layer {
-            id: id.to_owned(),
-            shapes: shapes.into(),
-            scrolled: None,
-        };
-        self.drawing.layers.insert(0, layer("back", take(&mut self.back)));
-        self.drawing.layers.push(layer("front", take(&mut self.front)));
-        self.thin_out_dots();
+        let (back, front) = (take(&mut self.back), take(&mut self.front));
+        self.layer("back", back);
+        self.drawing.layers.rotate_right(1);
+        self.layer("front", front);
+        self.draw_dots();
         self.keep_last_callouts();
         self.draw_marks();
-        self.motion.end();
+        self.state.end();
         self.drawing
     }
 
@@ -193,8 +199,8 @@ impl<'r> Sheet<'r> {
             .sum();
         let rate = self.world.rate();
         self.follows_each_record = !self.is_too_fast(rate.max(measured / 2));
-        let speed = if self.follows_each_record { self.speed } else { 0.0 };
-        self.travels_since_us = self.motion.travels_since(speed, self.now);
+        let since_us = self.state.holds_since("follows each record", self.follows_each_record);
+        self.followed_since_us = self.travels_since_us.max(since_us);
     }
 
     /// The font size of a detail. It is below the usual one, unless that is the smallest.
@@ -260,25 +266,10 @@ impl<'r> Sheet<'r> {
         !self.highlighted_keys.is_empty() && !self.highlighted_keys.contains(&subject)
     }
 
-    /// Adds a layer in front of all earlier ones. `id` must be unique, and stable from one drawing to the next. An
-    /// unchanged layer is not redrawn.
+    /// Adds a layer in front of all earlier ones. `id` must be unique, and the same in each drawing, so that the layer's
+    /// shapes move from one drawing to the next.
     pub(crate) fn layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
-        let id = id.into();
-        let shapes = shapes.into();
-        self.drawing.layers.push(Layer {
-            id,
-            shapes,
-            scrolled: None,
-        });
-    }
-
-    /// Adds a layer whose shapes have `scrolled` by that many pixels in all, and glide to their positions.
-    pub(super) fn scrolling_layer(&mut self, id: String, shapes: Vec<Shape>, scrolled: f64) {
-        self.drawing.layers.push(Layer {
-            id,
-            shapes: shapes.into(),
-            scrolled: Some(scrolled),
-        });
+        self.drawing.layers.push(Layer { id: id.into(), shapes });
     }
 
     /// Leaves out the ring and the label that a lesson step has for `target`, because its shape shows that label.
@@ -345,28 +336,16 @@ impl<'r> Sheet<'r> {
         }
     }
 
-    /// Adds a tile that keeps its identity: it travels along its route, and glides when its position changes. Tiles
-    /// that never move are cheaper in a layer (`draw_tiles`), but have no name there.
+    /// Adds a tile that travels along its route. Tiles without one are cheaper in a layer (`draw_tiles`), but have no name
+    /// there.
     pub(crate) fn record(&mut self, tile: Tile) {
         self.drawing.tiles.push(tile);
-    }
-
-    /// Eases the value `name` of `part` towards `to`, and returns its current value. This animates changes of the
-    /// layout.
-    pub(crate) fn ease(&mut self, part: impl Hash, name: &'static str, to: f64) -> f64 {
-        self.motion.ease(part, name, to)
     }
 
     /// Applies hysteresis to a measured value: returns the previous value, unless the new one differs by more than 7 %
     /// and by more than `min_change`.
     pub(crate) fn settle(&mut self, part: impl Hash, value: f64, min_change: f64) -> f64 {
-        self.motion.settle(part, value, min_change)
-    }
-
-    /// Returns the progress of an element's entry animation, from 0 to 1. After a jump in time it is 1 at once.
-    pub(crate) fn arrival(&mut self, hotspot: impl Hash) -> f64 {
-        // The motion ignores small changes.
-        self.motion.ease_from(hotspot, "arrival", 0.0, 100.0) / 100.0
+        self.state.settle(part, value, min_change)
     }
 
     /// Draws the badge of a symptom that has no shape of its own in the picture. `left` is the middle of the badge's

@@ -5,7 +5,7 @@ use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::playing::{SIZES, go_to, moments_of, open_step};
 use crate::style::Style;
 use crate::views::DrawnView;
-use partitura_draw::{Ink, Motion, Rect, Shape};
+use partitura_draw::{Ink, Outline, Point, Rect, Shape};
 use partitura_lesson::{BUILT_IN, Scenario, Step, ViewId};
 use partitura_run::Side;
 use partitura_run::playback::Playback;
@@ -18,27 +18,26 @@ pub(crate) fn drawing(playback: &Playback, view: ViewId, size: (f64, f64)) -> Dr
 
 /// The picture of a view at a size, with what a person has chosen.
 pub(crate) fn drawing_with(playback: &Playback, view: ViewId, size: (f64, f64), choices: &Choices) -> Drawing {
-    drawing_in_motion(playback, view, size, choices, &mut Motion::default())
+    with_request(playback, size, choices, |request| {
+        DrawnView::of(view).unwrap().draw(request, &mut ViewState::default())
+    })
 }
 
-/// The picture of a view in the middle of its transitions.
-pub(crate) fn drawing_in_motion(
+/// Calls `draw` with the request for the present moment.
+pub(crate) fn with_request<T>(
     playback: &Playback,
-    view: ViewId,
     size: (f64, f64),
     choices: &Choices,
-    motion: &mut Motion,
-) -> Drawing {
-    let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
-    let request = DrawingRequest {
+    draw: impl FnOnce(DrawingRequest) -> T,
+) -> T {
+    draw(DrawingRequest {
         run: playback.run(),
         style: Style::from_playback(playback),
-        shown: &shown,
+        shown: &ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default()),
         size,
         choices,
         wants_description: true,
-    };
-    DrawnView::of(view).unwrap().draw(request, motion)
+    })
 }
 
 /// Texts that leave the sheet, lie on another, or are cut to less than four letters.
@@ -72,14 +71,25 @@ impl Drawing {
 
     /// Whether one of its layers has exactly that text.
     pub(crate) fn says(&self, text: &str) -> bool {
-        let mut shapes = self.layers.iter().flat_map(|layer| layer.shapes.iter());
-        shapes.any(|shape| matches!(shape, Shape::Text(label) if label.text == text))
+        let shapes = self.shapes_of("");
+        shapes
+            .iter()
+            .any(|shape| matches!(shape, Shape::Text(label) if label.text == text))
     }
 
     /// The shapes of the layers whose id begins with `prefix`.
-    pub(crate) fn shapes_of(&self, prefix: &str) -> impl Iterator<Item = &Shape> {
+    pub(crate) fn shapes_of(&self, prefix: &str) -> Vec<Shape> {
         let layers = self.layers.iter().filter(move |layer| layer.id.starts_with(prefix));
-        layers.flat_map(|layer| layer.shapes.iter())
+        ungrouped(layers.flat_map(|layer| &layer.shapes))
+    }
+
+    /// The centres of the dots that stand for records on their way.
+    pub(crate) fn dots(&self) -> Vec<Point> {
+        let centre = |shape| match shape {
+            Shape::Painted(Outline::Circle(centre, _), _) => Some(centre),
+            _ => None,
+        };
+        self.shapes_of("dots").into_iter().filter_map(centre).collect()
     }
 
     /// The texts of its layers and of the step's labels, with plain spaces.
@@ -88,7 +98,7 @@ impl Drawing {
             Shape::Text(label) => Some(label.text.replace(['\u{a0}', '\u{202f}'], " ")),
             _ => None,
         };
-        self.shapes_of("").chain(&self.labels).filter_map(text).collect()
+        self.shapes_of("").iter().chain(&self.labels).filter_map(text).collect()
     }
 
     /// The strip with that id.
@@ -111,13 +121,11 @@ impl Drawing {
     /// Texts that overlap or are cut off, ids that occur twice, and strips that misrepresent their logs.
     pub(crate) fn faults(&self) -> Vec<String> {
         let sheet = Rect::new(0.0, 0.0, self.size.0, self.size.1);
-        let shapes = self
-            .layers
-            .iter()
-            .flat_map(|layer| layer.shapes.iter())
-            .chain(&self.labels);
+        // The texts on a tile are made to fit it.
+        let shapes = self.layers.iter().flat_map(|layer| &layer.shapes).cloned();
+        let shapes = shapes.chain(self.shapes_of("free-captions")).chain(self.labels.clone());
         let names = self.tiles.iter().flat_map(Tile::name_shapes);
-        let mut faults = text_faults(shapes.cloned().chain(names), sheet);
+        let mut faults = text_faults(shapes.chain(names), sheet);
         faults.extend(self.logs.iter().flat_map(|log| log.faults(self)));
         let layers = self.layers.iter().map(|layer| format!("layer {}", layer.id));
         let hotspots = self.hotspots.iter().map(|hotspot| format!("thing {}", hotspot.id));
@@ -141,10 +149,9 @@ impl Drawing {
 
 /// Returns the texts that are smaller than `min_size`.
 fn small_texts(drawing: &Drawing, min_size: f64) -> impl Iterator<Item = String> {
-    let shapes = drawing.shapes_of("").chain(&drawing.labels);
+    let shapes = drawing.shapes_of("").into_iter().chain(drawing.labels.clone());
     shapes.filter_map(move |shape| match shape {
         Shape::Text(label) if label.size < min_size => Some(format!("\"{}\" has {} px", label.text, label.size)),
-        Shape::Letters { size, .. } if *size < min_size => Some(format!("a tile has {size} px")),
         _ => None,
     })
 }

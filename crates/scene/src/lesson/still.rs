@@ -1,11 +1,11 @@
 //! Renders the picture of a lesson step without a browser, as the frame on which its clip stops.
 
 use crate::choices::Choices;
-use crate::drawing::{Drawing, DrawingRequest};
+use crate::drawing::{DrawingRequest, ViewState};
 use crate::shown::ShownRun;
 use crate::style::Style;
 use crate::views::DrawnView;
-use partitura_draw::{Motion, StaticPicture};
+use partitura_draw::StaticPicture;
 use partitura_lesson::{ControlKind, Scenario, ViewId};
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
@@ -80,11 +80,6 @@ impl StepPictures {
     /// # Errors
     /// Returns the step's view if it is a table, which has no picture.
     pub fn picture(&self, size: (f64, f64)) -> Result<StaticPicture, ViewId> {
-        let drawing = self.drawing(size, Motion::default().at(0.0, true, false))?;
-        Ok(drawing.still(self.playback.run()))
-    }
-
-    pub(crate) fn drawing(&self, size: (f64, f64), motion: &mut Motion) -> Result<Drawing, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
         let control = playback
@@ -106,6 +101,6 @@ impl StepPictures {
             choices: &choices,
             wants_description: true,
         };
-        Ok(view.draw(request, motion))
+        Ok(view.draw(request, &mut ViewState::default()).still())
     }
 }

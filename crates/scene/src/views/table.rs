@@ -5,8 +5,7 @@ use super::{
     system, windows,
 };
 use crate::details::ShownDetails;
-use crate::drawing::{Drawing, DrawingRequest, LegendEntry, Sheet, shared_symbols};
-use partitura_draw::Motion;
+use crate::drawing::{Drawing, DrawingRequest, LegendEntry, Sheet, ViewState, shared_symbols};
 use partitura_engine::sim::World;
 use partitura_lesson::ViewId;
 
@@ -138,10 +137,9 @@ impl DrawnView {
         DRAWN_VIEWS.iter().find(|view| view.id == id)
     }
 
-    /// Draws the view at the requested moment. `motion` remembers the previous layout, and animates each part from
-    /// there.
-    pub fn draw(&self, request: DrawingRequest, motion: &mut Motion) -> Drawing {
-        let mut sheet = Sheet::new(request, motion);
+    /// Draws the view at the requested moment. `state` is what it has kept from its last drawing.
+    pub fn draw(&self, request: DrawingRequest, state: &mut ViewState) -> Drawing {
+        let mut sheet = Sheet::new(request, state);
         (self.draw)(&mut sheet);
         sheet.finish()
     }

@@ -3,7 +3,6 @@
 use super::events::{EventCounts, FailingRecord};
 use super::logs::{self, TopicBacklog};
 use crate::run::outcome::Outcome;
-use partitura_draw::Motion;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::base::{Micros, RecordId};
 use partitura_engine::observe::Measure;
@@ -18,7 +17,7 @@ use partitura_run::playback::Playback;
 use partitura_run::symptom::SymptomKind;
 use partitura_scene::choices::Choices;
 use partitura_scene::destination::Destination;
-use partitura_scene::drawing::DrawingRequest;
+use partitura_scene::drawing::{DrawingRequest, ViewState};
 use partitura_scene::lesson::still::USUAL_SIZE;
 use partitura_scene::menu::{MenuAction, menu_of};
 use partitura_scene::panel::result::{LINES, metrics};
@@ -328,7 +327,7 @@ impl Comparison {
             choices: &Choices::default(),
             wants_description: false,
         };
-        let hotspots = view.draw(request, Motion::default().at(0.0, true, false)).hotspots;
+        let hotspots = view.draw(request, &mut ViewState::default()).hotspots;
 
         for role in moment.focus.group().side_roles() {
             let topic = moment.focus.topic_for(role) + " ";

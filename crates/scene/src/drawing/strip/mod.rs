@@ -8,26 +8,22 @@ mod row;
 #[cfg(test)]
 pub(super) mod tests;
 mod writer;
+mod zoom;
 
 pub(crate) use reader::ReaderLine;
 pub(crate) use records::{LogPicture, StoredRecord};
 pub(crate) use row::RowBounds;
-pub(crate) use writer::{ProducerCard, turn_into};
+pub(crate) use writer::{ProducerCard, StuckRecords, turn_into};
 
 use super::captions::CaptionStyle;
 use super::sheet::Sheet;
-use crate::rates::usual_rate;
-use partitura_draw::{Ink, Rect, Strip, StripContent, Tile, text_at};
+use partitura_draw::{Ink, Pitch, Rect, Strip, Tile, text_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_format::{compact_down, grouped};
 use std::hash::Hash;
 use std::ops::Range;
 
-/// The highest rate at which a strip has a cell for each record, in records per second of wall-clock time.
-const FOLLOWED_PER_S: f64 = 7.0;
-/// The most cells by which a faster strip scrolls in a second.
-const SCROLLED_PER_S: f64 = 2.0;
 /// The width of a cell, as a share of its strip's height, and what it gets in addition, so that a low strip has
 /// not too many.
 const CELL_ASPECT: f64 = 0.6;
@@ -40,36 +36,45 @@ const MIN_NAMED_CELLS: f64 = 5.5;
 /// The space around the text of a cell.
 const CELL_PADDING: f64 = 5.0;
 
-impl Sheet<'_> {
-    /// Returns how many records a cell of the strip `part` stands for, if it gets `per_s` records in a second of virtual
-    /// time. A paused picture shows each record.
-    pub(crate) fn stride(&mut self, part: impl Hash, per_s: f64) -> u64 {
-        // A new stride changes all cells, so it must not follow each fluctuation.
-        let per_s = self.settle(("stride", part), per_s, 0.4 * per_s) * self.speed;
-        match self.style.is_playing && per_s > FOLLOWED_PER_S {
-            true => ((per_s / SCROLLED_PER_S).ceil().min(1e9) as u64).next_power_of_two(),
-            false => 1,
-        }
-    }
+/// A backlog gets a label once it is this long, in pixels, and keeps it for this long, in milliseconds on the screen.
+const MIN_LABELLED_LENGTH: f64 = 16.0;
+const LABEL_MS: f64 = 1_000.0;
 
-    /// Lays out a strip in `rect`. With `shows_keys`, its cells are wide enough for the names of the keys, if those fit.
-    pub(crate) fn strip(&self, rect: Rect, content: &StripContent, shows_keys: bool) -> Strip {
-        Strip::new(rect, self.cell_width(rect, content.offsets.end, shows_keys), content)
-    }
+/// What a strip must show of a log.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct StripContent {
+    /// From the log start offset to the log end offset.
+    pub(crate) offsets: Range<Offset>,
+    /// The oldest offset that must be in view, such as that of the slowest reader.
+    pub(crate) cursor: Option<Offset>,
+    /// The number of records that the log gets in a second of virtual time.
+    pub(crate) per_s: f64,
+}
 
+impl StripContent {
     /// Returns what the strips of a partition's replicas must show, so that an offset has the same place in all `logs`.
-    /// They get `per_s` records in a second of virtual time.
-    pub(crate) fn aligned_content(&mut self, logs: &[&Log], per_s: f64) -> StripContent {
+    pub(crate) fn aligned(logs: &[&Log], per_s: f64) -> Self {
         let ends = || logs.iter().map(|log| log.end());
-        let named = logs.iter().flat_map(|log| self.named_offsets(log));
-        StripContent {
+        Self {
             offsets: logs.iter().map(|log| log.start()).min().unwrap_or(0)..ends().max().unwrap_or(0),
-            cursor: ends().min(),
-            named: named.collect(),
-            pinned: ends().collect(),
-            stride: self.stride("replicas", per_s),
-            half_backlog: self.half_backlog(),
+            // The shortest log keeps its last record in view.
+            cursor: ends().min().map(|end| end.saturating_sub(1)),
+            per_s,
         }
+    }
+}
+
+impl Sheet<'_> {
+    /// Lays out a strip in `rect`, with cells that are about `cell_width` wide until it zooms out. Strips of the same
+    /// `part` share their scale.
+    pub(crate) fn strip(&mut self, part: impl Hash, rect: Rect, cell_width: f64, content: &StripContent) -> Strip {
+        let pitch = self.zoom(
+            part,
+            Pitch::of_cells(rect.w, cell_width),
+            std::slice::from_ref(content),
+            None,
+        );
+        Strip::new(rect, pitch, content.offsets.clone())
     }
 
     /// Returns the offsets of the named records near the end of `log`, the newest first.
@@ -108,36 +113,36 @@ impl Sheet<'_> {
         fitting.fold(plain.max(width_for("M")), f64::max)
     }
 
-    /// Returns the backlog that takes half of a strip's space for compressed records: less than a second's worth of
-    /// records, or several seconds' worth at a low rate.
-    pub(crate) fn half_backlog(&self) -> f64 {
-        const HIGH_RATE_SECONDS: f64 = 0.7;
-        const LOW_RATE_SECONDS: f64 = 5.0;
-        const LOW_RATE_RECORDS: Range<f64> = 15.0..200.0;
-        // A lesson's lag builds up within a short clip, so it must show sooner.
-        let seconds = if self.style.is_simplified {
-            0.5
-        } else {
-            LOW_RATE_SECONDS
+    /// Writes the lag of the strip `part` on its backlog, which begins at `cursor`, or else left of it. Returns `false` if
+    /// the backlog is a few cells, which can be counted.
+    pub(crate) fn count_backlog(&mut self, part: &str, strip: &Strip, cursor: Offset, waiting: u64, ink: Ink) -> bool {
+        let (left, right) = (strip.border(cursor), strip.end());
+        let is_long = match strip.is_zoomed_out() {
+            true => right - left >= MIN_LABELLED_LENGTH && waiting > 2,
+            false => right - left > 0.5 * strip.pitch.room && waiting > 3,
         };
-        let rate = usual_rate(self.world);
-        (HIGH_RATE_SECONDS * rate).max((seconds * rate).clamp(LOW_RATE_RECORDS.start, LOW_RATE_RECORDS.end))
-    }
+        if !self.state.has_held((part, "lag"), is_long, LABEL_MS) || waiting == 0 && self.style.is_at_rest {
+            return false;
+        }
 
-    /// Writes the lag behind `cursor` on the widest compressed part of that backlog. Returns `false` if it has none.
-    pub(crate) fn count_backlog(&mut self, strip: &Strip, cursor: Offset, waiting: u64, ink: Ink) -> bool {
-        let left = strip.border(cursor);
-        let backlog = strip.sections.iter().filter(|section| section.left >= left);
-        let widest = backlog
-            .filter(|section| section.is_compressed)
-            .max_by(|a, b| (a.right - a.left).total_cmp(&(b.right - b.left)));
-        let Some(section) = widest else { return false };
-
-        let x = section.left.midpoint(section.right);
         let font = self.badge_font();
-        let label = |text: String| text_at(x, strip.rect.centre().y, font, text).ink(ink).strong().middle();
+        let label = |text: String| {
+            let label = text_at(0.0, strip.rect.centre().y, font, text)
+                .ink(ink)
+                .strong()
+                .middle();
+            let half = label.width() / 2.0 + CELL_PADDING;
+            let is_inside = 2.0 * half <= right - left || left - 2.0 * half < strip.rect.x;
+            let x = if is_inside {
+                left.midpoint(right).max(strip.rect.x + half)
+            } else {
+                left - half - 2.0
+            };
+            let y = label.at.y;
+            label.at(x, y)
+        };
         let mut variants = Vec::from([format!("lag {}", grouped(waiting)), grouped(waiting)].map(label));
-        variants.retain(|label| label.width() + CELL_PADDING <= section.right - section.left);
+        variants.retain(|label| label.width() + CELL_PADDING <= strip.pitch.room);
         variants.push(label(compact_down(waiting)));
         self.caption(CaptionStyle::Filled, variants);
         true

@@ -95,7 +95,7 @@ impl Sheet<'_> {
     pub(crate) fn copies(&mut self, line: &ReaderLine, width: f64, read: &RecordFlow, instance: u16, reader: u16) {
         let from_us = self.now.saturating_sub(self.crossing_us(&line.courses));
         if !self.follows_each_record {
-            self.stream(&line.courses, width, read.since(from_us));
+            self.stream(("reader", instance, reader), &line.courses, width, read.since(from_us));
         }
 
         let side = (0.6 * line.lane.h).min(MAX_COPY_SIDE);

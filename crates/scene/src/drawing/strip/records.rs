@@ -1,17 +1,18 @@
-//! Draws the records of a log in its strip: a tile in each cell, and stripes where they are compressed.
+//! Draws the records of a log in its strip: a tile in each cell, or a band of stripes if the cells would be too narrow.
 
 use crate::drawing::Sheet;
 use partitura_draw::symbols::{cross_symbol, empty_slots, more_records, open_lane, tick_symbol};
 use partitura_draw::{
-    Ink, PathData, READ_OPACITY, RecordLook, Rect, Section, Shape, Strip, Tile, TileId, Travel, draw_tiles,
+    Ink, PathData, Placement, READ_OPACITY, RecordLook, Rect, Shape, Strip, Tile, TileId, Travel, draw_tiles,
 };
 use partitura_engine::base::{KeyId, Micros, Offset, ShortMap};
 use partitura_engine::log::Log;
 use partitura_run::projections::traffic::RecordId;
 use std::mem::take;
+use tiny_sort::stable::sort;
 
-/// The number of cells by which a strip can scroll between two drawings, and still glide.
-const MAX_GLIDE: f64 = 1.5;
+/// The most named records that dock at the left edge of a strip.
+const MAX_DOCKED: usize = 2;
 
 /// A record at its offset in a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -72,6 +73,8 @@ pub(crate) struct LogPicture<'a> {
     pub(crate) shows_keys: bool,
     /// Whether a named record gets its frame and its name here. Off if it has a tile of its own elsewhere.
     pub(crate) shows_names: bool,
+    /// The offsets of the strip's named records, which stay in view. If it is `None`, they are looked up near the end.
+    pub(crate) named: Option<&'a [Offset]>,
     /// Returns the state of a record.
     pub(crate) look: &'a dyn Fn(&StoredRecord) -> RecordLook,
     /// Returns the route on which a record has come, if the eye can follow it.
@@ -91,6 +94,7 @@ impl<'a> LogPicture<'a> {
             symptom: None,
             shows_keys: true,
             shows_names: true,
+            named: None,
             look: &|_| RecordLook::Plain,
             travel: &|_| None,
         }
@@ -98,7 +102,17 @@ impl<'a> LogPicture<'a> {
 
     /// The free slot for the log's next record.
     pub(crate) fn next_slot(&self) -> Rect {
-        self.strip.slot(self.strip.border(self.end))
+        let docked = if self.is_out_of_view() {
+            self.strip.pitch.cell
+        } else {
+            0.0
+        };
+        self.strip.slot(self.strip.border(self.end) + docked)
+    }
+
+    /// Whether the log ends so far behind that of another replica that all its records are left of the strip.
+    fn is_out_of_view(&self) -> bool {
+        self.end > 0 && self.log.records() > 0 && !self.strip.shows(self.end - 1)
     }
 
     fn record_at(&self, strip_offset: Offset) -> Option<StoredRecord> {
@@ -121,27 +135,26 @@ impl Sheet<'_> {
         }
         self.layer(id, ground);
 
-        let mut stripes = Vec::new();
-        for section in strip.sections.iter().filter(|section| section.is_compressed) {
-            stripes.extend(self.stripes(picture, section));
-        }
-        self.layer(format!("{id}-stripes"), stripes);
-
-        // The newest cells keep their layer when older ones are split off, so that they go on scrolling.
-        let runs = strip.sections.iter().filter(|section| !section.is_compressed);
-        for (number, section) in runs.rev().enumerate() {
-            let id = format!("{id}-cells-{number}");
-            let shapes = self.cells(picture, section, slot);
-            // A glide repaints the picture in each frame. That is only worth it if the eye can follow each record.
-            // Stripes do not glide, so cells that did would tear away from them.
-            let max_glide = if strip.shows_each_record() && strip.sections.iter().all(|one| !one.is_compressed) {
-                MAX_GLIDE * strip.pitch
-            } else {
-                0.0
-            };
-            let scrolled = self.motion.scroll(&id, strip.origin(section), max_glide);
-            self.scrolling_layer(id, shapes, scrolled);
-        }
+        let shapes = if strip.has_cells() {
+            self.cells(picture)
+        } else {
+            self.band(picture)
+        };
+        let records = Shape::group(0, Placement::Strip(strip.scale(picture.end)), shapes);
+        // The last record of such a log docks, so that it does not look empty.
+        let last = picture
+            .is_out_of_view()
+            .then(|| picture.record_at(picture.end - 1))
+            .flatten();
+        let last = last.map(|record| {
+            self.stored_tile(picture, &record, strip.cell(record.strip_offset))
+                .without_name()
+        });
+        self.layer(
+            format!("{id}-records"),
+            [vec![records], draw_tiles(last.iter())].concat(),
+        );
+        self.named_records(picture);
         self.keep_clear(Rect {
             w: slot.x - strip.rect.x,
             ..strip.rect
@@ -155,44 +168,85 @@ impl Sheet<'_> {
         }
     }
 
-    /// Draws a run of cells, up to the slot `next`.
-    fn cells(&mut self, picture: &LogPicture, section: &Section, next: Rect) -> Vec<Shape> {
+    /// Draws a cell for each record. Those that are named or on their way get a tile that can travel.
+    fn cells(&mut self, picture: &LogPicture) -> Vec<Shape> {
         let mut shapes = Vec::new();
-        let mut tiles = Vec::new();
-        for (offset, rect) in picture.strip.cells(section).filter(|(_, rect)| rect.x < next.x - 0.5) {
+        for (offset, rect) in picture.strip.records(picture.end) {
             let Some(record) = picture.record_at(offset) else {
-                if let Some(offset) = (picture.own_offset)(offset) {
-                    shapes.extend(no_record(picture.log, offset, rect));
-                }
+                let own = (picture.own_offset)(offset).map(|offset| no_record(picture.log, offset, rect));
+                shapes.extend(own.map(|own| Shape::group(offset, Placement::Layout, own)));
                 continue;
             };
             let mut tile = self.stored_tile(picture, &record, rect);
-            #[cfg(test)]
-            if let Some(log) = self.drawing.logs.last_mut() {
-                log.cells.push((record, rect));
-                log.looks.push(tile.look);
-            }
-
-            // Of a record's tiles in several logs, the youngest gets the name.
-            let in_place = || Travel {
-                age_ms: self.age_ms(record.sent_us),
-                ..Travel::default()
-            };
-            tile.travel = (picture.travel)(&record).or_else(|| tile.is_named().then(in_place));
-            if tile.travel.is_some() {
-                // A duplicate has the id of its original.
-                while self.drawing.tiles.iter().any(|other| other.id == tile.id) {
-                    tile.id.instance = tile.id.instance.wrapping_add(TileId::REPEATED);
+            tile.travel = None;
+            if picture.strip.shows(offset) && !(tile.is_named() && picture.strip.is_zoomed_out()) {
+                self.note_stored(&tile, record);
+                if tile.is_named() || (picture.travel)(&record).is_some() {
+                    self.add_traveller(picture, &record, tile);
+                    continue;
                 }
-                self.record(tile);
-            } else {
                 self.drawing.at_rest.push(tile.id);
-                tiles.push(tile);
             }
-            self.stored_records.push((record, rect));
+            tile.title = None;
+            shapes.push(Shape::group(offset, Placement::Layout, tile.shapes()));
         }
-        shapes.extend(draw_tiles(tiles.iter()));
         shapes
+    }
+
+    /// Gives the named records a tile of the full size if they have no such cell in view.
+    fn named_records(&mut self, picture: &LogPicture) {
+        let strip = picture.strip;
+        let mut offsets = match picture.named {
+            _ if !picture.shows_names => return,
+            Some(offsets) => offsets.to_vec(),
+            None => self.named_offsets(picture.log),
+        };
+        offsets.retain(|offset| *offset < picture.end && (strip.is_zoomed_out() || !strip.shows(*offset)));
+        sort(&mut offsets);
+        let hidden = offsets.iter().filter(|offset| !strip.shows(**offset)).count();
+
+        let mut left = f64::NEG_INFINITY;
+        for &offset in &offsets[hidden.saturating_sub(MAX_DOCKED)..] {
+            let Some(record) = picture.record_at(offset) else {
+                continue;
+            };
+            let mut rect = strip.cell(offset);
+            rect.x = rect.x.max(left).min(strip.rect.right() - rect.w);
+            left = rect.x + strip.pitch.cell;
+            let tile = self.stored_tile(picture, &record, rect);
+            if tile.is_named() {
+                self.note_stored(&tile, record);
+                self.add_traveller(picture, &record, tile);
+            }
+        }
+    }
+
+    /// Notes a record that is in view, so that a step can point at it.
+    fn note_stored(&mut self, tile: &Tile, record: StoredRecord) {
+        self.stored_records.push((record, tile.rect));
+        if tile.mark.letters.chars().count() > 2 && tile.look == RecordLook::Plain {
+            self.named_cells
+                .push(tile.rect.inset(0.2 * tile.rect.h.min(tile.rect.w)));
+        }
+        #[cfg(test)]
+        if let Some(log) = self.drawing.logs.last_mut() {
+            log.cells.push((record, tile.rect));
+            log.looks.push(tile.look);
+        }
+    }
+
+    fn add_traveller(&mut self, picture: &LogPicture, record: &StoredRecord, mut tile: Tile) {
+        // Of a record's tiles in several logs, the youngest gets the name.
+        let in_place = || Travel {
+            age_ms: self.age_ms(record.sent_us),
+            ..Travel::default()
+        };
+        tile.travel = Some((picture.travel)(record).unwrap_or_else(in_place));
+        // A duplicate has the id of its original.
+        while self.drawing.tiles.iter().any(|other| other.id == tile.id) {
+            tile.id.instance = tile.id.instance.wrapping_add(TileId::REPEATED);
+        }
+        self.record(tile);
     }
 
     fn stored_tile(&self, picture: &LogPicture, record: &StoredRecord, rect: Rect) -> Tile {
@@ -208,10 +262,10 @@ impl Sheet<'_> {
             look => look,
         };
 
-        // Sampled offsets would suggest gaps in the log. A part of an offset is worse than none.
+        // A part of an offset is worse than none.
         let has_space = tile.has_two_lines() || tile.mark.letters.is_empty();
-        let fits = Tile::width_for(&record.offset.to_string(), tile.min_font) <= rect.w;
-        tile.offset = (picture.strip.shows_each_record() && has_space && fits).then_some(record.offset);
+        let fits = Tile::width_for(&picture.log.end().saturating_sub(1).to_string(), tile.min_font) <= rect.w;
+        tile.offset = (has_space && fits).then_some(record.offset);
         tile
     }
 
@@ -240,27 +294,62 @@ impl Sheet<'_> {
         }
     }
 
-    /// Draws a compressed stretch as stripes.
-    fn stripes(&self, picture: &LogPicture, section: &Section) -> Vec<Shape> {
-        let mut paths: ShortMap<(Ink, bool), PathData> = ShortMap::new();
-        for (offset, rect) in picture.strip.stripes(section) {
-            let Some(record) = picture.record_at(offset) else {
-                continue;
+    /// Draws the records as stripes in the colours of their keys. Those that are read lie under a veil, whose edge can move
+    /// while the stripes stay as they are.
+    fn band(&self, picture: &LogPicture) -> Vec<Shape> {
+        let mut stripes: Vec<(Ink, Rect)> = Vec::new();
+        let mut veils: Vec<Rect> = Vec::new();
+        for (offset, rect) in picture.strip.records(picture.end) {
+            let record = picture.record_at(offset);
+            let ink = match record {
+                Some(record) if (picture.look)(&record) == RecordLook::Lost => Ink::Bad,
+                Some(record) => Ink::without_letters(self.shown.palette.colour(record.id.0)),
+                // A marker, or a gap that compaction has left.
+                None if (picture.own_offset)(offset).is_some() => Ink::Line,
+                None => continue,
             };
-            let key = Ink::without_letters(self.shown.palette.colour(record.id.0));
-            let style = match (picture.look)(&record) {
-                RecordLook::Lost => (Ink::Bad, false),
-                RecordLook::Read | RecordLook::Void | RecordLook::Uncommitted => (key, true),
-                _ => (key, false),
+            let touches = |last: &Rect| rect.x - last.right() < 1e-3;
+            match stripes.last_mut() {
+                Some((last_ink, last)) if *last_ink == ink && touches(last) => *last = last.union(&rect),
+                _ => stripes.push((ink, rect)),
+            }
+
+            let Some(record) = record else { continue };
+            // The cursor can be in the middle of a stripe.
+            let is_pale = |offset: &Offset| {
+                let look = (picture.look)(&StoredRecord {
+                    offset: record.offset + offset,
+                    strip_offset: record.strip_offset + offset,
+                    ..record
+                });
+                matches!(look, RecordLook::Read | RecordLook::Void | RecordLook::Uncommitted)
             };
-            paths.or_default(style).add_record(rect);
+            if is_pale(&0) {
+                let records = ((rect.w / picture.strip.pitch.record).round() as u64).max(1);
+                let pale = if is_pale(&(records - 1)) {
+                    records
+                } else {
+                    (0..records).take_while(is_pale).count() as u64
+                };
+                let veil = Rect {
+                    w: rect.w * pale as f64 / records as f64,
+                    ..rect
+                };
+                match veils.last_mut() {
+                    Some(last) if touches(last) => *last = last.union(&veil),
+                    _ => veils.push(veil),
+                }
+            }
         }
 
-        let paint = |ink: Ink, is_pale: bool| ink.fill().faded(if is_pale { READ_OPACITY } else { 1.0 });
-        let shapes = paths
+        let mut paths: ShortMap<Ink, PathData> = ShortMap::new();
+        stripes
             .into_iter()
-            .map(|((ink, is_pale), path)| paint(ink, is_pale).path(path));
-        shapes.collect()
+            .for_each(|(ink, rect)| paths.or_default(ink).add_box(rect, 0.0));
+        let stripes = paths.into_iter().map(|(ink, path)| ink.fill().path(path));
+        let band = Shape::group(picture.strip.records_per_stripe(), Placement::Band, stripes.collect());
+        let veil = |rect: Rect| Ink::Cell.fill().faded(1.0 - READ_OPACITY).rect(rect, 0.0);
+        [band].into_iter().chain(veils.into_iter().map(veil)).collect()
     }
 }
 

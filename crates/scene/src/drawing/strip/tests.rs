@@ -5,7 +5,7 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::playing::{go_to, open};
-use partitura_draw::{RecordLook, Rect};
+use partitura_draw::{RecordLook, Rect, Strip};
 use partitura_engine::log::LogEntry;
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RecordId;
@@ -17,6 +17,7 @@ use std::collections::BTreeMap;
 pub(crate) struct DrawnLog {
     pub(crate) id: String,
     pub(crate) rect: Rect,
+    pub(crate) strip: Strip,
     pub(crate) cells: Vec<(StoredRecord, Rect)>,
     /// The state that each cell shows.
     pub(crate) looks: Vec<RecordLook>,
@@ -28,14 +29,25 @@ pub(crate) struct DrawnLog {
 impl DrawnLog {
     pub(super) fn new(picture: &LogPicture) -> Self {
         let LogPicture { log, strip, .. } = *picture;
-        let runs = strip.sections.iter().filter(|section| !section.is_compressed);
-        let stored = runs.map(|section| strip.offsets(section)).flat_map(|offsets| {
-            let start = offsets.clone().find_map(picture.own_offset).unwrap_or(0);
-            let end = start + offsets.end - offsets.start;
-            log.entries_from(start)
-                .take_while(move |entry| entry.base_offset <= end + 1_000)
-                .flat_map(LogEntry::records)
-        });
+        let drawn = strip.drawn(picture.end);
+        let start = drawn.clone().find_map(picture.own_offset).unwrap_or(0);
+        let length = if strip.has_cells() {
+            drawn.end.saturating_sub(drawn.start)
+        } else {
+            0
+        };
+        let stored = log
+            .entries_between(start, start + length + 1_000)
+            .flat_map(LogEntry::records);
+        let named = picture
+            .named
+            .into_iter()
+            .flatten()
+            .copied()
+            .filter_map(picture.own_offset);
+        let named = named.chain((!strip.has_cells() || strip.has_more).then(|| log.end().saturating_sub(200)));
+        let stored = stored
+            .chain(named.flat_map(|offset| log.entries_between(offset, offset + 200).flat_map(LogEntry::records)));
         let stored = stored.filter(|(offset, _)| *offset >= log.start());
         // The newest records may still be drawn on their way to the strip.
         let mut all = log
@@ -44,6 +56,7 @@ impl DrawnLog {
         Self {
             id: picture.id.to_owned(),
             rect: strip.rect,
+            strip: strip.clone(),
             cells: Vec::new(),
             looks: Vec::new(),
             stored: stored.map(|(offset, record)| (offset, record.id())).collect(),
@@ -55,9 +68,14 @@ impl DrawnLog {
     pub(in crate::drawing) fn faults(&self, drawing: &Drawing) -> impl Iterator<Item = String> {
         let mut cells = self.cells.clone();
         cells.sort_by_key(|(record, _)| record.offset);
+        // A named record that has docked or keeps its size lies on its neighbours.
+        let is_in_scale = |(record, rect): &(StoredRecord, Rect)| {
+            self.strip.shows(record.strip_offset) && rect.w <= self.strip.pitch.record
+        };
+        cells.retain(is_in_scale);
         let rises = cells.is_sorted_by(|(a, left), (b, right)| a.offset < b.offset && left.right() <= right.x);
         let is_stored = |(record, _): &(StoredRecord, Rect)| self.stored.get(&record.offset) == Some(&record.id);
-        let has_stripes = drawing.shapes_of(&format!("{}-stripes", self.id)).next().is_some();
+        let has_shapes = !drawing.shapes_of(&format!("{}-records", self.id)).is_empty();
         let rules = [
             (rises, "its offsets do not rise to the right"),
             (
@@ -65,7 +83,7 @@ impl DrawnLog {
                 "it shows a record that its log does not have",
             ),
             (
-                !self.has_records || has_stripes || !self.cells.is_empty(),
+                !self.has_records || has_shapes || !self.cells.is_empty(),
                 "it is drawn empty",
             ),
         ];

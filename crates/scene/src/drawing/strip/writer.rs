@@ -3,15 +3,16 @@
 use crate::drawing::{CaptionStyle, Sheet, StoredRecord};
 use crate::real_clients::producer_names;
 use partitura_draw::symbols::{self, no_entry_symbol, striped};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, text_at};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, Strip, text_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::Log;
 use partitura_format::grouped;
 
-/// A stuck pile grows more slowly than a backlog in a log.
-const STUCK_SCALE: f64 = 3.0;
 /// The wall-clock time after which the tile of a sent record has reached its strip.
 const ARRIVAL_MS: f64 = 1_100.0;
+/// The most width of a stuck record, in pixels, and of all of them, as a share of the ribbon.
+const MAX_STUCK_PITCH: f64 = 5.0;
+const MAX_STUCK_SHARE: f64 = 0.45;
 /// The radius of the turns of a trunk.
 const TRUNK_RADIUS: f64 = 14.0;
 
@@ -20,6 +21,15 @@ const TRUNK_RADIUS: f64 = 14.0;
 pub(crate) fn turn_into(start: Point, slot: Rect, aside: f64) -> Vec<Course> {
     let x = slot.centre().x + aside;
     Course::through(&[start, Point::new(x, start.y), Point::new(x, slot.y)], f64::INFINITY)
+}
+
+/// The records for one partition that wait in the producers.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct StuckRecords {
+    pub(crate) count: u64,
+    /// Whether the log takes no writes. A no-entry sign then blocks the ribbon.
+    pub(crate) is_closed: bool,
+    pub(crate) ink: Ink,
 }
 
 /// The card of the producers, from which their ribbons hang down.
@@ -104,28 +114,33 @@ impl Sheet<'_> {
     /// left out while their tiles travel, which takes `crossings` ways across the picture.
     pub(crate) fn arrived_end(&self, log: &Log, crossings: u8) -> Offset {
         const MAX_ON_THE_WAY: u64 = 6;
-        if !self.follows_each_record || !self.style.is_playing {
+        if !self.follows_each_record {
             return log.end();
         }
         let is_on_the_way = |offset: &Offset| {
             let record = StoredRecord::at(log, *offset);
             let sent_us = record
                 .map(|record| record.sent_us)
-                .filter(|sent_us| *sent_us >= self.travels_since_us);
+                .filter(|sent_us| *sent_us > self.followed_since_us);
             sent_us.is_some_and(|sent_us| self.age_ms(sent_us) < f64::from(crossings) * ARRIVAL_MS)
         };
         let newest = (log.end().saturating_sub(MAX_ON_THE_WAY)..log.end()).rev();
         newest.take_while(is_on_the_way).last().unwrap_or(log.end())
     }
 
-    /// Draws the records that are `stuck` in the producers, as a pile on the ribbon that runs through `tier` and ends
-    /// above `slot`. If the log `is_closed`, a no-entry sign blocks the ribbon.
-    pub(crate) fn stuck_records(&mut self, id: &str, tier: Rect, slot: Rect, stuck: u64, is_closed: bool, ink: Ink) {
+    /// Draws the records that are stuck in the producers, as a pile on the ribbon that runs through `tier` and ends above
+    /// `slot`. It has the scale of `strip`, as far as it fits.
+    pub(crate) fn stuck_records(&mut self, id: &str, tier: Rect, strip: &Strip, slot: Rect, records: StuckRecords) {
+        let StuckRecords {
+            count: stuck,
+            is_closed,
+            ink,
+        } = records;
         let radius = (0.5 * tier.h).clamp(4.0, 11.0);
         let barrier = Point::new(slot.centre().x, tier.centre().y);
         let front = barrier.x - radius - 2.0;
-        let share = stuck as f64 / (stuck as f64 + STUCK_SCALE * self.half_backlog());
-        let length = share * (front - tier.x).max(0.0);
+        let length =
+            (stuck as f64 * strip.pitch.record.min(MAX_STUCK_PITCH)).min(MAX_STUCK_SHARE * (front - tier.x).max(0.0));
 
         let pile = Rect::new(front - length, tier.y, length, tier.h);
         self.keep_clear(Rect {

@@ -1,34 +1,21 @@
 //! The clips animate only what happens in the run.
 
 use super::SIZES;
-use crate::lesson::still::StepPictures;
-use partitura_draw::{Motion, Rect, Sprites, Tile, TileId};
+use crate::drawing::film::Film;
+use partitura_draw::{Rect, Tile, TileId};
 use partitura_lesson::{BUILT_IN, Scenario};
 use std::collections::BTreeMap;
 
-/// Drawing is slow in a test build, so only every fifth frame is drawn.
-const STRIDE: u32 = 5;
-const FRAME_MS: f64 = 100.0;
-
 /// Plays a step, and returns the tiles that took off although their position had not changed.
-fn false_starts(pictures: &mut StepPictures, step: usize) -> Vec<TileId> {
-    let mut motion = Motion::default();
-    let mut sprites = Sprites::default();
+fn false_starts(lesson: &str, step: usize) -> Vec<TileId> {
     let mut at_rest: BTreeMap<TileId, Rect> = BTreeMap::new();
     let mut found = Vec::new();
-    let mut frame = 0;
-    pictures.watch(step, |pictures| {
-        frame += 1;
-        sprites.advance(FRAME_MS);
-        if frame % STRIDE != 1 {
-            return;
-        }
-        let Ok(drawing) = pictures.drawing(SIZES[0], motion.at(f64::from(frame) * FRAME_MS, false, true)) else {
-            return;
-        };
-        drawing.update_sprites(&mut sprites, true);
-
-        let (flying, resting): (Vec<&Tile>, _) = drawing.tiles.iter().partition(|tile| sprites.is_in_flight(tile));
+    Film::of_step(lesson, step, SIZES[0]).play_clip(|film| {
+        let (flying, resting): (Vec<&Tile>, _) = film
+            .drawing
+            .tiles
+            .iter()
+            .partition(|tile| film.animator.is_under_way(tile));
         let unmoved = flying.iter().filter(|tile| at_rest.get(&tile.id) == Some(&tile.rect));
         // A longer route can be a round trip, as for a job that is delivered to the same worker again.
         found.extend(
@@ -44,15 +31,12 @@ fn false_starts(pictures: &mut StepPictures, step: usize) -> Vec<TileId> {
 fn check<'i>(lessons: impl IntoIterator<Item = &'i str>) {
     let mut wrong = Vec::new();
     for id in lessons {
-        let lesson = Scenario::built_in(id).unwrap();
-        let steps = lesson.steps.len();
-        let mut pictures = StepPictures::new(lesson).unwrap();
-        for step in 0..steps {
-            let tiles = false_starts(&mut pictures, step);
+        for step in 1..=Scenario::built_in(id).unwrap().steps.len() {
+            let tiles = false_starts(id, step);
             wrong.extend(
                 tiles
                     .first()
-                    .map(|tile| format!("{id} {}: {} tiles, such as {tile:?}", step + 1, tiles.len())),
+                    .map(|tile| format!("{id} {step}: {} tiles, such as {tile:?}", tiles.len())),
             );
         }
     }

@@ -19,7 +19,7 @@ fn is_red(shape: &Shape) -> bool {
     match shape {
         Shape::Painted(_, paint) => [paint.fill, paint.stroke.map(|(ink, _)| ink)].contains(&Some(Ink::Bad)),
         Shape::Text(label) => label.ink == Ink::Bad,
-        Shape::Letters { .. } => false,
+        Shape::Group(group) => group.shapes.iter().any(is_red),
     }
 }
 

@@ -6,9 +6,9 @@ use crate::process::ProcessStatus;
 use crate::sessions::Session;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, path_along, point_along, text_at};
-use partitura_engine::base::Micros;
+use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, id_of, path_along, text_at};
 use partitura_engine::observe::BrokerView;
+use std::rc::Rc;
 
 const WIRE_OPACITY: f64 = 0.6;
 /// How far a lost heartbeat travels, as a share of its wire.
@@ -17,55 +17,38 @@ const LOST_HEARTBEAT_REACH: f64 = 0.4;
 const TWO_LINES_EMS: f64 = 2.7;
 const BADGE_GAP: f64 = 4.0;
 
-/// The last heartbeat of a broker. Its real latency of milliseconds is too short to see, so it is drawn in flight until
-/// the next one is due.
-pub(super) struct Heartbeat {
-    /// The points from the broker to the controller.
-    wire: Vec<Point>,
-    sent_us: Micros,
-    interval_us: Micros,
-    /// The fraction of the wire that the heartbeat travels; less than 1 if it does not get through.
-    reach: f64,
-    width: f64,
-}
-
-impl Heartbeat {
-    pub(super) fn shape(&self, now: Micros) -> Option<Shape> {
-        let along = now.checked_sub(self.sent_us)? as f64 / self.interval_us.max(1) as f64;
-
-        // The heartbeat stops short of the controller, so that it does not cover its label.
-        let length: f64 = self.wire.windows(2).map(|ends| ends[0].distance(ends[1])).sum();
-        let end = 1.0 - 0.5 * self.width / length.max(self.width);
-        (along < self.reach).then(|| symbols::heart(point_along(&self.wire, along * end), self.width))
-    }
-}
-
-/// Draws the wire from a broker to the controller, and returns the heartbeat on it, which is `width` pixels wide.
-pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Course], width: f64) -> Option<Heartbeat> {
-    let wire = Vec::from_iter(courses.iter().flat_map(|course| course.points()));
+/// Draws the wire from a broker to the controller, and returns the heartbeat on it, which is `width` pixels wide. Its
+/// real latency of milliseconds is too short to see, so it is drawn in flight until the next one is due.
+pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Course], width: f64) -> Option<Shape> {
+    let wire = Rc::new(Route::along(courses));
     let session = Session::of(broker, &sheet.shown.view, sheet.world);
     let mut shapes = Vec::new();
     if session.is_heard {
         shapes.push(Ink::Ok.stroke(2.0).faded(WIRE_OPACITY).path(path_along(courses)));
     } else {
         shapes.push(Ink::Bad.stroke(2.0).dashed().path(path_along(courses)));
-        shapes.extend(symbols::cross_symbol(point_along(&wire, 0.5), 0.5 * width, Ink::Bad));
+        shapes.extend(symbols::cross_symbol(
+            wire.at(0.5 * wire.length()),
+            0.5 * width,
+            Ink::Bad,
+        ));
     }
     sheet.layer(format!("wire-{}", broker.id.0), shapes);
 
     let sent_us = *broker.heartbeats_us.first()?;
     let has_arrived = session.silence_us.is_some_and(|silence| sent_us + silence <= sheet.now);
-    Some(Heartbeat {
-        wire,
-        sent_us,
-        interval_us: sheet.world.setup().broker.heartbeat_interval_us,
-        reach: if session.is_heard || has_arrived {
-            1.0
-        } else {
-            LOST_HEARTBEAT_REACH
-        },
-        width,
-    })
+    let reach = if session.is_heard || has_arrived {
+        1.0
+    } else {
+        LOST_HEARTBEAT_REACH
+    };
+    let interval_us = sheet.world.setup().broker.heartbeat_interval_us;
+    let progress = sheet.now.checked_sub(sent_us)? as f64 / interval_us.max(1) as f64;
+
+    // The heartbeat stops short of the controller, so that it does not cover its label.
+    let distance = progress * (wire.length() - 0.5 * width).max(0.0);
+    let heart = |centre| vec![symbols::heart(centre, width)];
+    (progress < reach).then(|| Route::traveller(&wire, id_of((broker.id, sent_us)), distance, &heart))
 }
 
 /// Draws the card of the active controller.

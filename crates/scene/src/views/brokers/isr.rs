@@ -25,24 +25,14 @@ pub(super) fn draw(
     let runs = cells
         .chunk_by(|a, b| is_member(a) == is_member(b))
         .filter(|run| is_member(&run[0]));
-    let mut runs = Vec::from_iter(runs.map(|run| run[0].1.union(&run[run.len() - 1].1).inset(-margin)));
+    let runs = Vec::from_iter(runs.map(|run| run[0].1.union(&run[run.len() - 1].1).inset(-margin)));
     let (first, last) = runs
         .first()
         .copied()
         .zip(runs.last().copied())
         .filter(|_| sheet.style.details.has(Detail::Sync))?;
 
-    // The outline moves when the ISR shrinks or expands.
-    let part = ("isr", partition.index);
-    let (left, top) = (sheet.ease(part, "left", first.x), sheet.ease(part, "top", first.y));
-    let (right, bottom) = (
-        sheet.ease(part, "right", last.right()),
-        sheet.ease(part, "bottom", last.bottom()),
-    );
-    runs[0] = Rect::new(left, top, first.right() - left, first.bottom() - top);
-    let end = runs.last_mut()?;
-    (end.w, end.h) = (right - end.x, bottom - end.y);
-
+    let (left, top, right, bottom) = (first.x, first.y, last.right(), last.bottom());
     let mut union = PathData::default();
     for run in runs.iter().filter(|run| run.w > 0.0 && run.h > 0.0) {
         union.add_box(*run, RADIUS.min(run.h / 4.0));

@@ -3,11 +3,11 @@
 use super::descriptions;
 use super::partition::PartitionRow;
 use super::role::Role;
-use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
+use crate::drawing::{Click, LogPicture, Sheet, StoredRecord, StripContent};
 use crate::process::ProcessStatus;
 use crate::rates::stored_per_s;
 use crate::target::Target;
-use partitura_draw::{Ink, RecordLook, Rect, Strip, StripContent};
+use partitura_draw::{Ink, Pitch, Placement, RecordLook, Rect, Shape, Strip};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{BrokerView, ReplicaView, TruncationView};
@@ -20,7 +20,9 @@ const FRESH_US: Micros = 5_000_000;
 /// The smallest replica lag that is labelled, in records. A smaller lag is normal, because some records are always in
 /// flight.
 const FAR_BEHIND: u64 = 10;
+/// How far truncated records fall, and for how many milliseconds on the screen.
 const FALL_DISTANCE: f64 = 54.0;
+const FALL_MS: f64 = 700.0;
 
 /// One replica of a partition.
 pub(super) struct Replica<'v> {
@@ -56,46 +58,53 @@ impl<'v> Replica<'v> {
         replicas
     }
 
-    /// Returns what the strips of all `replicas` must show: the end of each log, where they diverge, and the `cursor` of
-    /// a consumer.
-    pub(super) fn content(
+    /// Lays out the strip of one of the partition's `replicas` in `rect`. It shows the end of each log, where they
+    /// diverge, and the `cursor` of a consumer.
+    pub(super) fn strip(
         sheet: &mut Sheet,
         row: &PartitionRow,
         replicas: &[Self],
         cursor: Option<Offset>,
-    ) -> StripContent {
+        rect: Rect,
+        shows_keys: bool,
+    ) -> Strip {
         let views = || replicas.iter().map(|replica| replica.view);
         let end = views().map(|view| view.log_end).max().unwrap_or(0);
-        let shortest = views().map(|view| view.log_end.min(view.diverges_at)).min();
-
-        let named = sheet.run.projections().traffic.named.all().iter();
-        let named = named.filter(|record| record.partition == row.partition.index && sheet.is_named(record.id));
-        let named = named.filter_map(|record| record.offset).collect();
-        let mut pinned = Vec::from_iter(
-            views()
-                .filter(|view| view.diverges_at < view.log_end)
-                .map(|view| view.diverges_at),
-        );
-        pinned.extend(views().map(|view| view.log_end));
-        let leader = replicas.first().filter(|first| first.role == Role::Leader);
-        pinned.extend(leader.map(|leader| leader.view.high_watermark));
-        pinned.extend(
-            replicas
-                .iter()
-                .filter_map(|replica| Some(replica.truncation(sheet)?.to)),
-        );
-        StripContent {
+        // A dead replica falls behind without end, which is no reason to zoom out.
+        let running = replicas
+            .iter()
+            .filter(|replica| ProcessStatus::from(replica.broker.process).runs());
+        let shortest = running
+            .map(|replica| replica.view)
+            .map(|view| view.log_end.min(view.diverges_at))
+            .min();
+        let content = StripContent {
             offsets: views().map(|view| view.log_start).min().unwrap_or(0)..end,
-            cursor: shortest.into_iter().chain(cursor).min(),
-            named,
-            pinned,
-            stride: sheet.stride(row.partition.index, stored_per_s(row.partition)),
-            half_backlog: sheet.half_backlog(),
-        }
+            // The shortest log keeps its last record in view.
+            cursor: shortest
+                .map(|end| end.saturating_sub(1))
+                .into_iter()
+                .chain(cursor)
+                .min(),
+            per_s: stored_per_s(row.partition),
+        };
+        let index = row.partition.index;
+        let forecast = sheet
+            .style
+            .forecast
+            .map(|load| load.of_replicas(index, cursor.is_some()));
+        let cells = Pitch::of_cells(rect.w, sheet.cell_width(rect, end, shows_keys));
+        let pitch = sheet.zoom(index, cells, std::slice::from_ref(&content), forecast);
+        Strip::new(rect, pitch, content.offsets)
     }
 
     pub(super) fn id(&self) -> String {
         format!("P{}-B{}", self.view.partition, self.broker.id.0)
+    }
+
+    /// The free slot for the next record of the replica's log.
+    pub(super) fn next_slot(&self, strip: &Strip) -> Rect {
+        LogPicture::new("", self.log, strip).next_slot()
     }
 
     fn truncation(&self, sheet: &Sheet) -> Option<&'v TruncationView> {
@@ -153,13 +162,17 @@ impl<'v> Replica<'v> {
             offset if offset >= view.diverges_at => RecordLook::Void,
             offset if row.duplicates.contains(&offset) => RecordLook::Again,
             // A dead broker has only the high watermark of its last checkpoint.
-            offset if offset >= view.high_watermark && !is_down && strip.shows_each_record() => RecordLook::Uncommitted,
+            offset if offset >= view.high_watermark && !is_down && strip.has_cells() => RecordLook::Uncommitted,
             offset if cursor.is_some_and(|cursor| offset < cursor) => RecordLook::Read,
             _ => RecordLook::Plain,
         };
         let id = format!("records-{}", self.id());
+        let named = sheet.run.projections().traffic.named.all().iter();
+        let named = named.filter(|record| record.partition == row.partition.index && sheet.is_named(record.id));
+        let named = Vec::from_iter(named.filter_map(|record| record.offset));
         let picture = LogPicture {
             instance: self.broker.id.0.into(),
+            named: Some(&named),
             look: &look,
             ..LogPicture::new(&id, self.log, strip)
         };
@@ -168,18 +181,21 @@ impl<'v> Replica<'v> {
         picture.next_slot()
     }
 
-    /// Animates the records of a recent truncation falling out of the strip, once.
+    /// Draws the records of a recent truncation as they fall out of the strip.
     fn draw_fallen(&self, sheet: &mut Sheet, strip: &Strip) {
         let Some(cut) = self.truncation(sheet) else { return };
-        let gone = sheet.arrival((self.id(), cut.at_us));
-        let slots = (0..cut.first.len()).map(|index| strip.slot(strip.border(cut.to) + strip.pitch * index as f64));
+        let gone = sheet.clock().progress(cut.at_us, FALL_MS);
+        let slots =
+            (0..cut.first.len()).map(|index| strip.slot(strip.border(cut.to) + strip.pitch.cell * index as f64));
         let tiles = slots
             .filter(|slot| gone < 1.0 && slot.right() <= strip.rect.right())
             .map(|slot| {
                 let y = slot.y + FALL_DISTANCE * gone;
                 Ink::Bad.fill().faded(1.0 - gone).record(Rect { y, ..slot })
             });
-        sheet.front.extend(tiles);
+        sheet
+            .front
+            .push(Shape::group((self.id(), cut.at_us), Placement::Layout, tiles.collect()));
     }
 
     /// Returns the x of the leader's high watermark if the step draws it, and lets a step point at it in any case.

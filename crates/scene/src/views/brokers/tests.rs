@@ -1,8 +1,8 @@
 //! Plays runs, and asks the picture what it shows.
 
 use crate::choices::Choices;
+use crate::drawing::Drawing;
 use crate::drawing::tests::{drawing, drawing_with};
-use crate::drawing::{Drawing, MovingShapes};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_lesson::ViewId;
@@ -73,11 +73,7 @@ fn any_cluster_is_legible_on_a_good_day_and_on_a_bad_one() {
 #[test]
 fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
     let mut playback = open("empty-cluster;partitions=1;rate=20", 4 * SECOND);
-    let hearts = |playback: &Playback| {
-        let mut under_way = MovingShapes::default();
-        picture(playback).add_under_way(playback.run(), &mut under_way);
-        under_way.shapes.len()
-    };
+    let hearts = |playback: &Playback| layer(&picture(playback), "messages").len();
     assert_eq!(hearts(&playback), 3);
     playback = open_step("broker-dies", 2, 0);
     let crash_us = playback.step().unwrap().at_us;
@@ -142,7 +138,7 @@ fn a_record_that_was_sent_again_does_not_look_lost_on_the_old_leader() {
                 .contains("The leader does not have")
         );
         let is_cross = |shape: &Shape| matches!(shape, Shape::Painted(_, paint) if paint.stroke.is_some_and(|(ink, _)| ink == Ink::Paper));
-        picture.shapes_of(&format!("records-P0-B{broker}")).any(is_cross)
+        picture.shapes_of(&format!("records-P0-B{broker}")).iter().any(is_cross)
     };
     assert_eq!((looks_lost(2, 1), looks_lost(3, 3)), (true, false));
 }
@@ -210,10 +206,8 @@ fn no_records_travel_to_a_broker_that_is_still_starting() {
         let link = "empty-cluster;partitions=1;replica.assignment=1:2:3;consumers=0;rate=100;@5=crash:b3;@20=start:b3";
         let playback = open(link, at_us);
         let picture = picture(&playback);
-        let mut under_way = MovingShapes::default();
-        picture.add_under_way(playback.run(), &mut under_way);
         let top = picture.hotspot("broker-B3").rect.y;
-        under_way.dots.iter().any(|dot| dot.centre.y > top)
+        picture.dots().iter().any(|dot| dot.y > top)
     };
     assert!(!reaches_broker_3(22 * SECOND));
     assert!(reaches_broker_3(30 * SECOND));
@@ -238,6 +232,7 @@ fn a_duplicate_is_marked_outside_a_lesson() {
         let outline = Ink::Paper.fill().edged(Ink::Warn, 1.5);
         picture(&playback)
             .shapes_of("records-P0-B3")
+            .iter()
             .any(|shape| matches!(shape, Shape::Painted(_, paint) if *paint == outline))
     };
     assert!(has_duplicate(false));

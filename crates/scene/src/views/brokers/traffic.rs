@@ -3,15 +3,13 @@
 //! A message takes milliseconds. In slow motion, each of its records is a moving tile. At any other speed, dots
 //! represent the records that have passed recently.
 
-use super::controller::Heartbeat;
 use super::partition::PartitionRow;
-use crate::drawing::{Movement, MovingShapes, Sheet};
+use crate::drawing::Sheet;
 use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
-use partitura_draw::{Colour, Course, Dot, KeyMark, Point, Tile, TileId, around, draw_tiles, point_along};
+use partitura_draw::{Colour, Course, KeyMark, Route, Shape, Tile, TileId, around, id_of, symbols};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::FlightKind;
-use partitura_run::Run;
 use partitura_run::projections::traffic::Samples;
 use std::rc::Rc;
 
@@ -22,7 +20,7 @@ const MAX_SPACING_SHARE: f64 = 0.08;
 /// How long a route is drawn as active after a record has passed.
 const LIVE_US: Micros = 1_500_000;
 /// The minimum latency at which the eye can follow a message, in microseconds of wall-clock time.
-const SEEN_US: f64 = 100_000.0;
+const SEEN_US: f64 = 150_000.0;
 /// The maximum number of records drawn for one batch.
 const MAX_OF_BATCH: usize = 6;
 /// The maximum number of records in flight that are drawn as tiles. If there are more, all are drawn as dots.
@@ -120,21 +118,16 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
     routes
 }
 
-/// Lets the records travel along `routes`, as dots or as tiles with sides of `side` pixels, and the heartbeats along
-/// their wires.
-pub(super) fn animate(sheet: &mut Sheet, mut routes: Vec<TrafficRoute>, hearts: Vec<Heartbeat>, side: f64) {
+/// Draws the records on `routes`, as dots or as tiles with sides of `side` pixels, and the heartbeats on their wires.
+pub(super) fn draw_messages(sheet: &mut Sheet, routes: &[TrafficRoute], hearts: Vec<Shape>, side: f64) {
+    let mut shapes = hearts;
     // A slow message is drawn where it really is. Fast traffic is drawn as a stream of samples.
-    let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
-    if !is_slow {
-        routes.drain(..).for_each(|route| stream(sheet, &route));
+    if sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US {
+        shapes.extend(batches(sheet, routes, side));
+    } else {
+        routes.iter().for_each(|route| stream(sheet, route));
     }
-
-    let with_points = |route: TrafficRoute| {
-        let points = route.courses.iter().flat_map(|course| course.points()).collect();
-        (route, points)
-    };
-    let routes = routes.into_iter().map(with_points).collect();
-    sheet.drawing.movement = Some(Rc::new(Messages { routes, hearts, side }));
+    sheet.layer("messages", shapes);
 }
 
 fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
@@ -157,69 +150,49 @@ fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
         .newest(level)
         .filter(|sample| sample.partition == route.partition)
         .filter(|sample| Some(sample.at_us) <= route.passed_us && sample.at_us >= since_us);
-    sheet.stream(&route.courses, 0.0, passed.map(|sample| (sample.at_us, sample.id)));
+    sheet.stream(
+        (route.partition, route.to),
+        &route.courses,
+        0.0,
+        passed.map(|sample| (sample.at_us, sample.id)),
+    );
 }
 
-/// The messages in flight: records and heartbeats.
-struct Messages {
-    /// The routes, each with its points. Empty unless messages are slow enough to be seen.
-    routes: Vec<(TrafficRoute, Vec<Point>)>,
-    hearts: Vec<Heartbeat>,
-    side: f64,
-}
-
-impl Movement for Messages {
-    fn add_under_way(&self, run: &Run, under_way: &mut MovingShapes) {
-        under_way
-            .shapes
-            .extend(self.hearts.iter().filter_map(|heart| heart.shape(run.now())));
-        if self.routes.is_empty() {
-            return;
-        }
-
-        let mut flights = Vec::new();
-        let mut centres = Vec::new();
-        run.focus().flights(&mut flights);
-        for flight in flights {
-            let wanted = (flight.partition.index, flight.kind, flight.to);
-            let Some((route, points)) = self
-                .routes
-                .iter()
-                .find(|(route, _)| (route.partition, route.kind, route.to) == wanted)
-            else {
-                continue;
-            };
-
-            let progress = run.now().saturating_sub(flight.sent_us) as f64
-                / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;
-            // The records of a batch travel in line, and the last one arrives with the message.
-            let count = (flight.records as usize).clamp(1, MAX_OF_BATCH);
-            let step = (TILE_SPACING * self.side / route.courses.iter().map(|course| course.span()).sum::<f64>())
-                .min(MAX_SPACING_SHARE);
-            let shares = (0..count).map(|index| progress * (1.0 + step * (count - 1) as f64) - step * index as f64);
-            centres.extend(
-                shares
-                    .filter(|share| (0.0..=1.0).contains(share))
-                    .map(|share| point_along(points, share)),
-            );
-        }
-
-        if centres.len() > MAX_TILES {
-            return under_way.dots.extend(
-                centres
-                    .into_iter()
-                    .map(|centre| Dot::on_band(centre, 0.0, 0, Colour::NONE, false)),
-            );
-        }
-        let tile = |centre| {
-            Tile::new(
-                TileId::default(),
-                KeyMark::blank(),
-                around(centre, self.side, self.side),
-            )
+/// Draws the records of the batches that are on the network.
+fn batches(sheet: &Sheet, routes: &[TrafficRoute], side: f64) -> Vec<Shape> {
+    let mut flights = Vec::new();
+    sheet.world.flights(&mut flights);
+    let mut records = Vec::new();
+    for flight in flights {
+        let wanted = (flight.partition.index, flight.kind, flight.to);
+        let Some(route) = routes
+            .iter()
+            .find(|route| (route.partition, route.kind, route.to) == wanted)
+        else {
+            continue;
         };
-        under_way
-            .shapes
-            .extend(draw_tiles(Vec::from_iter(centres.into_iter().map(tile)).iter()));
+        let route = Rc::new(Route::along(&route.courses));
+        let progress = sheet.now.saturating_sub(flight.sent_us) as f64
+            / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;
+
+        // The records of a batch travel in line, and the last one arrives with the message.
+        let count = (flight.records as usize).clamp(1, MAX_OF_BATCH);
+        let step = (TILE_SPACING * side).min(MAX_SPACING_SHARE * route.length());
+        for index in 0..count {
+            let distance = progress * (route.length() + step * (count - 1) as f64) - step * index as f64;
+            if (0.0..=route.length()).contains(&distance) {
+                let id = id_of((flight.partition.index, flight.to, flight.sent_us, index));
+                records.push((id, route.clone(), distance));
+            }
+        }
     }
+
+    let draw = |centre| match records.len() > MAX_TILES {
+        true => vec![symbols::dot(centre, Colour::NONE, false)],
+        false => Tile::new(TileId::default(), KeyMark::blank(), around(centre, side, side)).shapes(),
+    };
+    let records = records.iter();
+    records
+        .map(|(id, route, distance)| Route::traveller(route, *id, *distance, &draw))
+        .collect()
 }

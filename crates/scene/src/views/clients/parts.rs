@@ -4,12 +4,13 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Stack};
-use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, text_at};
+use partitura_draw::{Colour, Course, Ink, Point, Rect, Route, around, text_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::sim::{Command, Focus};
 use partitura_format::bytes_down;
 use partitura_run::projections::clients::Transfers;
+use std::rc::Rc;
 
 /// The time that a transfer's symbol takes to travel along its band, in microseconds of wall-clock time.
 const TRAVEL_US: f64 = 900_000.0;
@@ -96,7 +97,10 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
         .back
         .extend(courses.iter().map(|course| paint.path(course.path())));
     let travel_us = ((TRAVEL_US * sheet.speed) as Micros).clamp(1, Transfers::KEPT_US);
-    let mut parcels = PathData::default();
+    let route = Rc::new(Route::along(courses));
+    let side = (0.6 * width).clamp(7.0, 16.0);
+    let draw = |centre| vec![ink.fill().edged(Ink::Paper, 1.0).record(around(centre, side, side))];
+    let mut parcels = Vec::new();
     let mut last_age_us = None;
     for (age_us, _) in transfers.recent(sheet.now, travel_us) {
         // Transfers whose symbols would overlap are drawn as one.
@@ -104,12 +108,11 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
             continue;
         }
         last_age_us = Some(age_us);
-        let along = courses.len() as f64 * age_us as f64 / travel_us as f64;
-        let side = (0.6 * width).clamp(7.0, 16.0);
-        parcels.add_record(around(courses[along as usize].at(along.fract()), side, side));
+        let distance = route.length() * age_us as f64 / travel_us as f64;
+        parcels.push(Route::traveller(&route, sheet.now - age_us, distance, &draw));
     }
     let id = format!("parcels-{}", sheet.drawing.layers.len());
-    sheet.layer(id, vec![ink.fill().edged(Ink::Paper, 1.0).path(parcels)]);
+    sheet.layer(id, parcels);
 }
 
 /// Draws waiting records as a stack of squares, as many as fit into `bounds`.

@@ -4,7 +4,7 @@
 
 use super::parts::{band, card, highest_load, name_with_symbol, per_second, purpose, stack, text, title, unread};
 use crate::drawing::LogPicture;
-use crate::drawing::Sheet;
+use crate::drawing::{Sheet, StripContent};
 use partitura_draw::Shape;
 use partitura_draw::symbols::CrownState;
 use partitura_draw::{Course, Ink, Point, RecordLook, Rect, around, symbols};
@@ -244,8 +244,13 @@ fn draw_log(sheet: &mut Sheet, replica: &ReplicaView, rect: Rect) -> Option<()> 
         sheet.world.topic_id()?.partition_at(replica.partition),
     );
     let logs = Vec::from_iter(world.brokers().filter_map(|broker| Some(broker.replica(id)?.log())));
-    let content = sheet.aligned_content(&logs, sheet.world.rate().into());
-    let strip = sheet.strip(rect, &content, false);
+    let content = StripContent::aligned(&logs, sheet.world.rate().into());
+    let strip = sheet.strip(
+        replica.partition,
+        rect,
+        sheet.cell_width(rect, content.offsets.end, false),
+        &content,
+    );
     let name = format!("P{}-B{}", replica.partition, replica.broker.0);
     sheet.log(&LogPicture {
         instance: replica.broker.0.into(),

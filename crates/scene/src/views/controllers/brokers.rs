@@ -3,7 +3,7 @@
 use super::layout::{ControllersLayout, strip};
 use super::log::{MetadataLog, ReplicaLog};
 use super::quorum::log_strip;
-use crate::drawing::{Click, LogPicture, Sheet};
+use crate::drawing::{Click, LogPicture, Sheet, StripContent};
 use crate::process::ProcessStatus;
 use crate::sessions::Session;
 use crate::target::Target;
@@ -135,12 +135,17 @@ fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLa
         replicas.filter_map(|&(broker, card)| Some((broker, card, world.replica_at(broker, id)?.log()))),
     );
     let logs = Vec::from_iter(replicas.iter().map(|(.., log)| *log));
-    let content = sheet.aligned_content(&logs, partition.in_per_s.into());
+    let content = StripContent::aligned(&logs, partition.in_per_s.into());
     for (broker, card, log) in replicas {
         let cell = replica_bounds(card);
         let crown = 1.5 * crown_position(cell).1;
         let bounds = Rect::new(cell.x + crown, cell.y, cell.w - crown - 2.0, cell.h);
-        let strip = sheet.strip(bounds, &content, false);
+        let strip = sheet.strip(
+            "replicas",
+            bounds,
+            sheet.cell_width(bounds, content.offsets.end, false),
+            &content,
+        );
         sheet.log(&LogPicture {
             instance: broker.0.into(),
             symptom: partition.isr.contains(&broker).then_some(Ink::Ok),
@@ -157,7 +162,6 @@ fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layo
         return;
     };
     let (centre, width) = crown_position(replica_bounds(rect));
-    let centre = Point::new(sheet.ease(0, "leader", centre.x), centre.y);
     sheet.layer(
         "leader",
         vec![crown(

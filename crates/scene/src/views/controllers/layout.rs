@@ -49,10 +49,6 @@ impl ControllersLayout {
                 )
             }
         };
-        let bounds = Rect {
-            w: sheet.ease(0, "width", bounds.w),
-            ..bounds
-        };
         let gap = (bounds.w * 0.022).clamp(4.0, 22.0);
         let quorum = Rect {
             h: bounds.h * 0.37,

@@ -3,23 +3,24 @@
 
 use crate::drawing::Sheet;
 use partitura_draw::symbols::crown_outline;
-use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, text_at};
+use partitura_draw::{Colour, Ink, Placement, Point, Rect, Route, Shape, Transit, around, text_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
+use std::rc::Rc;
 
-/// The range of metadata log offsets that all replicas show, and the entries in flight to a replica.
+/// The range of metadata log offsets that all replicas show, and the tiles of their entries.
 pub(super) struct MetadataLog<'r> {
     /// The log of the active controller, or else the longest one.
     pub(super) entries: &'r [MetadataEntry],
-    /// The offset in the first slot. It is fractional while the entries scroll.
-    first_offset: f64,
+    /// The offset in the first slot.
+    first_offset: usize,
     slots: usize,
-    flights: Vec<Shape>,
+    tiles: Vec<Shape>,
 }
 
 /// One replica of the metadata log, on a controller or a broker.
 pub(super) struct ReplicaLog<'r> {
-    /// The id under which the replica is animated.
+    /// Tells the replica from the others.
     pub(super) part: u32,
     pub(super) rect: Rect,
     pub(super) entries: &'r [MetadataEntry],
@@ -32,23 +33,20 @@ pub(super) struct ReplicaLog<'r> {
 
 /// How long a new entry is highlighted outside a lesson.
 const FRESH_US: Micros = 10_000_000;
-/// The factor by which offsets are scaled for easing, which ignores small changes.
-const FINE: f64 = 100.0;
 
 impl<'r> MetadataLog<'r> {
-    pub(super) fn new(sheet: &mut Sheet<'r>, slots: usize) -> Self {
+    pub(super) fn new(sheet: &Sheet<'r>, slots: usize) -> Self {
         let world = sheet.world.world();
         let active = world.active_controller();
         let best = world
             .controllers()
             .max_by_key(|one| (Some(one.number()) == active, one.log_end()));
         let entries = best.map_or(&[][..], |controller| controller.metadata_log());
-        let first = entries.len().saturating_sub(slots) as f64;
         Self {
             entries,
-            first_offset: sheet.ease(0, "first offset", first * FINE) / FINE,
+            first_offset: entries.len().saturating_sub(slots),
             slots,
-            flights: Vec::new(),
+            tiles: Vec::new(),
         }
     }
 
@@ -60,52 +58,45 @@ impl<'r> MetadataLog<'r> {
         })
     }
 
-    fn slot(&self, strip: Rect, index: f64) -> Rect {
+    fn slot(&self, strip: Rect, index: usize) -> Rect {
         let pitch = strip.w / self.slots as f64;
-        let x = strip.x + pitch * (index.clamp(0.0, self.slots as f64 - 1.0) + 0.5);
+        let x = strip.x + pitch * (index as f64 + 0.5);
         around(Point::new(x, strip.centre().y), pitch * 0.88, strip.h.min(pitch * 1.2))
     }
 
-    /// Returns the shapes of the replica's slots and of the entries that have arrived. Entries in flight are kept for
-    /// [`MetadataLog::draw_flights`].
-    pub(super) fn shapes(&mut self, sheet: &mut Sheet, replica: &ReplicaLog) -> Vec<Shape> {
-        let arrived = sheet.ease(replica.part, "log end", replica.entries.len() as f64 * FINE) / FINE;
-        let empty = |index: usize| {
-            Ink::Edge
-                .stroke(1.0)
-                .faded(0.5)
-                .rect(self.slot(replica.rect, index as f64), 3.0)
-        };
-        let mut shapes: Vec<Shape> = (0..self.slots).map(empty).collect();
-        let shown = replica
-            .entries
-            .iter()
-            .enumerate()
-            .skip(self.first_offset.round() as usize);
-        for (offset, entry) in shown.take(self.slots + 1) {
-            let index = offset as f64 - self.first_offset;
-            let share = (arrived - offset as f64).min(1.0);
-            if share <= 0.0 || index > self.slots as f64 {
-                continue;
-            }
+    /// Returns the shapes of the replica's slots. Its entries are kept for [`MetadataLog::draw_entries`], because a new
+    /// one passes over other cards on its way.
+    pub(super) fn shapes(&mut self, sheet: &Sheet, replica: &ReplicaLog) -> Vec<Shape> {
+        let shown = replica.entries.iter().enumerate().skip(self.first_offset);
+        for (index, (offset, entry)) in shown.take(self.slots).enumerate() {
             let own = self.slot(replica.rect, index);
             let above = Point::new(own.centre().x, own.y - own.h);
             let from = replica.source.map_or(above, |source| self.slot(source, index).centre());
-            let rect = around(between(from, own.centre(), share), own.w, own.h);
             let opacity = if replica.runs && is_fresh(sheet, entry) {
                 1.0
             } else {
                 0.4
             };
-            let look = ((offset as Offset) < replica.committed, opacity);
-            let tile = tile(sheet, entry, rect, look);
-            if share < 0.999 { &mut self.flights } else { &mut shapes }.extend(tile);
+            let transit = Transit {
+                route: Rc::new(Route::new([from, own.centre()])),
+                distance: from.distance(own.centre()),
+                is_departing: true,
+            };
+            let shapes = tile(sheet, entry, own, ((offset as Offset) < replica.committed, opacity));
+            self.tiles
+                .push(Shape::group((replica.part, offset), Placement::Route(transit), shapes));
         }
-        shapes
+        let empty = |index: usize| {
+            Ink::Edge
+                .stroke(1.0)
+                .faded(0.5)
+                .rect(self.slot(replica.rect, index), 3.0)
+        };
+        (0..self.slots).map(empty).collect()
     }
 
-    pub(super) fn draw_flights(self, sheet: &mut Sheet) {
-        sheet.layer("entries-in-flight", self.flights);
+    pub(super) fn draw_entries(self, sheet: &mut Sheet) {
+        sheet.layer("entries", self.tiles);
     }
 }
 

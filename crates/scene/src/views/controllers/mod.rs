@@ -28,7 +28,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     quorum::draw(sheet, &view, &layout, &mut log);
     records::draw(sheet, &view, partition, &layout);
     brokers::draw(sheet, &view, partition, &layout, &mut log);
-    log.draw_flights(sheet);
+    log.draw_entries(sheet);
     if let Some(bounds) = layout.zookeeper {
         zookeeper::draw(sheet, bounds);
     }

@@ -182,7 +182,6 @@ fn crowns(sheet: &mut Sheet, view: &ClusterView, layout: &ControllersLayout, log
             .map(|(centre, width)| crown(centre, width, CrownState::Former)),
     );
     if let Some((centre, width)) = position_of(wearer) {
-        let centre = Point::new(sheet.ease(0, "crown", centre.x), centre.y);
         shapes.push(crown(
             centre,
             width,

@@ -28,7 +28,6 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     let (x, bottom) = leader.map_or((layout.quorum.centre().x, layout.records_y - 14.0), |card| {
         (card.centre().x, card.bottom())
     });
-    let x = sheet.ease(0, "way", x);
     let y = layout.records_y;
     let bend = y - bottom;
     let start = Point::new(layout.producer.right(), y);
@@ -67,7 +66,12 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
         0.0
     };
     if is_live {
-        sheet.stream(courses, width, passed(level).map(|sample| (sample.at_us, sample.id)));
+        sheet.stream(
+            courses[0].at(0.0).x as u32,
+            courses,
+            width,
+            passed(level).map(|sample| (sample.at_us, sample.id)),
+        );
     }
     sheet.edge(courses, width)
 }

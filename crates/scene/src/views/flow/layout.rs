@@ -135,39 +135,35 @@ impl Layout {
         let has_overview = chosen.len() < flow.view.partitions.len();
         let pitches = pitches(sheet, &chosen, has_overview, parts.side_topics, free);
         let top = margin + 0.45 * (free - pitches.iter().sum::<f64>());
-        let head = Rect::new(0.0, sheet.ease("head", "y", top), width, head_height);
+        let head = Rect::new(0.0, top, width, head_height);
         let main_rows = chosen.len() + usize::from(has_overview);
-        let main_height = sheet.ease("rows", "height", pitches[..main_rows].iter().sum());
+        let main_height = pitches[..main_rows].iter().sum();
 
         let mut layout = Self::columns(sheet, flow, parts, &spacing, head, main_height);
         layout.output.h += pitches[main_rows..].iter().sum::<f64>();
         layout.hash = Rect::new(
             spacing.margin,
-            sheet.ease("hash", "y", margin + head_height + free),
+            margin + head_height + free,
             width - 2.0 * spacing.margin,
             hash_height,
         );
         let mut y = top + head_height;
-        // A new row slides in from below the one above it, which has not made room yet.
-        let mut drawn_bottom = head.bottom();
         for (index, pitch) in pitches.into_iter().enumerate() {
             let partition = chosen.get(index).map(|row| row.partition);
-            let part = (partition, index.checked_sub(main_rows));
             let bounds = Rect {
-                y: sheet.motion.ease_from(part, "y", drawn_bottom, y),
-                h: sheet.ease(part, "pitch", pitch),
+                y,
+                h: pitch,
                 ..layout.strips
             };
             match partition {
                 Some(partition) => {
-                    let row = row_bounds(sheet, flow, &chosen[index], &chosen, bounds, pitch);
+                    let row = row_bounds(sheet, flow, &chosen[index], &chosen, bounds);
                     layout.rows.push((partition, row));
                 }
                 None if index < main_rows => layout.overview = Some(RowBounds::filled(bounds)),
                 None => layout.side_rows.push(RowBounds::new(bounds)),
             }
             y += pitch;
-            drawn_bottom = bounds.bottom();
         }
         layout
     }
@@ -235,29 +231,17 @@ impl Layout {
     }
 }
 
-/// Places the strip of `row`, one of `all`, in `bounds`. The row's height eases towards `pitch`.
-fn row_bounds(
-    sheet: &mut Sheet,
-    flow: &Flow,
-    row: &ChosenRow,
-    all: &[ChosenRow],
-    bounds: Rect,
-    pitch: f64,
-) -> RowBounds {
+/// Places the strip of `row`, one of `all`, in `bounds`.
+fn row_bounds(sheet: &Sheet, flow: &Flow, row: &ChosenRow, all: &[ChosenRow], bounds: Rect) -> RowBounds {
     let is_hot = |row: &ChosenRow| row.matters && row.is_lagging;
-    let usual = RowBounds::strip_height(pitch);
+    let usual = RowBounds::strip_height(bounds.h);
     // The ribbons of the keys get the space that a thin line to the consumer does not need.
     let (height, share_above) = match flow.has_keys && !is_hot(row) {
         true if !row.matters && all.iter().any(is_hot) => (usual.min(ONE_LINE_EMS * sheet.font), SHARE_ABOVE),
         true => (usual.min(TWO_LINES_EMS * sheet.font), SHARE_ABOVE),
         false => (usual, 0.5),
     };
-    let height = sheet.ease(row.partition, "strip", height).min(bounds.h);
-    RowBounds::with_strip(
-        bounds,
-        height,
-        sheet.ease(row.partition, "above", 100.0 * share_above) / 100.0,
-    )
+    RowBounds::with_strip(bounds, height, share_above)
 }
 
 /// The height of the lowest row that still has space for its name.

@@ -4,9 +4,9 @@ use super::Scene;
 use super::journey::{Journey, Journeys, Stop, TAIL};
 use super::layout::JoinLayout;
 use super::topology::{TopicRole, Topology};
-use crate::drawing::{LogPicture, Sheet, StoredRecord};
+use crate::drawing::{LogPicture, Sheet, StoredRecord, StripContent};
 use partitura_draw::symbols::cursor;
-use partitura_draw::{Ink, RecordLook, Rect, Strip, StripContent};
+use partitura_draw::{Ink, RecordLook, Rect, Strip};
 use partitura_engine::base::Offset;
 use partitura_engine::log::Log;
 
@@ -41,19 +41,9 @@ pub(super) fn lay_out<'w>(
             let content = StripContent {
                 offsets: log.start()..end,
                 cursor: Some(cursor),
-                pinned: Vec::new(),
-                named: if role == TopicRole::Table {
-                    Vec::new()
-                } else {
-                    sheet.named_offsets(log)
-                },
-                stride: sheet.stride(
-                    (role as u8, index),
-                    f64::from(topic.rate()) / f64::from(topic.partition_count()),
-                ),
-                half_backlog: sheet.half_backlog(),
+                per_s: f64::from(topic.rate()) / f64::from(topic.partition_count()),
             };
-            let strip = Strip::new(bounds, 0.85 * layout.tile, &content);
+            let strip = sheet.strip((role as u8, index), bounds, 0.85 * layout.tile, &content);
             lanes.push(Lane {
                 role,
                 index,

@@ -58,8 +58,8 @@ impl JoinLayout {
         let unit = body.w / shares.iter().sum::<f64>();
         let mut columns = [(0.0, 0.0); 9];
         let mut x = body.x;
-        for (part, (column, share)) in (0..).zip(columns.iter_mut().zip(shares)) {
-            *column = (sheet.ease(part, "x", x), sheet.ease(part, "width", share * unit));
+        for (column, share) in columns.iter_mut().zip(shares) {
+            *column = (x, share * unit);
             x += share * unit;
         }
         let [_, origin, cross, input, _, card, _, table, _] = columns;

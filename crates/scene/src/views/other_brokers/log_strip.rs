@@ -1,9 +1,9 @@
 //! The strip of a partition of Kafka, or of Pulsar's topic in BookKeeper, with its records as jobs.
 
 use super::row::{Job, ProductRow, TileRole, TileRoute};
-use crate::drawing::Sheet;
+use crate::drawing::{Sheet, StripContent};
 use partitura_draw::symbols::more_records;
-use partitura_draw::{Ink, PathData, Point, READ_OPACITY, RecordLook, Rect, Section, Shape, Strip, StripContent};
+use partitura_draw::{Ink, PathData, Point, READ_OPACITY, RecordLook, Rect, Shape, Strip};
 use partitura_engine::base::ShortMap;
 use partitura_run::projections::traffic::RecordId;
 use std::ops::Range;
@@ -23,13 +23,17 @@ pub(super) enum StoredState {
 }
 
 /// The strip of one log.
-pub(super) struct LogStrip(Strip);
+pub(super) struct LogStrip {
+    strip: Strip,
+    /// The offsets of the named records, which stay in view.
+    named: Vec<u64>,
+}
 
 impl LogStrip {
     /// Lays out a log in `bounds`, which is as high as a tile. `position` is the first unprocessed offset, and `id_at`
     /// returns the record at an offset.
     pub(super) fn new(
-        sheet: &Sheet,
+        sheet: &mut Sheet,
         row: &ProductRow,
         bounds: Rect,
         offsets: Range<u64>,
@@ -41,33 +45,34 @@ impl LogStrip {
             .rev()
             .take(if sheet.named.is_empty() { 0 } else { SEARCHED });
         let named = searched.filter(|offset| id_at(*offset).is_some_and(|id| sheet.is_named(id)));
+        let named = named.collect();
         let content = StripContent {
-            pinned: Vec::new(),
-            named: named.collect(),
             offsets,
             cursor: Some(position),
-            stride: 1,
-            half_backlog: sheet.half_backlog(),
+            per_s: sheet.world.rate().into(),
         };
-        Self(Strip::new(bounds, row.pitch(), &content))
+        let strip = sheet.strip((row.number, bounds.y as u32), bounds, row.pitch(), &content);
+        Self { strip, named }
     }
 
     /// The left edge of a record.
     pub(super) fn x(&self, offset: u64) -> f64 {
-        self.0.border(offset)
+        self.strip.border(offset)
     }
 
     pub(super) fn centre(&self, offset: u64) -> Point {
-        self.0.cell(offset).centre()
+        self.strip.cell(offset).centre()
     }
 
-    /// Returns the offset and the bounds of each drawn record. In a compressed stretch, they are a sample.
+    /// Returns the offset and the bounds of each drawn record. In a band, they are a sample.
     pub(super) fn records(&self) -> Vec<(u64, Rect)> {
-        let of_section = |section: &Section| match section.is_compressed {
-            true => Vec::from_iter(self.0.stripes(section)),
-            false => Vec::from_iter(self.0.cells(section)),
-        };
-        self.0.sections.iter().flat_map(of_section).collect()
+        let plain = self
+            .strip
+            .visible_records()
+            .filter(|(offset, _)| !self.named.contains(offset));
+        plain
+            .chain(self.named.iter().map(|offset| (*offset, self.strip.cell(*offset))))
+            .collect()
     }
 
     /// Adds tiles for the waiting, failed and highlighted records, and returns plain shapes for the rest. Processed
@@ -113,7 +118,7 @@ impl LogStrip {
         let shape = |((ink, is_done), path): ((Ink, bool), PathData)| {
             ink.fill().faded(if is_done { READ_OPACITY } else { 1.0 }).path(path)
         };
-        let more = self.0.has_more.then(|| more_records(&self.0));
+        let more = self.strip.has_more.then(|| more_records(&self.strip));
         paths.into_iter().map(shape).chain(more).collect()
     }
 }

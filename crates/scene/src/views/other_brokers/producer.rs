@@ -52,7 +52,12 @@ pub(super) fn edge(sheet: &mut Sheet, courses: &[Course], is_open: bool, partiti
     }
     let width = edge_width(sheet);
     if !is_slow(sheet) {
-        sheet.stream(courses, width, sent.map(|sample| (sample.at_us, sample.id)));
+        sheet.stream(
+            courses.last().map(|last| last.at(1.0).y as u32),
+            courses,
+            width,
+            sent.map(|sample| (sample.at_us, sample.id)),
+        );
     }
     sheet.edge(courses, width)
 }

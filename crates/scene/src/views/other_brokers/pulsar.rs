@@ -84,11 +84,7 @@ impl Cluster {
         let top = body.y + 0.53 * body.h;
         // BookKeeper makes room for the sends that have failed.
         let has_dropped = stack::dropped_lately(side, sheet.now).next().is_some();
-        let start = sheet.ease(
-            row.number,
-            "bookkeeper",
-            if has_dropped { left } else { body.x + 0.3 * row.unit },
-        );
+        let start = if has_dropped { left } else { body.x + 0.3 * row.unit };
         let bookkeeper = Rect::new(start, top, right - start, body.bottom() - top);
         let height = (0.3 * body.h).min(1.9 * row.unit);
         let y = body.y + 0.27 * body.h;

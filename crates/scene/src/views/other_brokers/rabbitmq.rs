@@ -37,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroke
         .max()
         .unwrap_or(0);
     let wanted = longest.div_ceil(3).max(1) as f64 * 3.0 * row.pitch() + 0.4 * row.unit;
-    let tray_width = sheet.ease(row.number, "tray", wanted.min(0.45 * (doors - row.body.x)));
+    let tray_width = wanted.min(0.45 * (doors - row.body.x));
     let broker = Broker::new(
         sheet,
         row,

@@ -11,9 +11,6 @@ use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
 use partitura_engine::base::System;
 use partitura_format::grouped;
 
-/// The id of Kafka Connect for [`Sheet::ease`]. The columns use the lowest ids.
-const PART: u32 = 100;
-
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let Some(connect) = model.topic.connect() else { return };
     let middle = layout.middle;
@@ -22,7 +19,6 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let first = position(model, layout, 0);
     let top = first - (0.9 * layout.pitch).clamp(1.5 * font, 2.2 * font);
     let top = top.min(middle.bottom() - 3.0 * font).max(middle.y + 4.0);
-    let top = sheet.ease(PART, "top", top);
     let clear = (0.2 * middle.w).min((middle.w - 52.0) / 2.0).max(3.0);
     let rect = Rect::new(middle.x + clear, top, middle.w - 2.0 * clear, middle.bottom() - top);
     let mut shapes = card(rect, is_down, None);
@@ -33,7 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     shapes.extend(passages(sheet, model, layout));
     shapes.push(symbol(rect, font, is_down));
 
-    let stored = sheet.ease(PART, "stored", position(model, layout, model.stored));
+    let stored = position(model, layout, model.stored);
     let size = (0.6 * layout.pitch).min(1.2 * font);
     // The flag is outside the card, because the stored position outlives the process.
     let foot = Point::new(middle.x + (0.3 * clear).min(clear - 0.6 * size), stored);
@@ -48,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     }
     shapes.extend(rewind_arrow(model, layout, rect));
     if let Some(next) = model.next {
-        let y = sheet.ease(PART, "head", position(model, layout, next));
+        let y = position(model, layout, next);
         shapes.extend(head(
             layout.log_x(),
             Point::new(rect.x, y.min(rect.bottom())),

@@ -93,9 +93,7 @@ impl Layout {
         let mut columns = Vec::new();
         for (index, tiles) in (0..).zip(tiles) {
             let own = frame(tiles) + tiles * tile_width + if index == 0 { 2.0 * strip } else { 0.0 };
-            let left = sheet.ease(index, "x", x);
-            let wide = sheet.ease(index, "width", own);
-            columns.push(Rect::new(left, bands.columns, wide, height - MARGIN - bands.columns));
+            columns.push(Rect::new(x, bands.columns, own, height - MARGIN - bands.columns));
             x += own + if index == 0 { middle } else { between };
         }
         let groups = columns.split_off(2);
@@ -104,8 +102,6 @@ impl Layout {
         let middle = Rect::new(database.right(), topic.y, topic.x - database.right(), topic.h);
         let service_width = (0.15 * width).max(92.0);
         let lines = model.lines.len().max(FEWEST_LINES.min(Self::max_lines(sheet)));
-        // A change of the pitch is too small for easing, so it is scaled by 100.
-        let pitch = sheet.ease(0, "pitch", 100.0 * (bands.end - bands.lines) / lines as f64) / 100.0;
         Self {
             service: Rect::new(
                 middle.centre().x - service_width / 2.0,
@@ -118,11 +114,11 @@ impl Layout {
             topic,
             groups,
             top: bands.lines,
-            pitch: pitch.min((height - bands.lines) / lines as f64),
-            padding: sheet.ease(0, "padding", padding),
-            strip: sheet.ease(0, "strip", strip),
+            pitch: (bands.end.min(height) - bands.lines) / lines as f64,
+            padding,
+            strip,
             min_tile_height: sheet.min_font + TILE_EXTRA,
-            tile_width: sheet.ease(0, "tile", tile_width),
+            tile_width,
         }
     }
 

@@ -1,14 +1,10 @@
-use crate::choices::Choices;
+use crate::drawing::Drawing;
+use crate::drawing::film::Film;
 use crate::drawing::tests::drawing;
-use crate::drawing::{Drawing, DrawingRequest};
 use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open};
-use crate::shown::ShownRun;
-use crate::style::Style;
-use crate::views::DrawnView;
-use partitura_draw::{Motion, Sprites};
 use partitura_lesson::ViewId;
-use partitura_run::Side;
+use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 
 fn outbox(playback: &Playback) -> Drawing {
@@ -57,26 +53,16 @@ fn each_request_has_the_tiles_of_what_became_of_it() {
 
 #[test]
 fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
-    let mut playback = open("dual-write", 0);
-    let mut motion = Motion::default();
-    let mut sprites = Sprites::default();
-    let shown = ShownRun::default();
-    for (at_us, travels) in [(4_500_000, false), (5_700_000, true), (21_600_000, false)] {
-        go_to(&mut playback, at_us);
-        let request = DrawingRequest {
-            run: playback.run(),
-            style: Style::from_playback(&playback),
-            shown: &ShownRun::from_playback(&playback, Side::Left, false, &shown),
-            size: WIDE,
-            choices: &Choices::default(),
-            wants_description: false,
-        };
-        DrawnView::of(ViewId::Outbox)
-            .unwrap()
-            .draw(request, &mut motion)
-            .update_sprites(&mut sprites, true);
-        assert_eq!(sprites.is_moving(), travels, "at {at_us}");
-    }
+    let mut film = Film::new(open("dual-write", 4_500_000), WIDE).of_view(ViewId::Outbox);
+    let mut has_travelled = false;
+    film.play_until(5_700_000, |film| {
+        has_travelled |= film.drawing.tiles.iter().any(|tile| film.animator.is_under_way(tile))
+    });
+    assert!(has_travelled);
+
+    film.press(Intent::GoTo(21_600_000));
+    film.wait(100_000);
+    assert!(film.drawing.tiles.iter().all(|tile| !film.animator.is_under_way(tile)));
 }
 
 #[test]

@@ -96,15 +96,9 @@ fn the_repeats_are_as_long_as_their_share_of_the_log_even_if_the_offsets_differ(
     let playback = open_step("region-fails", 3, 20_400_000);
     let drawing = wide(&playback);
     let metrics = playback.run().world().mirrored_from(Region::East).unwrap();
-    let [repeats, log] = ["part repeats", "part orders"].map(|part| drawing.bounds_of(part).unwrap());
+    let repeats = drawing.bounds_of("part repeats").unwrap();
     let share = metrics.processed_twice as f64 / (metrics.written - metrics.not_mirrored) as f64;
-    // The first record of the log has a whole cell.
-    let first = drawing
-        .log("log-east-orders")
-        .cells
-        .iter()
-        .map(|(_, cell)| cell.right())
-        .fold(log.right(), f64::min);
+    let first = drawing.log("log-east-orders").strip.left();
     assert!((repeats.w / (repeats.right() - first) - share).abs() < 0.02);
 }
 

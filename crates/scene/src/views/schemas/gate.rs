@@ -1,7 +1,6 @@
 //! A gate of two bars, which meet when it is closed.
 
 use super::model::Halt;
-use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Rect, Shape};
 
 impl Halt {
@@ -13,9 +12,9 @@ impl Halt {
     }
 }
 
-/// Draws a gate in `rect`, closed while `halt` is set. `part` identifies the gate for [`Sheet::ease`].
-pub(super) fn gate(sheet: &mut Sheet, part: u32, rect: Rect, halt: Option<Halt>) -> Vec<Shape> {
-    let length = sheet.ease(part, "bar", if halt.is_some() { rect.h / 2.0 } else { 0.2 * rect.h });
+/// Draws a gate in `rect`, closed while `halt` is set.
+pub(super) fn gate(rect: Rect, halt: Option<Halt>) -> Vec<Shape> {
+    let length = if halt.is_some() { rect.h / 2.0 } else { 0.2 * rect.h };
     let ink = halt.map_or(Ink::Ok, Halt::ink);
     let rail = PathData::lines(&[(rect.centre().x, rect.y), (rect.centre().x, rect.bottom())]);
     let mut shapes = vec![ink.stroke(1.0).dashed().path(rail)];

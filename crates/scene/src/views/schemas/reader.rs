@@ -6,11 +6,11 @@ use super::layout::SchemasLayout;
 use super::model::{Halt, ReaderState, SchemasModel};
 use super::registry::cache;
 use super::writer::origin;
-use crate::drawing::{Click, LogPicture, RowBounds, Sheet};
+use crate::drawing::{Click, LogPicture, RowBounds, Sheet, StripContent};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, card, cursor, lane, tick_symbol};
-use partitura_draw::{Ink, Point, RecordLook, Rect, StripContent, text_at};
+use partitura_draw::{Ink, Point, RecordLook, Rect, text_at};
 use partitura_engine::server::broker::Replica;
 use partitura_format::{counted, grouped};
 use partitura_run::symptom::Severity;
@@ -77,11 +77,9 @@ fn strips(sheet: &mut Sheet, model: &SchemasModel, bounds: Rect) {
         let content = StripContent {
             offsets: log.start()..log.end(),
             cursor: Some(next),
-            stride: 1,
-            half_backlog: sheet.half_backlog(),
-            ..StripContent::default()
+            per_s: f64::from(model.topic.rate()) / f64::from(model.topic.partition_count()),
         };
-        let strip = sheet.strip(rect, &content, false);
+        let strip = sheet.strip(index, rect, sheet.cell_width(rect, log.end(), false), &content);
         sheet.log(&LogPicture {
             shows_keys: false,
             // A named record has its name in the close-up.
@@ -120,7 +118,7 @@ fn consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     }
     if reader.halt == Some(Halt::Waits) {
         let x = rect.x - layout.gate.w - 3.0;
-        shapes.extend(gate(sheet, 2, Rect { x, ..layout.gate }, reader.halt));
+        shapes.extend(gate(Rect { x, ..layout.gate }, reader.halt));
     }
     sheet.layer("reader", shapes);
     let state = match (reader.consumer, writer.and_then(|writer| misfit(reader.schema, writer))) {

@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     } else {
         shapes.extend(compatibility_check(model, zone(0.04, 0.5), font));
         let gate_bounds = around(zone(0.55, 0.55).centre(), layout.gate.w, height + font);
-        shapes.extend(verdict(sheet, model, Rect { y: top, ..gate_bounds }));
+        shapes.extend(verdict(model, Rect { y: top, ..gate_bounds }));
     }
     shapes.extend(versions(model, zone(0.62, 0.98), font));
     sheet.layer("registry", shapes);
@@ -77,9 +77,9 @@ fn compatibility_check(model: &SchemasModel, zone: Rect, font: f64) -> Vec<Shape
 }
 
 /// Draws the registry's gate, with a tick once the service's schema is accepted, or a cross if it is rejected.
-fn verdict(sheet: &mut Sheet, model: &SchemasModel, bounds: Rect) -> Vec<Shape> {
+fn verdict(model: &SchemasModel, bounds: Rect) -> Vec<Shape> {
     let is_refused = model.requests.is_refused;
-    let mut shapes = gate(sheet, 0, bounds, is_refused.then_some(Halt::Misfit));
+    let mut shapes = gate(bounds, is_refused.then_some(Halt::Misfit));
     let radius = 1.5 * bounds.w;
     if is_refused {
         shapes.extend(cross_symbol(bounds.centre(), radius, Ink::Bad));

@@ -27,7 +27,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     shapes.extend(slots.names(writer.schema, (left, edge(layout) - slots.body - left), font, None));
     let known: Vec<_> = writer.id.map(|id| (id, writer.schema)).into_iter().collect();
     shapes.extend(cache(layout.cache(rect), &known, writer.halt.is_some(), font));
-    shapes.extend(gate(sheet, 1, layout.gate, writer.halt));
+    shapes.extend(gate(layout.gate, writer.halt));
     // The bin is drawn where the gate's label would be.
     if writer.unsent.is_empty() {
         let gate = layout.gate;

@@ -44,11 +44,11 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &Sec
         sort_by_key(&mut doors, |door| door.0 as usize);
         let mut stones = PathData::default();
         let mut top = wall.y;
-        for (index, (y, is_open, refuses)) in doors.into_iter().enumerate() {
+        for (y, is_open, refuses) in doors {
             let rect = around(Point::new(x, y), wall.w + 4.0, layout.tile * 1.8);
             stones.add_box(Rect::new(wall.x, top, wall.w, (rect.y - top).max(0.0)), 2.0);
             top = rect.bottom();
-            let shut = sheet.ease(index, gate.names()[0], if is_open { 20.0 } else { 100.0 }) / 100.0;
+            let shut = if is_open { 0.2 } else { 1.0 };
             shapes.extend(door(rect, shut, is_open, refuses));
         }
         stones.add_box(Rect::new(wall.x, top, wall.w, (wall.bottom() - top).max(0.0)), 2.0);

@@ -17,7 +17,7 @@ use std::rc::Rc;
 const PADDING_SHARE: f64 = 0.05;
 
 /// The partition, retry topic or consumer that a row of a card shows.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum RowKind {
     Partition(u16),
     /// A retry topic, numbered from 1.
@@ -260,17 +260,6 @@ impl<'c, 'w> Card<'c, 'w> {
                 record,
                 Rect::new(strip.x + f64::from(slot) * (width + 2.0), strip.y, width, strip.h),
             );
-        }
-    }
-
-    /// Rounds a running total down to two significant digits while the run plays, so that the description of a part
-    /// does not change ten times a second.
-    pub(super) fn total(&self, number: u64) -> u64 {
-        let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
-        if self.sheet.style.is_playing {
-            number / unit * unit
-        } else {
-            number
         }
     }
 

@@ -51,7 +51,7 @@ pub(super) fn draw<'w>(
         let (from, to) = graph.edges[edge];
         let id = format!("edge-{}-{}", graph.nodes[from].name, graph.nodes[to].name);
         let width_of = |(index, strand): (usize, &Strand)| {
-            let per_s = sheet.settle(super::number_of((&id, index)), strand.per_s, 1.5 / per_rate);
+            let per_s = sheet.settle((&id, index), strand.per_s, 1.5 / per_rate);
             let row = strand
                 .rows
                 .into_iter()
@@ -76,7 +76,7 @@ pub(super) fn draw<'w>(
                 Some(from) => shapes.extend(restoring(&strand.courses, from, 0.25 * lowest_card)),
                 None => shapes.extend(sheet.edge(&strand.courses, width)),
             }
-            stream(sheet, strand, width);
+            stream(sheet, &id, strand, width);
         }
         sheet.layer(id, shapes);
     }
@@ -84,7 +84,7 @@ pub(super) fn draw<'w>(
 }
 
 /// Draws the dots that move along a strand.
-fn stream(sheet: &mut Sheet, strand: &Strand, width: f64) {
+fn stream(sheet: &mut Sheet, edge: &str, strand: &Strand, width: f64) {
     let courses = strand.courses.clone();
     let from_us = sheet.now.saturating_sub(sheet.crossing_us(&courses));
 
@@ -100,7 +100,7 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64) {
     if strand.passages.len() > 1 {
         sort_by_key(&mut passed, |(at_us, _)| std::cmp::Reverse(*at_us));
     }
-    sheet.stream(&courses, width, passed.into_iter());
+    sheet.stream((edge, strand.rows), &courses, width, passed.into_iter());
 }
 
 /// Returns the strands of an edge, one for each pair of drawn rows, from top to bottom.

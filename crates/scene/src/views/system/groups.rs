@@ -82,7 +82,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         counted(count as u64, "consumer"),
         // No broker knows what a real client has processed.
         match group.is_real_group() {
-            false => format!("{} processed", grouped(card.total(group.sink().applied))),
+            false => format!("{} processed", grouped(group.sink().applied)),
             true => format!("committed lag {}", grouped(committed_lag(group))),
         },
     ];

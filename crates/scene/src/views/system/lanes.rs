@@ -1,9 +1,9 @@
 //! Draws the lanes of a card: the strip of a log with a cursor for each reader, or the queue of another broker.
 
 use super::card::{Card, CardRow, RowKind};
-use crate::drawing::{LogPicture, Sheet, StoredRecord};
+use crate::drawing::{LogPicture, Sheet, StoredRecord, StripContent};
 use crate::symptom_marks::severity_ink;
-use partitura_draw::{Ink, Point, RecordLook, Rect, Strip, StripContent, around, symbols};
+use partitura_draw::{Ink, Pitch, Point, RecordLook, Rect, Strip, around, symbols};
 use partitura_engine::base::Offset;
 use partitura_engine::log::Log;
 use partitura_format::grouped;
@@ -51,12 +51,21 @@ impl<'w> CardLane<'w> {
             symptom: None,
         }
     }
+
+    fn content(&self) -> StripContent {
+        StripContent {
+            offsets: self.log.map_or(0..0, |log| log.start()..log.end()),
+            cursor: self.cursors.iter().copied().min(),
+            per_s: self.per_s,
+        }
+    }
 }
 
 impl<'w> Card<'_, 'w> {
-    /// Fills the card's body with lanes. A backlog of `half` records is about half as long as its lane.
-    pub(super) fn lanes(&mut self, lanes: Vec<CardLane<'w>>, half: f64) {
+    /// Fills the card's body with lanes. They share one pitch.
+    pub(super) fn lanes(&mut self, lanes: Vec<CardLane<'w>>) {
         let rows = Self::rows_in(self.body, lanes.len());
+        let contents = Vec::from_iter(lanes.iter().map(CardLane::content));
         for (lane, row) in lanes.into_iter().zip(rows) {
             let label = self.small(Point::new(row.x, row.centre().y), &lane.label).strong();
             let has_label = row.h >= MIN_HEIGHT_FOR_TEXT && label.width() < 0.45 * row.w && !lane.label.is_empty();
@@ -69,16 +78,16 @@ impl<'w> Card<'_, 'w> {
 
             let height = row.h.min(MAX_STRIP_HEIGHT).min(0.2 * row.w);
             let bounds = Rect::new(left, row.centre().y - height / 2.0, row.right() - left, height);
-            let offsets = lane.log.map_or(0..0, |log| log.start()..log.end());
-            let cell_width = self.sheet.cell_width(bounds, 0, false).min(0.8 * height).max(6.0);
-            let content = StripContent {
-                offsets,
-                cursor: lane.cursors.iter().copied().min(),
-                stride: self.sheet.stride((&self.node.name, self.placed.len()), lane.per_s),
-                half_backlog: half,
-                ..StripContent::default()
-            };
-            let strip = Strip::new(bounds, cell_width, &content);
+            let cells = Pitch::of_cells(
+                bounds.w,
+                self.sheet.cell_width(bounds, 0, false).min(0.8 * height).max(6.0),
+            );
+            let part = (&self.node.name, self.node.region as u8);
+            let strip = Strip::new(
+                bounds,
+                self.sheet.zoom(part, cells, &contents, None),
+                lane.content().offsets,
+            );
             self.ports.rows.push(CardRow {
                 of: lane.of,
                 rect: row,
@@ -152,7 +161,7 @@ pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
         let cursor = |offset: &Offset| symbols::cursor(strip.border(*offset), strip.rect, Ink::Text);
         cursors.extend(lane.cursors.iter().map(cursor));
         if let Some(cursor) = slowest.filter(|_| strip.rect.h >= MIN_HEIGHT_FOR_TEXT) {
-            sheet.count_backlog(&strip, cursor, lane.waiting, ink.unwrap_or(Ink::Text));
+            sheet.count_backlog(&id, &strip, cursor, lane.waiting, ink.unwrap_or(Ink::Text));
         }
     }
     sheet.layer(format!("cursors-of-{id}"), cursors);

@@ -41,7 +41,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let names: Vec<String> = graph.nodes.iter().map(name_of).collect();
     let mut cards = Vec::new();
     for (index, node) in graph.nodes.iter().enumerate() {
-        let rect = eased(sheet, &node.name, layout.nodes[index]);
+        let rect = layout.nodes[index];
         let alike = graph
             .nodes
             .iter()
@@ -93,18 +93,4 @@ fn name_of(node: &Node) -> String {
         Part::ShareGroup(_, group) => group.id.clone(),
         _ => String::new(),
     }
-}
-
-/// Eases the bounds of a part towards `to`, so that the part glides when the layout changes.
-fn eased(sheet: &mut Sheet, name: &str, to: Rect) -> Rect {
-    let part = number_of(name);
-    let [x, y, w, h] =
-        [("x", to.x), ("y", to.y), ("w", to.w), ("h", to.h)].map(|(name, to)| sheet.ease(part, name, to));
-    Rect::new(x, y, w, h)
-}
-
-/// Hashes a name to an animation id that stays the same when other parts come and go.
-fn number_of(name: impl std::hash::Hash) -> u32 {
-    use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-    BuildHasherDefault::<DefaultHasher>::default().hash_one(name) as u32
 }

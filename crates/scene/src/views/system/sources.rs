@@ -73,7 +73,7 @@ pub(super) fn draw(card: &mut Card) {
         0 => "no traffic".to_owned(),
         rate => rate_text(rate.into()),
     };
-    let mut facts = vec![format!("{} acknowledged", grouped(card.total(writes.acknowledged)))];
+    let mut facts = vec![format!("{} acknowledged", grouped(writes.acknowledged))];
     facts.extend(
         (writes.too_large > 0 && card.may_reveal_outcome()).then(|| format!("{} too large", grouped(writes.too_large))),
     );

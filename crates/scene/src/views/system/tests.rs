@@ -1,8 +1,8 @@
 //! Plays runs, and asks the map what it shows.
 
 use crate::destination::Destination;
+use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
-use crate::drawing::{Drawing, MovingShapes};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_lesson::ViewId;
@@ -144,9 +144,7 @@ fn the_width_of_an_edge_is_its_rate() {
     let map = map(&playback);
     let [busy, quiet] = ["events", "quiet"].map(|topic| bands(&map, &format!("producers of {topic}"), topic)[0]);
     assert!((3.2..4.8).contains(&(busy / quiet)), "{busy} and {quiet}");
-    let mut under_way = MovingShapes::default();
-    map.add_under_way(playback.run(), &mut under_way);
-    let dots = under_way.dots;
+    let dots = map.dots();
     assert!(dots.len() > 10, "{}", dots.len());
 }
 

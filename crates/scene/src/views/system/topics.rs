@@ -5,7 +5,6 @@ use super::graph::{Node, Part};
 use super::lanes::CardLane;
 use crate::destination::Destination;
 use crate::drawing::Click;
-use crate::rates::usual_rate;
 use crate::symptom_marks::SymptomMark;
 use crate::target::{SystemPart, Target};
 use partitura_engine::apps::application::{ConsumerRole, Restore};
@@ -24,8 +23,6 @@ use tiny_sort::stable::sort_by_key;
 
 /// A backlog of up to this many records comes and goes with each batch, and is not treated as lag.
 const TRANSIENT_BACKLOG: u64 = 9;
-/// The backlog that fills half of the lane of a retry topic, a DLQ or an internal topic.
-const SIDE_HALF_BACKLOG: f64 = 40.0;
 
 /// Returns the leader's replica of a partition, or else the replica with the highest log end offset on any broker.
 pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
@@ -155,7 +152,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             lane.label = format!("P{index}");
         }
     }
-    card.lanes(lanes, half_pile(topic));
+    card.lanes(lanes);
     if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
         for row in card.ports.rows.clone() {
             if let RowKind::Partition(index) = row.of {
@@ -180,9 +177,9 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         }
         (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
     };
-    let mut facts = vec![counted(count.into(), "partition"), counted(card.total(kept), "record")];
-    let is_behind = !readers.is_empty() && (waiting > TRANSIENT_BACKLOG || !card.sheet.style.is_playing);
-    facts.extend(is_behind.then(|| format!("{} not read yet", grouped(card.total(waiting)))));
+    let mut facts = vec![counted(count.into(), "partition"), counted(kept, "record")];
+    let is_behind = !readers.is_empty() && waiting > TRANSIENT_BACKLOG;
+    facts.extend(is_behind.then(|| format!("{} not read yet", grouped(waiting))));
     card.frame(Heading {
         mark: own_mark(&symptoms),
         facts,
@@ -212,7 +209,7 @@ pub(super) fn draw_internal(card: &mut Card) {
         symptom: mark.as_ref().map(|mark| mark.severity),
         ..CardLane::new(RowKind::Rest, String::new(), longest)
     };
-    card.lanes(vec![lane], SIDE_HALF_BACKLOG);
+    card.lanes(vec![lane]);
     let note = format!("of {}", card.focus.framework().unwrap_or_default());
     card.frame(Heading {
         short_title: Some("Internal"),
@@ -229,11 +226,6 @@ pub(super) fn click(card: &Card) -> Click {
         Region::East => Click::to(Destination::flow(card.focus)),
         west => Click::on(Target::System(SystemPart::Region(west), Some(ViewId::Regions))),
     }
-}
-
-/// Returns the backlog, in records, that fills half of a lane: a few seconds of one partition's traffic.
-pub(super) fn half_pile(topic: Focus) -> f64 {
-    (4.0 * usual_rate(topic) / f64::from(topic.topic().partitions.max(1))).max(25.0)
 }
 
 fn lane<'w>(
@@ -326,7 +318,7 @@ pub(super) fn draw_retries(card: &mut Card) {
     if lanes.len() > card.max_rows {
         keep_the_worst(&mut lanes, card.max_rows);
     }
-    card.lanes(lanes, SIDE_HALF_BACKLOG);
+    card.lanes(lanes);
     let name = card.focus.topic_for(ConsumerRole::Retry(1));
     let title = if tiers.len() > 1 {
         format!("{}…{}", name, tiers.len())
@@ -355,7 +347,7 @@ pub(super) fn draw_dead_letters(card: &mut Card) {
             retries.dead,
         )
     };
-    card.lanes(vec![lane], SIDE_HALF_BACKLOG);
+    card.lanes(vec![lane]);
     let title = card.focus.topic_for(ConsumerRole::DeadLetter);
     card.frame(Heading {
         short_title: Some("DLQ"),

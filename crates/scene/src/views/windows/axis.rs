@@ -26,12 +26,10 @@ impl Axis {
         let left = if sheet.is_narrow() { 8.0 } else { 20.0 };
         // The last window needs space on its right for a late record.
         let span = (sheet.size.0 - 2.0 * left) / (WINDOWS as f64 + 0.08);
-        let scrolled = (model.from / model.size_us) as f64 * span;
-        let shift = (scrolled - sheet.ease(0, "scrolled", scrolled)).clamp(-span, span);
         Self {
             from: model.from,
             size_us: model.size_us,
-            origin: left + shift,
+            origin: left,
             span,
             left,
             right: sheet.size.0 - left,

@@ -42,11 +42,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let axis = Axis::new(sheet, &model, top);
     axis.draw(sheet, &model, top + rows_height - 2.0 * sheet.font);
     let height = rows_height / model.rows.len() as f64;
-    let eased = sheet.ease(0, "row height", height).max(height);
     for (index, row) in model.rows.iter().enumerate() {
-        // The first row shrinks gradually to make space for a new one.
-        let own = if index == 0 { eased } else { height };
-        let rect = Rect::new(4.0, top + index as f64 * height, sheet.size.0 - 8.0, own);
+        let rect = Rect::new(4.0, top + index as f64 * height, sheet.size.0 - 8.0, height);
         row::draw(sheet, &axis, row, index, rect, model.capacity());
     }
     if model.left_out > 0 {

@@ -68,8 +68,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, lev
     let id = format!("window-{}-{number}", delivery.row);
     // The lid waits for the records that were counted, and are still on their way.
     let is_shut = window.is_closed && delivery.on_their_way(sheet) == 0;
-    let part = 1 + 8 * delivery.row as u32 + number.rem_euclid(8) as u32;
-    let shut = sheet.ease(part, "shut", if is_shut { 100.0 } else { 0.0 }) / 100.0;
+    let shut = f64::from(is_shut);
     let has_begun = window.count > 0 || window.is_closed || window.start <= sheet.now.cast_signed();
     let rect = bucket.rect;
     let height = levels.mouth - levels.top;

@@ -61,13 +61,12 @@ impl CellLayout {
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     for row in &cluster.rows {
         let replicas = Replica::all(sheet, row);
-        let content = Replica::content(sheet, row, &replicas, None);
         for replica in &replicas {
             let Some(rect) = cluster.cell(row, replica.broker.id) else {
                 continue;
             };
             let layout = CellLayout::new(rect);
-            let strip = sheet.strip(layout.strip, &content, false);
+            let strip = Replica::strip(sheet, row, &replicas, None, layout.strip, false);
 
             let edge = match replica.role {
                 // The ISR has an outline already, and the crown marks its leader.
@@ -82,7 +81,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             sheet.layer(format!("cell-{}", replica.id()), shapes);
 
             replica.draw_log(sheet, row, &strip, None);
-            let watermark = replica.watermark(sheet, &strip).filter(|_| strip.shows_each_record());
+            let watermark = replica.watermark(sheet, &strip).filter(|_| strip.has_cells());
             let ends = (strip.rect.y, strip.rect.bottom());
             sheet.front.extend(watermark.map(|x| symbols::watermark(x, ends, true)));
             replica.add_hotspot(sheet, row, rect);

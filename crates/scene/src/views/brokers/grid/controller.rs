@@ -3,8 +3,8 @@
 use super::Cluster;
 use crate::drawing::Sheet;
 use crate::sessions::is_cut;
-use crate::views::brokers::controller::{self, Heartbeat};
-use partitura_draw::{Course, Ink, PathData, Point, Rect};
+use crate::views::brokers::controller;
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape};
 use partitura_lesson::Detail;
 
 // The active controller's card.
@@ -22,7 +22,7 @@ const WARNING_RISE: f64 = 4.0;
 const WARNING_WIDTH_SHARE: f64 = 0.6;
 const BADGES_WIDTH_SHARE: f64 = 0.3;
 
-pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
     let grid = &cluster.grid;
     let line_y = grid.above.y + LINE_TOP.max(0.9 * sheet.badge_font());
     if sheet.style.details.has(Detail::Offices) {

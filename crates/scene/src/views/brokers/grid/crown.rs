@@ -37,10 +37,7 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &PartitionRow) -> Option<Ve
     // Without a leader, the crown stays with the last one.
     let wearer = partition.leader.or(change.map(|change| change.from))?;
     let slot = CrownSlot::find(cluster, row, wearer)?;
-    let centre = Point::new(
-        sheet.ease(("crown", partition.index), "x", slot.centre.x),
-        slot.centre.y,
-    );
+    let centre = slot.centre;
     sheet.keep_clear(around(slot.centre, slot.width, slot.width));
 
     // An arrow shows where the crown came from.

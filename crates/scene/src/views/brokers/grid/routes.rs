@@ -3,10 +3,9 @@
 use super::Cluster;
 use super::consumers::ConsumerSlot;
 use crate::drawing::Sheet;
-use crate::views::brokers::controller::Heartbeat;
 use crate::views::brokers::partition::PartitionRow;
 use crate::views::brokers::traffic;
-use partitura_draw::{Course, Ink, PathData, Point, Rect};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::FlightKind;
 
@@ -27,7 +26,7 @@ const TILE_GAP_SHARE: f64 = 0.36;
 const TILE_WIDTH_SHARE: f64 = 0.02;
 const MIN_TILE_SIDE: f64 = 7.0;
 
-pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Heartbeat>) {
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Shape>) {
     let width = (STROKE_SHARE * cluster.grid.gap()).clamp(MIN_STROKE, MAX_STROKE);
     let mut all = Vec::new();
     for row in &cluster.rows {
@@ -53,7 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
     }
 
     let side = (TILE_GAP_SHARE * cluster.grid.gap()).min(TILE_WIDTH_SHARE * sheet.size.0);
-    traffic::animate(sheet, all, hearts, side.max(MIN_TILE_SIDE));
+    traffic::draw_messages(sheet, &all, hearts, side.max(MIN_TILE_SIDE));
 }
 
 fn courses(

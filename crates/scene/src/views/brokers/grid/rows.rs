@@ -192,7 +192,6 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
             grid.in_row(row.index, 0.0, 0.0).bottom() + (BADGE_DROP_SHARE * grid.gap()).max(MIN_BADGE_DROP),
         );
         shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
-        sheet.drawing.before_dots.extend(badge.map(|badge| badge.frame(at)));
     }
     sheet.layer("row-badges", shapes);
 }

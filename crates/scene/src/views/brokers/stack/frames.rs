@@ -5,7 +5,7 @@ use super::layout::Shelf;
 use crate::drawing::Sheet;
 use crate::sessions::is_cut;
 use crate::views::brokers::broker::{BrokerLook, add_hotspot, role_badges};
-use crate::views::brokers::controller::{self, Heartbeat};
+use crate::views::brokers::controller;
 use crate::views::brokers::role::Role;
 use partitura_draw::symbols::{CrownState, crown};
 use partitura_draw::{Course, Ink, PathData, Point, Shape, around};
@@ -16,7 +16,7 @@ const TURN_RADIUS: f64 = 12.0;
 const TOOTH: f64 = 9.0;
 
 /// Draws the boxes and the controller, and returns the heartbeats in flight.
-pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Heartbeat> {
+pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Shape> {
     let layout = &stack.layout;
     let mut hearts = Vec::new();
     for (index, shelf) in layout.shelves.iter().enumerate() {
@@ -172,7 +172,7 @@ pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
     } else {
         CrownState::Active
     };
-    let centre = Point::new(place(shelf).x, sheet.ease("crown", "y", place(shelf).y));
+    let centre = place(shelf);
     shapes.push(crown(centre, width, state));
     sheet.layer(format!("crown-P{}", partition.index), shapes);
     sheet.keep_clear(around(centre, width, width));

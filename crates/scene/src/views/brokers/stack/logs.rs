@@ -6,7 +6,7 @@ use crate::palette::record_of;
 use crate::views::brokers::replica::Replica;
 use crate::views::brokers::role::Role;
 use partitura_draw::symbols::{commit_mark, cursor, tick_symbol, watermark};
-use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, Strip};
+use partitura_draw::{Ink, Placement, Point, RecordLook, Rect, Shape, Strip};
 use partitura_lesson::Detail;
 
 /// How long a dropped duplicate is shown, in wall-clock time.
@@ -65,7 +65,7 @@ fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Str
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::Acks));
-    if !is_asked || !has_led || !strip.shows_each_record() {
+    if !is_asked || !has_led || !strip.has_cells() {
         return Vec::new();
     }
 
@@ -75,18 +75,17 @@ fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Str
     } else {
         view.log_end.min(view.diverges_at)
     };
-    let radius = (0.2 * strip.pitch.min(strip.rect.h)).clamp(3.5, 8.0);
-    let sections = strip.sections.iter().filter(|section| !section.is_compressed);
+    let radius = (0.2 * strip.pitch.cell.min(strip.rect.h))
+        .clamp(3.5, 8.0)
+        .min(0.45 * strip.pitch.record);
     let mut shapes = Vec::new();
-    for (offset, cell) in sections
-        .flat_map(|section| strip.cells(section))
-        .filter(|(offset, _)| *offset < end)
-    {
+    for (offset, cell) in strip.visible_records().filter(|(offset, _)| *offset < end) {
         let centre = Point::new(cell.centre().x, strip.rect.bottom() + 0.3 * radius);
-        match replica.is_acknowledged(sheet, &stack.row, offset) {
-            true => shapes.extend(tick_symbol(centre, radius)),
-            false => shapes.push(Ink::Paper.fill().edged(Ink::Warn, 1.5).circle(centre, 0.75 * radius)),
-        }
+        let mark = match replica.is_acknowledged(sheet, &stack.row, offset) {
+            true => tick_symbol(centre, radius).to_vec(),
+            false => vec![Ink::Paper.fill().edged(Ink::Warn, 1.5).circle(centre, 0.75 * radius)],
+        };
+        shapes.push(Shape::group(offset, Placement::Layout, mark));
     }
     shapes
 }

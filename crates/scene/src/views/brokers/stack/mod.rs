@@ -65,16 +65,17 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
     let cursor = partition.position.or(partition.committed).filter(|_| has_consumers);
 
     let replicas = Replica::all(sheet, &row);
-    let content = Replica::content(sheet, &row, &replicas, cursor);
-    let with_strip = |replica: Replica<'v>| {
+    let strip = |replica: &Replica| {
         let shelf = layout
             .shelves
             .iter()
             .find(|shelf| shelf.broker.id == replica.broker.id)?;
-        Some((replica, sheet.strip(shelf.strip, &content, true)))
+        Some(Replica::strip(sheet, &row, &replicas, cursor, shelf.strip, true))
     };
+    let strips = Vec::from_iter(replicas.iter().map(strip));
+    let with_strip = |(replica, strip): (Replica<'v>, Option<Strip>)| Some((replica, strip?));
     let stack = Stack {
-        replicas: replicas.into_iter().filter_map(with_strip).collect(),
+        replicas: replicas.into_iter().zip(strips).filter_map(with_strip).collect(),
         row,
         layout,
         owner,
@@ -95,5 +96,5 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
         consumer::draw(sheet, consumer, card);
         sheet.target(Target::Group, card);
     }
-    traffic::animate(sheet, routes, hearts, sheet.font);
+    traffic::draw_messages(sheet, &routes, hearts, sheet.font);
 }

@@ -1,7 +1,7 @@
 //! The lines of the stack: the producer's ribbon to the leader, the followers' fetches, and the line to the consumer.
 
 use super::Stack;
-use crate::drawing::{CaptionStyle, ReaderLine, Sheet};
+use crate::drawing::{CaptionStyle, ReaderLine, Sheet, StuckRecords};
 use crate::process::ProcessStatus;
 use crate::views::brokers::traffic::{self, TrafficRoute};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, path_along};
@@ -19,7 +19,7 @@ const CARD_HEIGHT_EMS: f64 = 4.8;
 /// Returns the free slot at the end of a replica's log.
 fn slot(stack: &Stack, broker: BrokerId) -> Option<Rect> {
     let (replica, strip) = stack.replica(broker)?;
-    Some(strip.slot(strip.border(replica.view.log_end)))
+    Some(replica.next_slot(strip))
 }
 
 /// Returns the bounds of the consumer's card. It stays in the middle when the leader changes.
@@ -36,14 +36,11 @@ pub(super) fn card(sheet: &Sheet, stack: &Stack) -> Rect {
 /// Draws all lines, and returns them as the routes of the records.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficRoute> {
     let layout = &stack.layout;
-    // The ribbon moves to a new leader.
     let crowned = stack.crowned(sheet);
     let ribbon = |broker: BrokerId| Some((layout.ribbon_y(stack.shelf(broker)?), slot(stack, broker)?));
-    let to_leader = crowned.and_then(ribbon).map(|(y, slot)| {
-        let rise = slot.y - y;
-        let y = sheet.ease("ribbon", "y", y);
-        layout.producers.ribbon(layout.trunk_x, y, Rect { y: y + rise, ..slot })
-    });
+    let to_leader = crowned
+        .and_then(ribbon)
+        .map(|(y, slot)| layout.producers.ribbon(layout.trunk_x, y, slot));
 
     let reader = reader_line(stack, crowned, card);
     let routes = traffic::routes(sheet, &stack.row, &|kind, leader, to| match (kind, to) {
@@ -164,6 +161,11 @@ fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Opt
     } else {
         0
     };
-    sheet.stuck_records("producers", tier, slot, stuck, is_closed, Ink::Warn);
+    let records = StuckRecords {
+        count: stuck,
+        is_closed,
+        ink: Ink::Warn,
+    };
+    sheet.stuck_records("producers", tier, &stack.replica(leader?)?.1, slot, records);
     Some(())
 }

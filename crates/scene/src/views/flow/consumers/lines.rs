@@ -69,9 +69,7 @@ pub(in crate::views::flow) fn draw_lines(
                 add(line);
             }
             for (number, card) in owners.iter().enumerate() {
-                let mut end = inlet(card, rows, index);
-                end.y = sheet.ease(("line", index, group, number), "y", end.y);
-                let line = ReaderLine::new(row.strip.rect, x, y, Some(end));
+                let line = ReaderLine::new(row.strip.rect, x, y, Some(inlet(card, rows, index)));
                 match card.member.look.mood() {
                     ConsumerStatus::Works if number > 0 => shapes.push(Ink::Edge.stroke(1.5).path(last_curve(&line))),
                     ConsumerStatus::Works => shapes.push(live(sheet, flow, row, group, &line, ribbons)),
@@ -141,7 +139,6 @@ fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLi
     } else {
         thinnest
     };
-    let width = sheet.ease(("out", index, group), "width", 10.0 * width) / 10.0;
     if let Some(read) = read {
         sheet.copies(line, width, read, Row::INSTANCE, group as u16);
     }

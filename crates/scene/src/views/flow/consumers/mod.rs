@@ -27,8 +27,6 @@ const FILL: f64 = 0.88;
 const MAX_HEIGHT_EMS: f64 = 4.0;
 const MAX_UPRIGHT_HEIGHT_EMS: f64 = 5.0;
 const WORKERS_PADDING: f64 = 4.0;
-/// How far from the right a new card slides in.
-const SLIDE_IN_DISTANCE: f64 = 60.0;
 /// Tells the records that workers have in hand from those in the log.
 const IN_HAND: u16 = Row::INSTANCE + (1 << 14);
 
@@ -66,7 +64,7 @@ pub(super) fn max_height(sheet: &Sheet) -> f64 {
 }
 
 /// Lays out the cards. If not all fit, those that the lesson points at or that read a visible row get one.
-pub(super) fn lay_out(sheet: &mut Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> {
+pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> {
     let mut members = members(sheet, flow);
     let column = layout.cards;
     let max_cards = match layout.overview {
@@ -123,15 +121,7 @@ pub(super) fn lay_out(sheet: &mut Sheet, flow: &Flow, layout: &Layout) -> Vec<Ca
         let height = (FILL * space.h).min(max_height).floor();
         let top = (y - height / 2.0).min(space.bottom() - 1.0 - height);
 
-        let part = ("card", member.look.node);
-        let late = sheet.motion.ease_from(part, "late", SLIDE_IN_DISTANCE, 0.0);
-        // The column eases, too. In pixels, a card would trail behind it, and cover the rows below.
-        let mut ease = |name, length: f64| {
-            let permille = 1_000.0 * length / column.h;
-            length + (sheet.ease(part, name, permille) - permille) * column.h / 1_000.0
-        };
-        let y = column.y + ease("y", top - column.y);
-        let rect = Rect::new(column.x + late, y, column.w, ease("h", height));
+        let rect = Rect::new(column.x, top, column.w, height);
         Card { member, rect }
     };
     members.into_iter().enumerate().map(card).collect()

@@ -1,7 +1,7 @@
 //! The records that travel along a ribbon to the end of a partition, when the eye can follow them.
 
 use super::Row;
-use crate::drawing::{Sheet, StoredRecord, WallClock};
+use crate::drawing::{Sheet, StoredRecord, StuckRecords, WallClock};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::retries::Redrives;
 use crate::views::flow::sources::Ribbons;
@@ -23,7 +23,7 @@ pub(super) struct Ways<'a> {
     ribbons: &'a Ribbons,
     redrives: &'a Redrives,
     clock: WallClock,
-    follows_each_record: bool,
+    followed_since_us: Micros,
 }
 
 impl<'a> Ways<'a> {
@@ -33,14 +33,14 @@ impl<'a> Ways<'a> {
             ribbons,
             redrives,
             clock: sheet.clock(),
-            follows_each_record: sheet.follows_each_record,
+            followed_since_us: sheet.followed_since_us,
         }
     }
 
     /// Returns the route of a stored record that may still be on its way.
     pub(super) fn of_stored(&self, record: &StoredRecord) -> Option<Travel> {
         // In a faster log, later records would overtake the tile, which would then slide back over them.
-        if !self.follows_each_record || !self.clock.is_recent(record.sent_us) {
+        if record.sent_us <= self.followed_since_us || !self.clock.is_recent(record.sent_us) {
             return None;
         }
         match record.is_forwarded {
@@ -87,15 +87,12 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ways: &Ways) {
             ..row.strip.rect
         };
         let id = format!("lane-{}", row.partition.index);
-        let is_closed = severity == Some(Severity::Fault);
-        sheet.stuck_records(
-            &id,
-            tier,
-            slot,
-            row.stuck,
-            is_closed,
-            severity.map_or(Ink::Soft, severity_ink),
-        );
+        let records = StuckRecords {
+            count: row.stuck,
+            is_closed: severity == Some(Severity::Fault),
+            ink: severity.map_or(Ink::Soft, severity_ink),
+        };
+        sheet.stuck_records(&id, tier, &row.strip, slot, records);
     }
 }
 

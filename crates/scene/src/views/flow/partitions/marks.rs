@@ -29,10 +29,11 @@ const LABEL_GAP: f64 = 12.0;
 /// Draws the marks of a row. Only the first row names its committed offset while that is up to date.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is_first: bool) {
     let symptom = row.read_symptom.map(|symptom| severity_ink(symptom.severity));
+    let id = format!("lane-{}-marks", row.partition.index);
     let mut shapes = Vec::new();
     if let Some(cursor) = row.cursors[0] {
-        let has_count = row.waiting > 0 && row.bounds.all.h >= EMS_FOR_COUNT * sheet.font;
-        if has_count && !sheet.count_backlog(&row.strip, cursor, row.waiting, symptom.unwrap_or(Ink::Text)) {
+        let has_count = row.bounds.all.h >= EMS_FOR_COUNT * sheet.font;
+        if has_count && !sheet.count_backlog(&id, &row.strip, cursor, row.waiting, symptom.unwrap_or(Ink::Text)) {
             shapes.extend(bracket(sheet, row, cursor));
         }
         shapes.extend(commits(sheet, row, cursor, is_first));
@@ -70,14 +71,14 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
         };
         shapes.push(line.line.cursor(ink));
     }
-    sheet.layer(format!("lane-{}-marks", row.partition.index), shapes);
+    sheet.layer(id, shapes);
 }
 
-/// Draws a bracket with a count below a backlog that is not compressed, if there is space and the records do not just
+/// Draws a bracket with a count below a backlog of a few cells, if there is space and the records do not just
 /// pass through.
 fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
     let first = StoredRecord::at(row.log?, cursor)?;
-    let has_waited = sheet.age_ms(first.sent_us) >= WAITED_MS && row.strip.shows_each_record();
+    let has_waited = sheet.age_ms(first.sent_us) >= WAITED_MS && !row.strip.is_zoomed_out();
     let is_complete = row.end == row.log?.end();
     if row.waiting < 2 || !has_waited || !is_complete || row.bounds.margin_below() < EMS_FOR_BRACKET * sheet.font {
         return None;
@@ -99,7 +100,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
     };
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
     let is_discussed = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
-    if !is_discussed && (!row.strip.shows_each_record() || !row.strip.shows(committed)) {
+    if !is_discussed && (row.strip.is_zoomed_out() || !row.strip.shows(committed)) {
         return Vec::new();
     }
 

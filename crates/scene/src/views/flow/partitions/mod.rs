@@ -14,18 +14,48 @@ use super::layout::Layout;
 use super::retries::Redrives;
 use super::sources::Ribbons;
 use super::{Flow, describe};
-use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
+use crate::drawing::{Click, LogPicture, RowBounds, Sheet, StoredRecord};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::{Ink, RecordLook};
+use partitura_draw::{Ink, Pitch, RecordLook, Strip};
 use partitura_engine::base::NodeId;
+use partitura_engine::log::Log;
 use partitura_engine::server::share::RecordState;
+use partitura_run::forecast::ClipLoad;
 
-/// Lays out the strip of each partition that has a row.
+/// The height of a strip whose cells have text, in multiples of the font size.
+const MIN_EMS_FOR_TEXT: f64 = 1.4;
+
+/// Lays out the strip of each partition that has a row. They share one pitch, so that a hot log is longer than the others.
 pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout: &Layout) -> Vec<Row<'f>> {
-    let rows = layout.rows.iter();
-    rows.map(|(index, bounds)| Row::new(sheet, flow, *index, *bounds))
-        .collect()
+    let cell_width = |(index, bounds): &(u16, RowBounds)| {
+        let end = sheet.world.log_of(flow.topic.partition_at(*index)).map_or(0, Log::end);
+        sheet.cell_width(bounds.strip, end, flow.names_keys)
+    };
+    // A row that is too low for any text has no say.
+    let with_text = layout
+        .rows
+        .iter()
+        .filter(|(_, bounds)| bounds.strip.h >= MIN_EMS_FOR_TEXT * sheet.font);
+    let narrowest = with_text.map(cell_width).reduce(f64::min);
+    let cells = Pitch::of_cells(
+        layout.strips.w,
+        narrowest.or(layout.rows.first().map(cell_width)).unwrap_or(1.0),
+    );
+    let mut rows = Vec::from_iter(
+        layout
+            .rows
+            .iter()
+            .map(|(index, bounds)| Row::new(sheet, flow, *index, *bounds, cells)),
+    );
+
+    let contents = Vec::from_iter(rows.iter().map(|row| row.content.clone()));
+    let forecast = sheet.style.forecast.map(ClipLoad::of_topic);
+    let pitch = sheet.zoom("topic", cells, &contents, forecast);
+    for row in &mut rows {
+        row.strip = Strip::new(row.strip.rect, pitch, row.content.offsets.clone());
+    }
+    rows
 }
 
 pub(super) fn draw(
@@ -48,6 +78,7 @@ pub(super) fn draw(
             sheet.log(&LogPicture {
                 instance: Row::INSTANCE,
                 symptom,
+                named: Some(&row.named),
                 shows_keys: flow.names_keys,
                 look: &|record| look(row, record, &|offset| group.has_handled(row.id, offset)),
                 travel: &|record| ways.of_stored(record),
@@ -85,10 +116,6 @@ pub(super) fn draw(
 /// Returns the state of a stored record for the shown group. `has_handled` tells whether the group has got an offset.
 fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> RecordLook {
     let offset = record.offset;
-    // These are no part of the lag. While writes flow, a record is committed too soon for the eye.
-    if row.stuck > 0 && offset >= row.high_watermark {
-        return RecordLook::Uncommitted;
-    }
     let is_read = if let Some(state) = row.shared {
         match state.records.iter().find(|in_flight| in_flight.offset == offset) {
             Some(in_flight)
@@ -112,5 +139,10 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> 
             .iter()
             .all(|cursor| cursor.is_some_and(|cursor| offset < cursor))
     };
+    // These are no part of the lag. While writes flow, a record is committed too soon for the eye. After a restart, the
+    // high watermark can be below what the group has read.
+    if !is_read && row.stuck > 0 && offset >= row.high_watermark {
+        return RecordLook::Uncommitted;
+    }
     RecordLook::read_if(is_read)
 }

@@ -1,10 +1,10 @@
 //! The partitions without a row of their own, each as a thin strip: pale up to the cursor, and strong behind it.
 
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{Click, Sheet, StripContent};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
-use partitura_draw::{Ink, PathData, READ_OPACITY, Rect, Strip, StripContent};
+use partitura_draw::{Ink, PathData, Pitch, READ_OPACITY, Rect, Strip};
 use partitura_engine::base::ShortMap;
 use partitura_engine::observe::PartitionView;
 use partitura_format::{counted, grouped};
@@ -27,13 +27,18 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let rows = rest.len().div_ceil(columns);
     let pitch = (bounds.h / rows as f64).min(MAX_PITCH);
     let column_width = (bounds.w + COLUMN_GAP) / columns as f64;
-    let per_s = rest.iter().map(|partition| f64::from(partition.in_per_s)).sum::<f64>() / rest.len() as f64;
-    let stride = sheet.stride("overview", per_s);
+    let contents = Vec::from_iter(rest.iter().map(|partition| content(sheet, flow, partition)));
+    let scale = sheet.zoom(
+        "overview",
+        Pitch::of_cells(column_width - COLUMN_GAP, CELL_WIDTH),
+        &contents,
+        None,
+    );
 
     let mut ground = PathData::default();
     let mut read = PathData::default();
     let mut backlogs: ShortMap<Ink, PathData> = ShortMap::new();
-    for (position, partition) in rest.iter().enumerate() {
+    for (position, (partition, content)) in rest.iter().zip(contents).enumerate() {
         let x = bounds.x + column_width * (position / rows) as f64;
         let rect = Rect::new(
             x,
@@ -43,17 +48,21 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         );
         let symptom = flow.symptoms.of_partition(partition.index);
         let ink = symptom.map(|symptom| severity_ink(symptom.severity));
-        let (cursor, end) = borders(sheet, flow, partition, rect, stride);
+        let strip = Strip::new(rect, scale, content.offsets);
+        let (cursor, end) = (strip.border(content.cursor.unwrap_or(0)), strip.end());
         let between = |left: f64, right: f64| Rect::new(left, rect.y, right - left, rect.h);
 
         ground.add_box(rect, 0.0);
-        if cursor > x {
-            read.add_box(between(x, cursor), 0.0);
-        }
-        if cursor < end || ink.is_some() {
-            let backlog = between(cursor, end.max(cursor + CELL_WIDTH));
-            backlogs.or_default(ink.unwrap_or(Ink::Text)).add_box(backlog, 0.0);
-        }
+        read.add_box(between(x, cursor), 0.0);
+        let backlog = between(
+            cursor,
+            if ink.is_some() {
+                end.max(cursor + CELL_WIDTH)
+            } else {
+                end
+            },
+        );
+        backlogs.or_default(ink.unwrap_or(Ink::Text)).add_box(backlog, 0.0);
     }
 
     let name = sheet.text(
@@ -77,18 +86,12 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     sheet.hotspot("lane-rest".to_owned(), bounds, description, click).value = Some(waiting);
 }
 
-/// Returns the x of the cursor and of the log's end, in a thin strip that fills `rect`.
-fn borders(sheet: &Sheet, flow: &Flow, partition: &PartitionView, rect: Rect, stride: u64) -> (f64, f64) {
+fn content(sheet: &Sheet, flow: &Flow, partition: &PartitionView) -> StripContent {
     let log = sheet.world.log_of(flow.topic.partition_at(partition.index));
     let offsets = log.map_or(0..0, |log| log.start()..log.end());
-    let cursor = offsets.end.saturating_sub(partition.unprocessed);
-    let content = StripContent {
+    StripContent {
+        cursor: Some(offsets.end.saturating_sub(partition.unprocessed)),
         offsets,
-        cursor: Some(cursor),
-        stride,
-        half_backlog: sheet.half_backlog(),
-        ..StripContent::default()
-    };
-    let strip = Strip::new(rect, CELL_WIDTH, &content);
-    (strip.border(cursor), strip.end())
+        per_s: partition.in_per_s.into(),
+    }
 }

@@ -1,9 +1,9 @@
 //! A partition with its strip, its cursors and its symptoms.
 
-use crate::drawing::{RowBounds, Sheet};
+use crate::drawing::{RowBounds, Sheet, StripContent};
 use crate::rates::stored_per_s;
 use crate::views::flow::{Flow, names};
-use partitura_draw::{Rect, Strip, StripContent};
+use partitura_draw::{Pitch, Rect, Strip};
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{PartitionView, SharePartitionView};
@@ -18,6 +18,9 @@ pub(in crate::views::flow) struct Row<'f> {
     pub(in crate::views::flow) log: Option<&'f Log>,
     pub(in crate::views::flow) bounds: RowBounds,
     pub(in crate::views::flow) strip: Strip,
+    pub(super) content: StripContent,
+    /// The offsets of the named records.
+    pub(super) named: Vec<Offset>,
     /// The offset at which the strip ends. Later records are still drawn on their way to it.
     pub(super) end: Offset,
     pub(super) high_watermark: Offset,
@@ -47,7 +50,8 @@ impl<'f> Row<'f> {
     /// The instance of the tiles in the topic's own logs.
     pub(in crate::views::flow) const INSTANCE: u16 = 0;
 
-    pub(super) fn new<'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, index: u16, bounds: RowBounds) -> Self {
+    /// Lays out a row whose strip has the pitch `cells`, until the topic's strips zoom out together.
+    pub(super) fn new<'r: 'f>(sheet: &Sheet<'r>, flow: &'f Flow, index: u16, bounds: RowBounds, cells: Pitch) -> Self {
         let partition = &flow.view.partitions[usize::from(index)];
         let id = flow.topic.partition_at(index);
         let log = sheet.world.world().log_of(id);
@@ -74,24 +78,13 @@ impl<'f> Row<'f> {
         let named = names::named(sheet, flow)
             .into_iter()
             .filter(|record| record.partition == index);
-        let mut pinned: Vec<Offset> = cursors.iter().flatten().copied().collect();
         // Unless they are asked for, the uncommitted records only matter once their consumer is gone.
         let is_discussed = sheet.style.details.is_chosen(Detail::Commits);
-        pinned.extend(committed.filter(|_| is_discussed || partition.position.is_none()));
-        pinned.extend(
-            flow.traffic
-                .work
-                .last_skipped(index)
-                .filter(|_| skipped > 0 && has_commits),
-        );
-
+        let in_view = committed.filter(|_| is_discussed || partition.position.is_none());
         let content = StripContent {
             offsets: start..end,
-            cursor: cursors.iter().flatten().copied().min(),
-            named: named.filter_map(|record| record.offset).collect(),
-            pinned,
-            stride: sheet.stride(index, stored_per_s(partition)),
-            half_backlog: sheet.half_backlog(),
+            cursor: cursors.iter().flatten().copied().chain(in_view).min(),
+            per_s: stored_per_s(partition),
         };
         let (stuck, write_symptom) = stuck_writes(sheet, flow, index);
         let is_weak =
@@ -102,7 +95,9 @@ impl<'f> Row<'f> {
             id,
             log,
             bounds,
-            strip: sheet.strip(bounds.strip, &content, flow.names_keys),
+            strip: Strip::new(bounds.strip, cells, start..end),
+            content,
+            named: named.filter_map(|record| record.offset).collect(),
             end,
             high_watermark: sheet.world.readable_end(id),
             cursors,

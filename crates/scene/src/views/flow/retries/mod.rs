@@ -154,7 +154,7 @@ fn draw_log(
     let (clock, named) = (sheet.clock(), sheet.named.clone());
     let is_followed = sheet.follows_each_record || !sheet.is_too_fast(row.per_s.ceil() as u32);
     // When the rate falls, the records that were drawn at rest must not set off.
-    let followed_since_us = sheet.motion.holds_since(&id, is_followed, sheet.now);
+    let followed_since_us = sheet.state.holds_since(&id, is_followed);
     let travel = |record: &StoredRecord| {
         let is_named = named.iter().any(|(id, _)| *id == record.id);
         let is_on_its_way = record.sent_us > followed_since_us && clock.is_recent(record.sent_us);
@@ -204,6 +204,7 @@ fn draw_log(
     }
 
     sheet.count_backlog(
+        &id,
         &row.strip,
         side.next,
         side.waiting,

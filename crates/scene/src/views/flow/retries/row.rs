@@ -1,12 +1,12 @@
 //! The row of a retry topic or the DLQ: its name, its strip, and the card of its reader.
 
 use super::topics::SideTopic;
-use crate::drawing::{Click, ConsumerLook, ReaderLine, RowBounds, Sheet, StoredRecord};
+use crate::drawing::{Click, ConsumerLook, ReaderLine, RowBounds, Sheet, StoredRecord, StripContent};
 use crate::rates::record_flow;
 use crate::target::Target;
 use crate::views::flow::layout::Layout;
 use crate::views::flow::{Flow, consumers};
-use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Strip, StripContent};
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Strip};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Offset;
 use partitura_format::{counted, grouped, time_exact};
@@ -50,12 +50,10 @@ pub(super) fn lay_out<'t>(
         let content = StripContent {
             offsets: topic.shown.map_or(0, |side| side.log.start())..end,
             cursor: Some(next),
-            pinned: Vec::new(),
-            named: topic.shown.map_or_else(Vec::new, |side| sheet.named_offsets(side.log)),
-            stride: sheet.stride(topic.id(), per_s),
-            half_backlog: sheet.half_backlog(),
+            per_s,
         };
-        let strip = sheet.strip(bounds.strip, &content, flow.names_keys);
+        let cell_width = sheet.cell_width(bounds.strip, end, flow.names_keys);
+        let strip = sheet.strip(topic.id(), bounds.strip, cell_width, &content);
 
         let top = bounds.ribbon_y(0.0) + CARD_GAP;
         let height = (bounds.all.bottom() - top).min(consumers::max_height(sheet));

@@ -1,6 +1,7 @@
 //! The records that wait for `send()`, because the producer's buffer is full.
 
 use crate::drawing::{CaptionStyle, Sheet};
+use crate::rates::usual_rate;
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
@@ -8,8 +9,8 @@ use partitura_draw::symbols::striped;
 use partitura_draw::{Ink, Rect};
 use partitura_format::grouped;
 
-/// The pile grows more slowly than a backlog in a log.
-const SCALE: f64 = 6.0;
+/// The pile is full once it has the records of this many seconds.
+const FULL_S: f64 = 20.0;
 const GAP: f64 = 6.0;
 
 /// Draws the pile beside the producers' card, in place of the topic's heading. With keys, only its count is drawn.
@@ -25,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         .map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
     let mut left = layout.strips.x;
     if let Some(card) = &layout.producers {
-        let share = backlog as f64 / (backlog as f64 + SCALE * sheet.half_backlog());
+        let share = (backlog as f64 / (FULL_S * usual_rate(sheet.world))).min(1.0);
         let x = card.rect.right() + GAP;
         let pile = Rect::new(
             x,

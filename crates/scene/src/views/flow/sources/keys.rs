@@ -99,11 +99,7 @@ pub(super) fn lay_out(sheet: &mut Sheet, layout: &Layout, sources: &[Source], ri
 
     let mut ys = spread(&heights(&rows), layout.keys);
     rows.typed_y = has_typed_row.then(|| ys.remove(0));
-    let eased = sources
-        .iter()
-        .zip(ys)
-        .map(|(source, y)| sheet.ease(&source.name, "key", y));
-    rows.ys = eased.collect();
+    rows.ys = ys;
     rows
 }
 

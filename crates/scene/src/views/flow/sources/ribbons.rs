@@ -104,7 +104,6 @@ impl Ribbons {
         };
         let busiest = (0..ends.len()).map(into).fold(0.0, f64::max) / full_rate;
         let full_share = sheet.settle("busiest", busiest.clamp(MIN_FULL_SHARE, 1.0), MIN_SHARE_CHANGE);
-        let full_share = sheet.ease("busiest", "share", 100.0 * full_share) / 100.0;
         let (full_width, thinnest) = match flow.has_keys {
             true => (widest / full_share, THINNEST),
             false => (
@@ -173,9 +172,11 @@ impl Ribbons {
     }
 
     /// Leads the ribbons from their keys straight through the hash, which scatters them.
-    pub(super) fn pass_the_hash(&mut self, sheet: &mut Sheet, layout: &Layout, sources: &[Source], keys: &KeyRows) {
+    pub(super) fn pass_the_hash(&mut self, sheet: &Sheet, layout: &Layout, sources: &[Source], keys: &KeyRows) {
         let start_x = layout.keys.right();
         let split_x = start_x + SPLIT_SHARE * (layout.gate.x - start_x);
+        let changed_us = sheet.run.projections().traffic.routes.rule_changed_us;
+        let split = sheet.clock().progress(changed_us, SPLIT_MS);
         for own in self.all.chunk_by_mut(|a, b| a.source == b.source) {
             // A key's ribbons leave it as one, and salted ones have moved apart before the hash.
             let index = own[0].source;
@@ -185,9 +186,8 @@ impl Ribbons {
             for ribbon in own {
                 let start = Point::new(start_x, top + ribbon.width / 2.0);
                 let away = split_top + ribbon.width.max(pitch) / 2.0 - start.y;
-                let part = (ribbon.subject, ribbon.key, ribbon.row);
-                let y = start.y + sheet.motion.ease_in_time(part, "split", (0.0, away), SPLIT_MS);
-                let (split, hashed) = (Point::new(split_x, y), Point::new(layout.gate.right(), y));
+                let y = start.y + split * away;
+                let (apart, hashed) = (Point::new(split_x, y), Point::new(layout.gate.right(), y));
 
                 // The curve ends before the turn begins, even if the slot is the strip's first.
                 let turn_x = ribbon.slot.centre().x + ribbon.aside - (ribbon.slot.y - ribbon.y);
@@ -196,8 +196,8 @@ impl Ribbons {
                     ribbon.y,
                 );
                 ribbon.courses = vec![
-                    Course::Horizontal(start, split),
-                    Course::Arc(split, hashed, 0.0),
+                    Course::Horizontal(start, apart),
+                    Course::Arc(apart, hashed, 0.0),
                     Course::Horizontal(hashed, above),
                 ];
                 ribbon.courses.extend(turn_into(above, ribbon.slot, ribbon.aside));
@@ -270,7 +270,7 @@ impl Ribbons {
             }
         }
         for (ribbon, passed) in self.all.iter().zip(passed).filter(|(_, passed)| !passed.is_empty()) {
-            sheet.stream(&ribbon.courses, ribbon.width, passed.into_iter());
+            sheet.stream("ribbon", &ribbon.courses, ribbon.width, passed.into_iter());
         }
     }
 

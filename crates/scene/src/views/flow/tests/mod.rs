@@ -48,7 +48,7 @@ fn strokes(picture: &Drawing, prefix: &str) -> Vec<Stroke> {
             end: path.end()?,
         })
     };
-    picture.shapes_of(prefix).filter_map(stroke).collect()
+    picture.shapes_of(prefix).iter().filter_map(stroke).collect()
 }
 
 /// Whether a line ends on the strip `id`.

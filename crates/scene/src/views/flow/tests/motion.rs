@@ -1,34 +1,23 @@
 //! Things keep their identity: a record stays, its copy travels, and a line lets go.
 
 use super::*;
-use crate::drawing::MovingShapes;
-use crate::drawing::tests::drawing_in_motion;
-use crate::lesson::still::StepPictures;
+use crate::drawing::film::Film;
 use crate::palette::{record_of, tile_id};
-use partitura_draw::{Motion, Tile, around};
-use partitura_lesson::Scenario;
+use partitura_draw::{Tile, around};
+use partitura_lesson::{Scenario, Speed};
+use partitura_run::intent::Intent;
 
-/// Plays on in steps of `frame_us`, and calls `look` with each picture, ten times a second.
-fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: impl FnMut(&Drawing)) {
-    let mut motion = Motion::default();
-    let mut wall_ms = 0.0;
-    while playback.run().now() < until_us {
-        go_to(playback, playback.run().now() + frame_us);
-        wall_ms += 100.0;
-        let motion = motion.at(wall_ms, false, true);
-        look(&drawing_in_motion(
-            playback,
-            ViewId::Flow,
-            WIDE,
-            &Choices::default(),
-            motion,
-        ));
-    }
+/// Plays on by `tick_us` from one picture to the next, and calls `look` with each.
+fn watch(mut playback: Playback, until_us: Micros, tick_us: Micros, mut look: impl FnMut(&Drawing)) {
+    playback.execute(Intent::Speed(Speed::Permille(tick_us as u32 / 100)));
+    Film::new(playback, WIDE)
+        .of_view(ViewId::Flow)
+        .play_until(until_us, |film| look(&film.drawing));
 }
 
 #[test]
 fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
-    let mut playback = open_step("retry-topics", 4, 5 * SECOND);
+    let playback = open("retry-topics", 0);
     let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
     let strips_with_it = |picture: &Drawing| {
         let logs = picture
@@ -38,9 +27,12 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
         Vec::from_iter(logs.map(|log| log.id.clone()))
     };
     let mut seen = Vec::new();
-    watch(&mut playback, 26 * SECOND, SECOND / 2, |picture| {
-        seen.push(strips_with_it(picture).len());
-    });
+    let mut film = Film::of_step("retry-topics", 2, WIDE);
+    film.play_clip(|film| seen.push(strips_with_it(&film.drawing).len()));
+    film.press(Intent::GoToStep(3));
+    film.wait(2 * SECOND);
+    film.wait(2 * SECOND);
+    film.play_clip(|film| seen.push(strips_with_it(&film.drawing).len()));
     seen.dedup();
     assert!(seen.is_sorted() && seen.ends_with(&[2, 3, 4, 5]), "{seen:?}");
 
@@ -56,16 +48,17 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
 
 #[test]
 fn a_redriven_record_is_a_new_tile_that_comes_from_the_dlq() {
-    let mut playback = open_step("retry-topics", 5, 61_900_000);
+    let playback = open_step("retry-topics", 5, 61_900_000);
     let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
     let mut comes_from_the_dlq = Vec::new();
-    watch(&mut playback, 62_200_000, 50_000, |picture| {
+    watch(playback, 62_200_000, 10_000, |picture| {
         let (partition, dlq) = (picture.log("lane-1").rect, picture.log("dead-letters").rect);
         let stored = picture.tiles.iter().filter(|tile| partition.contains(&tile.rect));
         let redriven = stored.filter(|tile| record_of(tile) == Some(id) && tile.id != tile_id(id, 0));
         comes_from_the_dlq.extend(redriven.map(|tile| tile.travel.as_ref().unwrap().route[0].y >= dlq.y));
     });
-    assert_eq!(comes_from_the_dlq, [true; 4]);
+    comes_from_the_dlq.dedup();
+    assert_eq!(comes_from_the_dlq, [true]);
 }
 
 #[test]
@@ -80,12 +73,7 @@ fn a_stored_record_does_not_set_off_again_when_the_clip_slows_down() {
 
 /// Plays the clip of a step, and calls `look` with each picture, ten times a second.
 fn watch_clip(lesson: &str, step: usize, mut look: impl FnMut(&Drawing)) {
-    let mut pictures = StepPictures::new(Scenario::built_in(lesson).unwrap()).unwrap();
-    let (mut motion, mut wall_ms) = (Motion::default(), 0.0);
-    pictures.watch(step - 1, |pictures| {
-        wall_ms += 100.0;
-        look(&pictures.drawing(WIDE, motion.at(wall_ms, false, true)).unwrap());
-    });
+    Film::of_step(lesson, step, WIDE).play_clip(|film| look(&film.drawing));
 }
 
 #[test]
@@ -115,20 +103,15 @@ fn a_few_records_in_a_row_still_travel_as_tiles() {
 #[test]
 fn in_a_rebalance_the_lines_let_go_and_connect_again() {
     let mut connected = Vec::new();
-    watch(
-        &mut open("stop-the-world", 14 * SECOND),
-        19 * SECOND,
-        50_000,
-        |picture| {
-            let cards = picture.hotspot("consumer-1").rect.x;
-            connected.push(
-                strokes(picture, "lines-")
-                    .iter()
-                    .filter(|line| line.end.x >= cards - 1.0)
-                    .count(),
-            );
-        },
-    );
+    watch(open("stop-the-world", 14 * SECOND), 19 * SECOND, 50_000, |picture| {
+        let cards = picture.hotspot("consumer-1").rect.x;
+        connected.push(
+            strokes(picture, "lines-")
+                .iter()
+                .filter(|line| line.end.x >= cards - 1.0)
+                .count(),
+        );
+    });
     connected.dedup();
     assert_eq!((connected.first(), connected.last()), (Some(&4), Some(&4)));
     assert!(connected.iter().any(|lines| *lines <= 1), "{connected:?}");
@@ -138,7 +121,7 @@ fn in_a_rebalance_the_lines_let_go_and_connect_again() {
 fn a_steady_run_has_a_steady_picture() {
     let mut strips = Vec::new();
     watch(
-        &mut open("hot-partition;rate=1000", 12 * SECOND),
+        open("hot-partition;rate=1000", 12 * SECOND),
         17 * SECOND,
         100_000,
         |picture| {
@@ -153,25 +136,19 @@ fn a_steady_run_has_a_steady_picture() {
 fn each_dot_is_on_a_way_that_records_take() {
     let playback = open_step("hot-partition;rate=1000;processing.ms=2;partitions=4", 2, 12 * SECOND);
     let picture = picture(&playback);
-    let mut under_way = MovingShapes::default();
-    picture.add_under_way(playback.run(), &mut under_way);
-    assert!((15..100).contains(&under_way.dots.len()), "{}", under_way.dots.len());
+    let dots = picture.dots();
+    assert!((15..100).contains(&dots.len()), "{}", dots.len());
 
     // No key goes to P2.
     let strip = picture.log("lane-2").rect.inset(-6.0);
-    assert!(
-        !under_way
-            .dots
-            .iter()
-            .any(|dot| strip.overlaps(&around(dot.centre, 1.0, 1.0)))
-    );
+    assert!(!dots.iter().any(|dot| strip.overlaps(&around(*dot, 1.0, 1.0))));
 }
 
 #[test]
 fn a_ribbon_ends_at_a_partition_of_its_key_while_the_keys_change() {
     let link =
         "empty-cluster;partitions=4;rate=40;keys=hot:60;@4=key:none;@6=key:subject;@8=key:salt:8;@10=add-partitions:6";
-    watch(&mut open(link, 3 * SECOND), 12 * SECOND, 100_000, |picture| {
+    watch(open(link, 3 * SECOND), 12 * SECOND, 100_000, |picture| {
         let keys = picture.hotspots.iter().filter(|hotspot| hotspot.id.starts_with("key-"));
         for (index, key) in keys.enumerate() {
             for ribbon in strokes(picture, &format!("ribbons-{index}")) {
@@ -190,12 +167,12 @@ fn a_ribbon_ends_at_a_partition_of_its_key_while_the_keys_change() {
 #[test]
 fn new_rows_do_not_cover_those_that_make_room_for_them() {
     for action in ["add-partitions:6", "redeploy-consumers:failure.policy=retry-topics"] {
-        let mut playback = open(
+        let playback = open(
             &format!("empty-cluster;rate=20;failure.percent=20;@6={action}"),
             5 * SECOND,
         );
         let mut counts = Vec::new();
-        watch(&mut playback, 12 * SECOND, SECOND / 10, |picture| {
+        watch(playback, 12 * SECOND, SECOND / 10, |picture| {
             let strips = Vec::from_iter(picture.logs.iter().map(|log| log.rect));
             for (index, strip) in strips.iter().enumerate() {
                 assert!(!strips[..index].iter().any(|other| other.overlaps(strip)), "{action}");
@@ -214,9 +191,6 @@ mod sweep {
     use crate::palette::record_of;
     use partitura_lesson::BUILT_IN;
 
-    /// Drawing is slow in a test build, so only every third frame is drawn.
-    const STRIDE: u32 = 3;
-
     /// Describes the first record whose route leads through a strip that does not have it.
     fn wrong_route(picture: &Drawing) -> Option<String> {
         let partitions = || picture.logs.iter().filter(|log| log.id.starts_with("lane-"));
@@ -228,31 +202,18 @@ mod sweep {
         })
     }
 
-    fn first_wrong_frame(pictures: &mut StepPictures, step: usize) -> Option<String> {
-        let mut motion = Motion::default();
-        let mut frame = 0;
-        let mut wrong = None;
-        pictures.watch(step, |pictures| {
-            frame += 1;
-            if frame % STRIDE == 1 && wrong.is_none() {
-                let picture = pictures.drawing(WIDE, motion.at(f64::from(frame) * 100.0, false, true));
-                wrong = wrong_route(&picture.unwrap());
-            }
-        });
-        assert!(frame > 0);
-        wrong
-    }
-
     #[test]
     fn in_each_clip_records_head_only_for_their_own_partition() {
         let mut wrong = Vec::new();
         for (id, _) in BUILT_IN {
             let lesson = Scenario::built_in(id).unwrap();
-            let mut pictures = StepPictures::new(lesson.clone()).unwrap();
-            for (index, step) in lesson.steps.iter().enumerate() {
+            for (number, step) in (1..).zip(&lesson.steps) {
                 if step.view == Some("flow") {
-                    let found = first_wrong_frame(&mut pictures, index);
-                    wrong.extend(found.map(|found| format!("{id} {}: {found}", index + 1)));
+                    let mut found = None;
+                    watch_clip(id, number, |picture| {
+                        found = found.take().or_else(|| wrong_route(picture))
+                    });
+                    wrong.extend(found.map(|found| format!("{id} {number}: {found}")));
                 }
             }
         }

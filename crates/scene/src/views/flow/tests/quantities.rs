@@ -18,9 +18,9 @@ fn numbers(picture: &Drawing, suffix: &str) -> Vec<u64> {
 }
 
 #[test]
-fn a_longer_lag_is_a_longer_stretch_with_its_number() {
+fn a_lag_is_as_long_as_its_number() {
     let mut playback = open(BUSY, 0);
-    let cursors = [8, 12, 17].map(|seconds| {
+    for seconds in [8, 12, 17] {
         go_to(&mut playback, seconds * SECOND);
         let picture = picture(&playback);
         let lag = playback.run().focus().view().partitions[2].unprocessed;
@@ -32,9 +32,11 @@ fn a_longer_lag_is_a_longer_stretch_with_its_number() {
             "{lag}: {:?}",
             picture.texts()
         );
-        strokes(&picture, "lines-2")[0].start.x
-    });
-    assert!(cursors.is_sorted_by(|earlier, later| earlier > later), "{cursors:?}");
+        let strip = &picture.log("lane-2").strip;
+        let records = (strip.end() - strokes(&picture, "lines-2")[0].start.x) / strip.pitch.record;
+        // The newest records are not committed yet.
+        assert!((records - lag as f64).abs() < 20.0, "{records} for {lag}");
+    }
 }
 
 #[test]
@@ -177,7 +179,7 @@ fn at_the_limits_the_worst_stay_large_and_the_rest_are_thin() {
     );
     assert!(picture.says(&format!("+{}", 128 - picture.logs.len())));
     assert_eq!(picture.size, WIDE, "all of it is in view");
-    assert!(picture.shapes_of("").count() < 400);
+    assert!(picture.shapes_of("").len() < 400);
 }
 
 #[test]

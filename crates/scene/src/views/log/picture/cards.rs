@@ -30,10 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
         .min(bounds.bottom() - pitch * count)
         .max(0.0);
     for (writer, index) in writers.iter().zip(0..) {
-        let centre = Point::new(
-            bounds.centre().x,
-            sheet.ease(&writer.name, "y", top + pitch * (f64::from(index) + 0.5)),
-        );
+        let centre = Point::new(bounds.centre().x, top + pitch * (f64::from(index) + 0.5));
         let rect = around(centre, bounds.w, (pitch - 8.0).min(0.9 * bounds.w + 14.0));
         for log in logs.iter().filter(|log| log.replica.is_read) {
             let is_open = writer

@@ -151,12 +151,8 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
     let index = fitting.partition_point(|tile| height(grown(*tile)) <= bounds.h);
     let tile = index.checked_sub(1).map_or(TILE.0, |last| fitting[last]);
     sheet.grow_to(height(grown(tile)) + 4.0);
-    let y = sheet.ease(
-        "logs",
-        "top",
-        bounds.y + 0.45 * (bounds.h - height(grown(tile))).max(0.0),
-    );
-    let scale = grown(sheet.ease("logs", "tile", tile));
+    let y = bounds.y + 0.45 * (bounds.h - height(grown(tile))).max(0.0);
+    let scale = grown(tile);
     stack(scene, Rect { y, ..bounds }, scale, is_free).0
 }
 

@@ -54,8 +54,6 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
 
 impl MigrationLayout {
     fn new(sheet: &mut Sheet, bounds: Rect, columns: &Columns) -> Self {
-        /// Scales column indexes up for easing, which ignores a movement of less than a few units.
-        const SCALE: f64 = 100.0;
         let count: usize = if sheet.is_narrow() { 17 } else { 19 };
         // The bin and the producer take the space of some columns.
         let pitch = bounds.w / (count as f64 + 3.6);
@@ -78,7 +76,7 @@ impl MigrationLayout {
             .unwrap_or(columns.list.len());
         let end = columns.earlier + (columns.list.len().min(ahead + count / 2) + 1) as u64;
         let first = end.saturating_sub(count as u64).next_multiple_of(PAGE);
-        let first = sheet.ease(0, "first", SCALE * first as f64) / SCALE - columns.earlier as f64;
+        let first = first as f64 - columns.earlier as f64;
         Self {
             lanes: [lane(bounds.y + title), lane(bounds.bottom() - title - 1.35 * height)],
             effects,

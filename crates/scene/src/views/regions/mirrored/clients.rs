@@ -40,11 +40,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
         let bounds = |kind| symbols::empty_card(layout.client(away.0, kind));
         sheet.layer("no-clients", KINDS.map(bounds).to_vec());
     }
-    for (part, kind) in (10..).zip(KINDS) {
-        let bounds = layout.client(home.0, kind);
-        let x = sheet.ease(part, "x", bounds.x);
-        let y = sheet.ease(part, "y", bounds.y);
-        draw_client(sheet, columns, home, kind, Rect { x, y, ..bounds });
+    for kind in KINDS {
+        draw_client(sheet, columns, home, kind, layout.client(home.0, kind));
     }
 }
 
@@ -103,7 +100,12 @@ fn write_edge(sheet: &mut Sheet, column: &Column, port: Point) -> Vec<Shape> {
     let course = [Course::Vertical(port, outer_edge(column.source_lane, source.region, x))];
     let width = (2.0 * f64::from(source.topic.rate()).ln_1p()).min(16.0);
     if sheet.is_too_fast(source.topic.rate()) {
-        sheet.stream(&course, width, last_batches(source.log));
+        sheet.stream(
+            ("producer", source.region as u8),
+            &course,
+            width,
+            last_batches(source.log),
+        );
     }
     sheet.edge(&course, width)
 }

@@ -45,7 +45,7 @@ impl Layout {
             bounds,
             band_height: 0.39 * height,
             pad,
-            aisle: (sheet.ease(0, "aisle", aisle_x), aisle_width),
+            aisle: (aisle_x, aisle_width),
         }
     }
 

@@ -49,7 +49,7 @@ pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) 
     let width = if is_fast {
         MIN_WIDTH
     } else {
-        (CELLS * strip.pitch).min(strip.end() - left).max(MIN_WIDTH)
+        (CELLS * strip.pitch.cell).min(strip.end() - left).max(MIN_WIDTH)
     };
     let x = (strip.end() - width / 2.0).max(left + width / 2.0);
     let card_width = text_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
@@ -65,7 +65,12 @@ pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) 
                 Course::Vertical(from, outer_edge(mirror, origin, x)),
                 Course::Vertical(inner_edge(mirror, origin, x), to),
             ];
-            sheet.stream(&courses, width, last_batches(pair.remote.log));
+            sheet.stream(
+                ("mirror", pair.source.region as u8),
+                &courses,
+                width,
+                last_batches(pair.remote.log),
+            );
         }
         let mut shapes = vec![Ink::Edge.fill().faded(0.22).rect(band, 0.0)];
         // No chevrons while offsets are shown: they would lie under the translation arrow and the ranges processed

@@ -73,6 +73,7 @@ fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog
         // Both regions number the records of a subject from 1, so only one of east can be the one that a lesson names.
         shows_names: origin == Region::East,
         end: log.stored.end,
+        named: Some(&sheet.named_offsets(pair.source.log)),
         own_offset: &|offset| {
             if is_remote {
                 pair.remote_offset(offset)
@@ -94,16 +95,13 @@ fn instance(origin: Region, is_remote: bool) -> u16 {
     2 * origin as u16 + u16::from(is_remote)
 }
 
-/// Returns the bounds of the cells and compressed stretches of `strip` from the x `left` on.
+/// Returns the bounds of the cells of `strip` from the x `left` on, or of that part of its band.
 fn slots_from(strip: &Strip, left: f64) -> Vec<Rect> {
-    let mut slots = Vec::new();
-    for section in strip.sections.iter().filter(|section| section.right > left) {
-        match section.is_compressed {
-            true => slots.push(strip.between(section.left.max(left), section.right)),
-            false => slots.extend(strip.cells(section).map(|(_, cell)| cell).filter(|cell| cell.x >= left)),
-        }
+    if !strip.has_cells() {
+        return vec![strip.between(left, strip.end())];
     }
-    slots
+    let cells = strip.visible_records().map(|(_, cell)| cell);
+    cells.filter(|cell| cell.x >= left).collect()
 }
 
 /// Draws the records that only the source has, and their empty slots in the remote log. They are marked as a fault
@@ -145,12 +143,11 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) -> Option<()> {
     let (pair, strip) = (&column.pair, &column.strips.source);
     let latency_us = pair.source.topic.setup().systems.regions.latency_us;
     let (fetched, age_us) = pair.fetched.clone().filter(|_| pair.mirror_runs == Some(true))?;
-    if age_us >= latency_us + WRITING_US || !strip.shows_each_record() {
+    if age_us >= latency_us + WRITING_US || !strip.has_cells() {
         return None;
     }
     let share = (age_us as f64 / latency_us as f64).min(1.0);
-    let runs = strip.sections.iter().filter(|section| !section.is_compressed);
-    let cells = runs.flat_map(|section| strip.cells(section));
+    let cells = strip.visible_records();
     for (offset, cell) in cells.filter(|(offset, _)| fetched.contains(offset) && *offset >= pair.remote.stored.end) {
         let Some(record) = StoredRecord::at(pair.source.log, offset) else {
             continue;

@@ -1,8 +1,8 @@
 //! The strips of a source log and of its remote log. Both count in source offsets, so a record has the same x in both.
 
 use super::model::LogPair;
-use crate::drawing::Sheet;
-use partitura_draw::{Rect, Strip, StripContent};
+use crate::drawing::{Sheet, StripContent};
+use partitura_draw::{Rect, Strip};
 use partitura_engine::base::Offset;
 use std::ops::Range;
 
@@ -17,14 +17,9 @@ pub(super) struct Strips {
 }
 
 impl Strips {
-    /// Lays out both logs. With `shows_all`, they are compressed to their whole length, so that stretches can be compared.
-    /// The records that only a lost region has keep their cells.
+    /// Lays out both logs. With `shows_all`, they zoom out to their whole length, so that stretches can be compared.
     pub(super) fn new(sheet: &mut Sheet, pair: &LogPair, [source, remote]: [Rect; 2], shows_all: bool) -> Self {
         let offsets = pair.source.stored.clone();
-        let lost = pair
-            .tail()
-            .rev()
-            .take(if pair.source.is_down { CELLS as usize } else { 0 });
         let per_s = if pair.source.is_down {
             0
         } else {
@@ -32,21 +27,14 @@ impl Strips {
         };
         let content = StripContent {
             cursor: Some(if shows_all { offsets.start } else { pair.tail().start }),
-            named: if shows_all {
-                Vec::new()
-            } else {
-                sheet.named_offsets(pair.source.log)
-            },
-            pinned: lost.collect(),
             offsets,
-            stride: sheet.stride(pair.source.region as u8, per_s.into()),
-            half_backlog: if shows_all { 0.0 } else { sheet.half_backlog() },
+            per_s: per_s.into(),
         };
 
         let cell_width = (source.w / CELLS).min(MAX_CELL_ASPECT * source.h).max(MIN_CELL_WIDTH);
         Self {
-            remote: Strip::new(remote, cell_width, &content),
-            source: Strip::new(source, cell_width, &content),
+            remote: sheet.strip(pair.source.region as u8, remote, cell_width, &content),
+            source: sheet.strip(pair.source.region as u8, source, cell_width, &content),
         }
     }
 

@@ -28,8 +28,7 @@ impl Layout {
         let map = Rect::new(0.0, 0.0, width, height - waits_height - 4.0).inset(ground + 5.0);
         let w = (0.26 * width).clamp(122.0, 280.0);
         let h = (0.28 * map.h).clamp(54.0, 112.0);
-        let share = (model.farthest_us() as f64 / FARTHEST_US).min(1.0).sqrt();
-        let spread = sheet.ease(0, "spread", 100.0 * share) / 100.0;
+        let spread = (model.farthest_us() as f64 / FARTHEST_US).min(1.0).sqrt();
         let reach = |near: f64, far: f64| near + (far - near).max(0.0) * spread;
         let dx = reach(w / 2.0 + 0.5 * ground, (map.w - w) / 2.0);
         let dy = reach(h / 2.0 + 0.5 * ground, (map.h - h) / 2.0);
@@ -46,7 +45,7 @@ impl Layout {
         Self {
             sites,
             ground,
-            producer: Rect::new(sheet.ease(1, "x", x), sheet.ease(1, "y", y), producer.w, producer.h),
+            producer: Rect::new(x, y, producer.w, producer.h),
             corner: Point::new(map.right(), map.bottom()),
             waits: Rect::new(map.x, height - waits_height, map.w, waits_height - 5.0),
         }

@@ -2,10 +2,10 @@
 
 use super::layout::Layout;
 use super::model::{Site, Stretched};
-use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
+use crate::drawing::{Click, LogPicture, Sheet, StoredRecord, StripContent};
 use crate::target::Target;
 use partitura_draw::symbols::{CrownState, card, crown, machines, ring};
-use partitura_draw::{Ink, Point, Rect, Shape, StripContent, Travel, around, between, text_at};
+use partitura_draw::{Ink, Point, Rect, Shape, Travel, around, between, text_at};
 
 /// Draws the background of each site. The backgrounds of sites that are close together merge.
 pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
@@ -16,7 +16,7 @@ pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let logs = Vec::from_iter(model.sites.iter().map(|site| site.log));
-    let content = sheet.aligned_content(&logs, sheet.world.rate().into());
+    let content = StripContent::aligned(&logs, sheet.world.rate().into());
     for (index, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
         let id = sheet.shown.view.broker_ids.of(site.broker);
         let leads = model.leader == Some(index);
@@ -81,7 +81,13 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
 /// Draws the log of a replica, and the records in flight to it. A replica that is in sync is green.
 fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize, content: &StripContent) {
     let site = &model.sites[index];
-    let strip = sheet.strip(lane_of(layout.sites[index]), content, true);
+    let lane = lane_of(layout.sites[index]);
+    let strip = sheet.strip(
+        "replicas",
+        lane,
+        sheet.cell_width(lane, content.offsets.end, true),
+        content,
+    );
     let instance = u16::from(site.broker.0);
     let leads = model.leader == Some(index);
     let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, index));

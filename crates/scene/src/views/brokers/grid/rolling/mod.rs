@@ -91,9 +91,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts) {
         .into_iter()
         .for_each(|label| sheet.caption(CaptionStyle::Plain, [label]));
 
-    for (index, at) in operators.iter().enumerate() {
-        let x = sheet.ease(("operator", index), "x", at.x);
-        shapes.extend(symbols::operator(Point::new(x, at.y), track.radius));
+    for at in &operators {
+        shapes.extend(symbols::operator(*at, track.radius));
     }
     sheet.layer("rolling", shapes);
     taken.into_iter().for_each(|rect| sheet.keep_clear(rect));

@@ -1,0 +1,127 @@
+//! Turns the drawings of a picture into frames. This is the only place in which anything moves smoothly.
+//!
+//! A view is drawn ten times a second. A frame is the weighted mean of the last few drawings, and all shapes share those
+//! weights. So what touches in each drawing, such as a cursor and its cell, touches in each frame. A shape that only some
+//! of the drawings have fades in or out. A pause, a seek or a resize is just the next drawing.
+//!
+//! **Invariant:** a frame depends only on the drawings and on its display time, and not on the frames before it.
+
+mod numbers;
+mod pairing;
+#[cfg(test)]
+mod tests;
+mod track;
+
+use crate::{Layer, Rect, Shape};
+use pairing::Pairing;
+use std::rc::Rc;
+use track::{StripTrack, Track};
+
+/// The recent drawings of one picture. All times are display times, in microseconds.
+#[derive(Debug, Clone, Default)]
+pub struct Animation {
+    /// The time of each drawing, the oldest first. Each track has one entry for each.
+    times_us: Vec<u64>,
+    /// The shapes, from back to front.
+    tracks: Vec<Track>,
+    strips: Vec<StripTrack>,
+    /// The number of tracks so far, which gives each its id.
+    count: u64,
+    /// The time of the last drawing that differed from the one before it.
+    changed_us: u64,
+}
+
+/// How a drawing is related to the one before it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Transition {
+    /// It shows the same moment, or the next. All shapes move.
+    Step,
+    /// It shows a distant moment, or another run. The layout moves, and the records cross-fade.
+    Jump,
+    /// It shows another view. All shapes cross-fade.
+    OtherView,
+}
+
+/// A shape of a frame. It is never a group.
+#[derive(Debug, Clone)]
+pub struct FrameShape {
+    /// Identifies the shape from frame to frame.
+    pub id: u64,
+    /// The id of the innermost group around the shape, or of its layer.
+    pub group: u64,
+    #[allow(missing_docs)] // Plain data.
+    pub shape: Rc<Shape>,
+    /// The factor for the shape's own opacity, from 0 to 1.
+    pub opacity: f64,
+    /// While the shape changes its colours: a version with the other ones, and their share of the mix, from 0 to 1.
+    pub other_inks: Option<(Rc<Shape>, f64)>,
+    /// The area outside which the shape is invisible.
+    pub clip: Option<Rect>,
+}
+
+impl Animation {
+    /// How long a drawing takes to replace those before it. All motion ends this long after the last change.
+    pub const BLEND_US: u64 = 400_000;
+
+    /// Adds the drawing of the time `at_us`, which is `width` pixels wide. A time before that of the last drawing counts
+    /// as the same. The first drawing appears at once.
+    pub fn add(&mut self, at_us: u64, width: f64, layers: &[Layer], transition: Transition) {
+        let at_us = at_us.max(self.times_us.last().copied().unwrap_or(0));
+        let is_replaced = |next_us: &u64| next_us + Self::BLEND_US <= at_us;
+        let replaced = self
+            .times_us
+            .iter()
+            .skip(1)
+            .take_while(|next_us| is_replaced(next_us))
+            .count();
+        // A drawing that is replaced in the same instant is never seen.
+        let unseen = usize::from(self.times_us.last() == Some(&at_us));
+        let kept = replaced..self.times_us.len() - unseen;
+        self.times_us = self.times_us[kept.clone()].to_vec();
+        self.tracks.retain_mut(|track| track.keep(kept.clone()));
+        self.strips.retain_mut(|strip| strip.keep(kept.clone()));
+
+        let has_changed = Pairing::new(self, width, transition).add(layers);
+        self.times_us.push(at_us);
+        if has_changed || unseen > 0 {
+            self.changed_us = at_us;
+        }
+    }
+
+    /// Whether the frames from `at_us` on are all the same, until another drawing is added.
+    pub fn is_at_rest(&self, at_us: u64) -> bool {
+        self.times_us.len() < 2 || at_us >= self.changed_us + Self::BLEND_US
+    }
+
+    /// Returns the frame at `at_us`, from back to front. The time must not be before that of the last drawing.
+    pub fn frame(&self, at_us: u64) -> Vec<FrameShape> {
+        let weights = self.weights(at_us);
+        let scales = Vec::from_iter(self.strips.iter().map(|strip| strip.blended(&weights)));
+        let blended = |track: &Track| {
+            let strip = self
+                .strips
+                .iter()
+                .zip(&scales)
+                .find(|(strip, _)| Some(strip.id) == track.strip);
+            track.blended(&weights, strip.map(|(strip, scale)| (strip, *scale)))
+        };
+        self.tracks.iter().filter_map(blended).collect()
+    }
+
+    /// Returns the share of each drawing in the frame at `at_us`. Their sum is 1.
+    fn weights(&self, at_us: u64) -> Vec<f64> {
+        let progress = |index: usize| match self.times_us.get(index) {
+            _ if index == 0 => 1.0,
+            Some(since_us) => smoothstep(at_us.saturating_sub(*since_us) as f64 / Self::BLEND_US as f64),
+            None => 0.0,
+        };
+        let drawings = 0..self.times_us.len();
+        drawings.map(|index| progress(index) - progress(index + 1)).collect()
+    }
+}
+
+/// Eases in and out, from 0 at 0 to 1 at 1 and beyond.
+fn smoothstep(share: f64) -> f64 {
+    let share = share.min(1.0);
+    share * share * (3.0 - 2.0 * share)
+}

@@ -1,0 +1,296 @@
+//! Finds out which shape of the earlier drawings each shape of a new one continues.
+//!
+//! Two shapes can only be a pair if they lie in the same layer and groups, and have the same structure. Among several
+//! such shapes, one that has stayed where it was is paired first.
+
+use super::numbers::{for_each_number, structure};
+use super::track::{StripTrack, Track, Version};
+use super::{Animation, Transition};
+use crate::{Ink, Layer, Outline, Placement, Point, Scale, Shape, Transit, id_of};
+use std::mem::take;
+use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
+
+/// The longest move between two drawings, as a share of the picture's width. A longer one would be too fast to follow,
+/// so the shape cross-fades.
+const MAX_MOVE_SHARE: f64 = 0.45;
+/// The distance within which a shape has not moved, in pixels.
+const SAME_PLACE: f64 = 0.5;
+/// The longest scroll between two drawings, as a share of the strip's width or in cells, whichever is more.
+const MAX_SCROLL_SHARE: f64 = 0.3;
+const MAX_SCROLL_CELLS: f64 = 3.0;
+
+/// Where a shape lies among the layers and groups.
+#[derive(Clone, Copy, Default)]
+struct Context<'d> {
+    /// The ids of the layer and of all groups, as one value.
+    path: u64,
+    group: u64,
+    strip: Option<u64>,
+    is_band: bool,
+    transit: Option<&'d Transit>,
+}
+
+pub(super) struct Pairing<'a> {
+    animation: &'a mut Animation,
+    width: f64,
+    transition: Transition,
+    /// The shapes of the new drawing, each as a track without earlier versions.
+    new: Vec<Track>,
+    has_changed: bool,
+}
+
+/// Combines two ids into one.
+fn combined(first: u64, second: u64) -> u64 {
+    (first.rotate_left(23) ^ second).wrapping_mul(0x9e37_79b9_7f4a_7c15)
+}
+
+impl<'a> Pairing<'a> {
+    pub(super) fn new(animation: &'a mut Animation, width: f64, transition: Transition) -> Self {
+        Self {
+            animation,
+            width,
+            transition,
+            new: Vec::new(),
+            has_changed: false,
+        }
+    }
+
+    /// Adds an entry for the drawing `layers` to each track. Returns whether it differs from the drawing before.
+    pub(super) fn add(mut self, layers: &[Layer]) -> bool {
+        self.animation
+            .strips
+            .iter_mut()
+            .for_each(|strip| strip.scales.push(None));
+        for layer in layers {
+            let id = id_of(&layer.id);
+            let context = Context {
+                path: id,
+                group: id,
+                ..Context::default()
+            };
+            self.collect(&layer.shapes, context);
+        }
+
+        let old = take(&mut self.animation.tracks);
+        let partners = self.partners(&old);
+        let mut is_continued = vec![false; old.len()];
+        partners.iter().flatten().for_each(|index| is_continued[*index] = true);
+
+        // A shape that is gone fades out behind the first one that was in front of it.
+        let mut old = Vec::from_iter(old.into_iter().map(Some));
+        let mut next_old = 0;
+        for (new, partner) in take(&mut self.new).into_iter().zip(partners) {
+            while let Some(false) = is_continued.get(next_old) {
+                self.extend(old[next_old].take(), None);
+                next_old += 1;
+            }
+            self.extend(partner.and_then(|index| old[index].take()), Some(new));
+            while old.get(next_old).is_some_and(Option::is_none) {
+                next_old += 1;
+            }
+        }
+        old.into_iter().for_each(|track| self.extend(track, None));
+        self.has_changed
+    }
+
+    /// Appends the track `old` with the version of `new` added, or whichever of the two exists.
+    fn extend(&mut self, old: Option<Track>, mut new: Option<Track>) {
+        let mut version = new.as_mut().and_then(|new| new.versions.pop()?);
+        let Some(mut track) = old.or(new) else { return };
+        track.versions.resize(self.animation.times_us.len(), None);
+        let before = track.versions.last().cloned().flatten();
+        if before == version {
+            version = before;
+        } else {
+            self.has_changed = true;
+        }
+        track.versions.push(version);
+        self.animation.tracks.push(track);
+    }
+
+    fn next_id(&mut self) -> u64 {
+        self.animation.count += 1;
+        self.animation.count
+    }
+
+    fn collect<'d>(&mut self, shapes: &'d [Shape], outer: Context<'d>) {
+        for shape in shapes {
+            let Shape::Group(group) = shape else {
+                self.collect_one(shape.clone(), outer);
+                continue;
+            };
+            let mut context = Context {
+                path: combined(outer.path, group.id),
+                group: group.id,
+                ..outer
+            };
+            match &group.placement {
+                Placement::Layout => {}
+                Placement::Route(transit) => context.transit = Some(transit),
+                Placement::Band => context.is_band = true,
+                Placement::Strip(scale) => {
+                    let id = self.add_strip(context.path, *scale);
+                    (context.path, context.strip) = (combined(context.path, id), Some(id));
+                }
+            }
+            self.collect(&group.shapes, context);
+        }
+    }
+
+    fn collect_one(&mut self, mut shape: Shape, context: Context) {
+        let mut numbers = Vec::new();
+        for_each_number(&mut shape, &mut |_, number| numbers.push(*number));
+        let is_empty = match &shape {
+            Shape::Painted(Outline::Path(path), _) => path.is_empty(),
+            Shape::Text(label) => label.text.is_empty(),
+            _ => false,
+        };
+        if is_empty {
+            return;
+        }
+
+        let structure = if context.is_band {
+            id_of(shape.inks()[0].map(Ink::token))
+        } else {
+            structure(&shape)
+        };
+        let version = Version {
+            shape: Rc::new(shape),
+            numbers,
+            transit: context.transit.cloned(),
+        };
+        let id = self.next_id();
+        self.new.push(Track {
+            id,
+            group: context.group,
+            class: combined(context.path, structure),
+            strip: context.strip,
+            is_band: context.is_band,
+            versions: vec![Some(Rc::new(version))],
+        });
+    }
+
+    /// Adds the scale of a strip, and returns the id of its track. A strip that has jumped gets a new one.
+    fn add_strip(&mut self, class: u64, scale: Scale) -> u64 {
+        let continues = |strip: &&mut StripTrack| {
+            let [.., Some(before), None] = strip.scales[..] else {
+                return false;
+            };
+            // A zoom moves the old records a long way, so it is the newest one that counts.
+            let end = (scale.clip.right() - scale.origin) / scale.pitch;
+            let scrolled = (end - (before.clip.right() - before.origin) / before.pitch) * scale.pitch
+                - (scale.clip.w - before.clip.w).max(0.0);
+            let limit = (MAX_SCROLL_SHARE * scale.clip.w).max(MAX_SCROLL_CELLS * scale.pitch) + 1.0;
+            strip.class == class && scrolled.abs() <= limit && (0.5..2.0).contains(&(scale.pitch / before.pitch))
+        };
+        let mut strips = self.animation.strips.iter_mut();
+        if let Some(strip) = strips.find(continues).filter(|_| self.transition == Transition::Step) {
+            self.has_changed |= strip.scales[strip.scales.len() - 2] != Some(scale);
+            strip.scales.pop();
+            strip.scales.push(Some(scale));
+            return strip.id;
+        }
+
+        let id = self.next_id();
+        let mut scales = vec![None; self.animation.times_us.len()];
+        scales.push(Some(scale));
+        self.animation.strips.push(StripTrack { id, class, scales });
+        id
+    }
+
+    /// Returns the index in `old` of the track that each new shape continues.
+    fn partners(&self, old: &[Track]) -> Vec<Option<usize>> {
+        let mut partners = vec![None; self.new.len()];
+        if self.transition == Transition::OtherView {
+            return partners;
+        }
+
+        let mut all = Vec::from_iter(old.iter().chain(&self.new).map(|track| track.class).zip(0..));
+        sort_by_key(&mut all, |(class, _)| *class);
+        for class in all.chunk_by(|a, b| a.0 == b.0) {
+            let (earlier, later) = class.split_at(class.partition_point(|(_, index)| *index < old.len()));
+            let mut earlier = Vec::from_iter(
+                earlier
+                    .iter()
+                    .filter_map(|&(_, index)| Candidate::new(index, &old[index])),
+            );
+            let later = later.iter().map(|(_, index)| index - old.len());
+            let mut later = Vec::from_iter(later.filter_map(|index| Candidate::new(index, &self.new[index])));
+
+            let mut pair_if = |is_pair: &dyn Fn(&Candidate, &Candidate) -> bool| {
+                later.retain(|new| {
+                    let found = earlier
+                        .iter()
+                        .position(|old| is_pair(old, new) && self.can_move(old, new));
+                    partners[new.index] = found.map(|position| earlier.remove(position).index);
+                    found.is_none()
+                });
+            };
+            pair_if(&|old, new| old.distance(new) < SAME_PLACE && old.version.shape.inks() == new.version.shape.inks());
+            pair_if(&|old, new| old.distance(new) < SAME_PLACE);
+            pair_if(
+                &|old, new| matches!((&*old.version.shape, &*new.version.shape), (Shape::Text(a), Shape::Text(b)) if a.text == b.text),
+            );
+
+            earlier.retain(|old| old.is_drawn || old.is_in_strip);
+            // If none has come or gone, the order tells more than the distance, because a whole layout can shift.
+            let is_in_order = earlier.len() == later.len();
+            while let Some((old, new)) = if is_in_order {
+                Some((0, 0)).filter(|_| !later.is_empty())
+            } else {
+                nearest(&earlier, &later)
+            } {
+                let (old, new) = (earlier.remove(old), later.remove(new));
+                partners[new.index] = self.can_move(&old, &new).then_some(old.index);
+            }
+        }
+        partners
+    }
+
+    fn can_move(&self, old: &Candidate, new: &Candidate) -> bool {
+        let max_move = MAX_MOVE_SHARE * self.width;
+        if let (Some(from), Some(to)) = (&old.version.transit, &new.version.transit) {
+            // A thing that travels its route again has not come back along it.
+            let is_onward = (0.5 * from.distance..from.distance + max_move).contains(&to.distance);
+            let stays = from.has_arrived() && to.has_arrived() && old.distance(new) <= max_move;
+            return old.is_drawn && (stays || is_onward && self.transition == Transition::Step);
+        }
+        // A shape that is fading out can only come back where it was.
+        let max_move = if old.is_drawn { max_move } else { SAME_PLACE };
+        let mut numbers = old.version.numbers.iter().zip(&new.version.numbers);
+        new.is_in_strip || numbers.all(|(old, new)| (old - new).abs() <= max_move)
+    }
+}
+
+/// A shape that has no partner yet.
+struct Candidate<'t> {
+    index: usize,
+    version: &'t Version,
+    /// Whether the last drawing has the shape.
+    is_drawn: bool,
+    is_in_strip: bool,
+}
+
+impl<'t> Candidate<'t> {
+    fn new(index: usize, track: &'t Track) -> Option<Self> {
+        Some(Self {
+            index,
+            version: track.last()?,
+            is_drawn: track.versions.last()?.is_some(),
+            is_in_strip: track.strip.is_some(),
+        })
+    }
+
+    fn distance(&self, other: &Self) -> f64 {
+        let at = |one: &Self| Point::new(one.version.numbers[0], one.version.numbers[1]);
+        at(self).distance(at(other))
+    }
+}
+
+/// Returns the positions of the two shapes that are nearest to each other.
+fn nearest(earlier: &[Candidate], later: &[Candidate]) -> Option<(usize, usize)> {
+    let pairs = (0..earlier.len()).flat_map(|old| (0..later.len()).map(move |new| (old, new)));
+    let distance = |&(old, new): &(usize, usize)| earlier[old].distance(&later[new]);
+    pairs.min_by(|a, b| distance(a).total_cmp(&distance(b)))
+}

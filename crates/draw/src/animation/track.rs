@@ -1,0 +1,234 @@
+//! One shape in each of the recent drawings, and its blend.
+
+use super::FrameShape;
+use super::numbers::{Measure, for_each_number};
+use crate::{Point, Rect, Scale, Shape, Transit};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// How much faster than its weight a shape appears. Otherwise the background would show through a cross-fade.
+const FADE_GAIN: f64 = 1.5;
+/// A thing that appears or disappears within this share of an end of its route has started or arrived there.
+const NEAR_END: f64 = 0.3;
+/// A shape keeps to its route until the drawings in which it is under way have less than the inverse of this weight.
+const SHIFT_GAIN: f64 = 8.0;
+
+/// A shape in one drawing.
+#[derive(Debug, PartialEq)]
+pub(super) struct Version {
+    pub(super) shape: Rc<Shape>,
+    pub(super) numbers: Vec<f64>,
+    pub(super) transit: Option<Transit>,
+}
+
+/// A shape over time.
+#[derive(Debug, Clone)]
+pub(super) struct Track {
+    pub(super) id: u64,
+    /// The id of the innermost group around the shape, or of its layer.
+    pub(super) group: u64,
+    /// What a shape must share with this one to continue it: its groups and its structure.
+    pub(super) class: u64,
+    /// The id of the strip in whose scale the shape lies.
+    pub(super) strip: Option<u64>,
+    pub(super) is_band: bool,
+    /// The shape in each drawing. A shape that has not changed shares its version with the drawing before.
+    pub(super) versions: Vec<Option<Rc<Version>>>,
+}
+
+/// The scale of a strip over time.
+#[derive(Debug, Clone)]
+pub(super) struct StripTrack {
+    pub(super) id: u64,
+    /// The groups around the strip, and its own.
+    pub(super) class: u64,
+    pub(super) scales: Vec<Option<Scale>>,
+}
+
+/// Keeps the entries of the `kept` drawings. Returns whether any of them is set.
+fn keep<T>(entries: &mut Vec<Option<T>>, kept: Range<usize>) -> bool {
+    entries.truncate(kept.end);
+    entries.drain(..kept.start);
+    entries.iter().any(Option::is_some)
+}
+
+impl StripTrack {
+    pub(super) fn keep(&mut self, kept: Range<usize>) -> bool {
+        keep(&mut self.scales, kept)
+    }
+
+    /// Returns the mean scale. A cell is then where it would be on average, also if some of the drawings lack it.
+    pub(super) fn blended(&self, weights: &[f64]) -> Scale {
+        let mean = |number: fn(&Scale) -> f64| {
+            let drawn = self.scales.iter().zip(weights);
+            let drawn = drawn.filter_map(|(scale, weight)| Some((number(scale.as_ref()?), *weight)));
+            let (sum, total) = drawn.fold((0.0, 0.0), |(sum, total), (value, weight)| {
+                (sum + value * weight, total + weight)
+            });
+            sum / total
+        };
+        Scale {
+            clip: Rect::new(
+                mean(|one| one.clip.x),
+                mean(|one| one.clip.y),
+                mean(|one| one.clip.w),
+                mean(|one| one.clip.h),
+            ),
+            origin: mean(|one| one.origin),
+            pitch: mean(|one| one.pitch),
+        }
+    }
+}
+
+impl Scale {
+    /// Whether the two differ only by rounding errors.
+    fn is_like(&self, other: &Self) -> bool {
+        let numbers = |one: &Self| [one.origin, one.pitch, one.clip.y, one.clip.h];
+        numbers(self)
+            .into_iter()
+            .zip(numbers(other))
+            .all(|(own, other)| (own - other).abs() < 1e-6)
+    }
+}
+
+/// Returns what `number` of a shape in the scale `from` is in the scale `to`.
+fn rescaled(number: f64, measure: Measure, from: &Scale, to: &Scale) -> f64 {
+    match measure {
+        Measure::X => to.origin + (number - from.origin) * to.pitch / from.pitch,
+        Measure::Y => to.clip.y + (number - from.clip.y) * to.clip.h / from.clip.h,
+        Measure::Width => number * to.pitch / from.pitch,
+        Measure::Height => number * to.clip.h / from.clip.h,
+        Measure::Other => number,
+    }
+}
+
+/// A version of a shape that is part of a frame.
+struct Share<'t> {
+    version: &'t Rc<Version>,
+    weight: f64,
+    scale: Option<&'t Scale>,
+}
+
+impl Track {
+    pub(super) fn keep(&mut self, kept: Range<usize>) -> bool {
+        keep(&mut self.versions, kept)
+    }
+
+    /// The shape in the last drawing that has it.
+    pub(super) fn last(&self) -> Option<&Rc<Version>> {
+        self.versions.iter().flatten().next_back()
+    }
+
+    /// Returns the shape in the frame with these `weights`; `None` if it is invisible. `strip` has the frame's scale.
+    pub(super) fn blended(&self, weights: &[f64], strip: Option<(&StripTrack, Scale)>) -> Option<FrameShape> {
+        let share = |(index, &weight): (usize, &f64)| {
+            Some(Share {
+                version: self.versions[index].as_ref().filter(|_| weight > 0.0)?,
+                weight,
+                scale: strip.and_then(|(strip, _)| strip.scales[index].as_ref()),
+            })
+        };
+        let mut shares = Vec::from_iter(weights.iter().enumerate().filter_map(share));
+        let presence: f64 = shares.iter().map(|share| share.weight).sum();
+        if self.is_band {
+            shares.drain(..shares.len().saturating_sub(1));
+        }
+        let total: f64 = shares.iter().map(|share| share.weight).sum();
+        shares.iter_mut().for_each(|share| share.weight /= total);
+
+        // A number shows one of its values: the one that half of the weight has reached.
+        let mut earlier = 0.0;
+        let main = shares.iter().find(|share| {
+            earlier += share.weight;
+            earlier >= 0.5
+        })?;
+        let opacity = opacity(&main.version.shape, presence);
+        if opacity <= 0.0 {
+            return None;
+        }
+
+        let scale = strip.map(|(_, scale)| scale);
+        let shift = self.shift(weights, &shares).unwrap_or_default();
+        let mut shape = main.version.shape.clone();
+        let is_same = |share: &Share| Rc::ptr_eq(share.version, main.version) && share.scale == main.scale;
+        let is_in_scale = main.scale.zip(scale).is_none_or(|(own, scale)| own.is_like(&scale));
+        if !shares.iter().all(is_same) || !is_in_scale || shift != Point::default() {
+            let mut index = 0;
+            for_each_number(Rc::make_mut(&mut shape), &mut |measure, number| {
+                *number = match measure {
+                    Measure::X => shift.x,
+                    Measure::Y => shift.y,
+                    _ => 0.0,
+                };
+                for share in &shares {
+                    let own = share.version.numbers[index];
+                    let scales = share.scale.zip(scale.as_ref());
+                    *number += share.weight * scales.map_or(own, |(from, to)| rescaled(own, measure, from, to));
+                }
+                index += 1;
+            });
+        }
+
+        let others = || shares.iter().filter(|share| share.version.shape.inks() != shape.inks());
+        let other = others().max_by(|a, b| a.weight.total_cmp(&b.weight));
+        Some(FrameShape {
+            id: self.id,
+            group: self.group,
+            other_inks: other.map(|other| (other.version.shape.clone(), others().map(|share| share.weight).sum())),
+            shape,
+            opacity,
+            clip: scale.map(|scale| scale.clip),
+        })
+    }
+
+    /// Returns how far a travelling shape must be moved. The mean of its positions would cut the corners of its route.
+    fn shift(&self, weights: &[f64], shares: &[Share]) -> Option<Point> {
+        let first = self
+            .versions
+            .iter()
+            .flatten()
+            .find_map(|version| version.transit.as_ref())?;
+
+        // The drawings that lack the shape count, too, so that it starts and stops as smoothly as all else.
+        let has_started = first.is_departing || first.distance < NEAR_END * first.route.length();
+        let mut assumed = (
+            if has_started { 0.0 } else { first.distance },
+            !has_started && first.has_arrived(),
+        );
+        let (mut distance, mut under_way) = (0.0, 0.0);
+        for (version, weight) in self.versions.iter().zip(weights) {
+            let transit = version.as_ref().and_then(|version| version.transit.as_ref());
+            let (own, has_arrived) = transit.map_or(assumed, |transit| (transit.distance, transit.has_arrived()));
+            distance += weight * own;
+            under_way += if has_arrived { 0.0 } else { *weight };
+            if let Some(length) = transit.map(|transit| transit.route.length()) {
+                assumed = if own > (1.0 - NEAR_END) * length {
+                    (length, true)
+                } else {
+                    (own, false)
+                };
+            }
+        }
+
+        // A shape that has arrived moves with the layout, and not along its route.
+        let strength = (SHIFT_GAIN * under_way).min(1.0);
+        let mut shift = Point::default();
+        for share in shares {
+            if let Some(transit) = &share.version.transit {
+                let (from, to) = (transit.route.at(transit.distance), transit.route.at(distance));
+                shift.x += strength * share.weight * (to.x - from.x);
+                shift.y += strength * share.weight * (to.y - from.y);
+            }
+        }
+        Some(shift)
+    }
+}
+
+/// Returns the opacity of a shape whose drawings have the weight `presence` together.
+fn opacity(shape: &Shape, presence: f64) -> f64 {
+    match shape {
+        // A text is gone before its successor appears. The inverse of the smoothstep makes each half an even fade.
+        Shape::Text(_) if presence < 1.0 - 1e-9 => 2.0 * ((2.0 * presence - 1.0).asin() / 3.0).sin(),
+        _ => (FADE_GAIN * presence).min(1.0),
+    }
+}

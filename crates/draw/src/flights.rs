@@ -1,0 +1,253 @@
+//! Says how far each travelling tile has come in a drawing. A view gives only the route, because the event behind it
+//! takes milliseconds, and the eye needs about a second.
+//!
+//! A tile moves only while the run does, so a pause stops it where it is.
+
+use crate::{Placement, Point, RecordLook, Route, Shape, Tile, TileId, Transit, Travel};
+use std::cmp::Reverse;
+use std::mem::take;
+use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
+
+/// The time in which a tile covers a distance as long as the picture is wide, in milliseconds on the screen.
+const CROSSING_MS: f64 = 1_400.0;
+/// The shortest time for a flight. The longest is [`Flights::LONGEST_MS`].
+const SHORTEST_MS: f64 = 600.0;
+
+/// How a drawing's tiles get from where the drawing before had them.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum TileMotion {
+    /// They travel for this many milliseconds on the screen. With 0 the run stands still, so a new flight ends at once.
+    Travel(f64),
+    /// They finish their routes, because the run has come to rest.
+    Finish,
+    /// They appear at their destinations, because the run has jumped.
+    Appear,
+}
+
+#[derive(Debug, Clone)]
+struct Flight {
+    tile: Tile,
+    /// The points of the route, without the tile's destination.
+    way: Vec<Point>,
+    /// The distance from the start of the route; `None` once the tile has arrived.
+    distance: Option<f64>,
+    /// The speed, in pixels per millisecond.
+    speed: f64,
+    /// Whether the tile is hidden until another one has arrived.
+    is_waiting: bool,
+    /// Whether the drawing no longer has the tile. It finishes its route, and is then removed.
+    is_leaving: bool,
+    is_new: bool,
+}
+
+/// The travelling tiles of one picture, kept from one drawing to the next.
+#[derive(Debug, Clone, Default)]
+pub struct Flights {
+    all: Vec<Flight>,
+}
+
+impl Flights {
+    /// The longest time for a flight, in milliseconds on the screen.
+    pub const LONGEST_MS: f64 = 1_000.0;
+
+    /// Moves on to the next drawing, which is `width` pixels wide. It has these travelling `tiles`, and draws the records
+    /// `at_rest` in their strips.
+    pub fn follow(&mut self, width: f64, tiles: &[Tile], at_rest: &[TileId], motion: TileMotion) {
+        let mut before = take(&mut self.all);
+        let travels = matches!(motion, TileMotion::Travel(ms) if ms > 0.0);
+        match motion {
+            TileMotion::Travel(ms) => {
+                for index in 0..before.len() {
+                    let is_waiting = before[index].is_waiting && is_held_back(&before[index].tile, &before);
+                    before[index].is_waiting = is_waiting;
+                    before[index].advance(ms);
+                }
+            }
+            TileMotion::Finish => before.iter_mut().for_each(Flight::finish),
+            TileMotion::Appear => before.clear(),
+        }
+
+        let mut tiles = Vec::from_iter(tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))));
+        // A new tile may have to wait for another new one, which has set off earlier.
+        sort_by_key(&mut tiles, |(_, travel)| {
+            (travel.after.is_some(), Reverse(travel.age_ms as u64))
+        });
+        for (tile, travel) in tiles {
+            let position = before.iter().position(|flight| flight.tile.id == tile.id);
+            let flight = match position.map(|position| before.swap_remove(position)) {
+                Some(flight) => flight.continued(tile, travel, width, travels),
+                None => {
+                    let mut flight = Flight::new(tile, travel, width);
+                    flight.is_waiting = is_held_back(tile, &before) || is_held_back(tile, &self.all);
+                    flight.advance(travel.age_ms);
+                    if !travels {
+                        flight.finish();
+                    }
+                    flight.is_new &= motion != TileMotion::Appear && travel.age_ms < SHORTEST_MS;
+                    flight
+                }
+            };
+            self.all.push(flight);
+        }
+
+        before.retain(|flight| flight.distance.is_some() && !at_rest.contains(&flight.tile.id));
+        before.iter_mut().for_each(|flight| flight.is_leaving = true);
+        self.all.append(&mut before);
+        // Named tiles are drawn on top.
+        sort_by_key(&mut self.all, |flight| {
+            (flight.tile.is_named(), flight.tile.look != RecordLook::Typed)
+        });
+    }
+
+    /// Whether the tile `id` has yet to arrive.
+    pub fn is_under_way(&self, id: TileId) -> bool {
+        self.all
+            .iter()
+            .any(|flight| flight.tile.id == id && flight.distance.is_some())
+    }
+
+    /// Draws the tiles where they are now, within `width`. Returns the records, and then their names.
+    pub fn shapes(&self, width: f64) -> [Vec<Shape>; 2] {
+        let (mut records, mut names) = (Vec::new(), Vec::new());
+        for flight in self.all.iter().filter(|flight| flight.is_visible()) {
+            let route = Rc::new(flight.route());
+            let transit = Transit {
+                distance: flight.distance.unwrap_or(route.length()),
+                is_departing: flight.is_new,
+                route,
+            };
+            let mut tile = flight.tile.moved_to(transit.route.at(transit.distance), width);
+            // A record gets its offset, and can be read, only once it has arrived.
+            if flight.distance.is_some() {
+                tile.offset = None;
+                tile.look = if tile.look == RecordLook::Read {
+                    RecordLook::Plain
+                } else {
+                    tile.look
+                };
+            }
+            let group = |shapes| Shape::group(tile.id, Placement::Route(transit.clone()), shapes);
+            records.push(group(tile.shapes()));
+            names.extend(tile.callout.is_some().then(|| group(tile.name_shapes())));
+        }
+        [records, names]
+    }
+}
+
+/// Whether the tile that `tile` must follow is among `flights`, and still on its way.
+fn is_held_back(tile: &Tile, flights: &[Flight]) -> bool {
+    let Some(first) = tile.travel.as_ref().and_then(|travel| travel.after) else {
+        return false;
+    };
+    // After a redrive, it is the record's second tile that is on its way to the log.
+    let second = TileId {
+        instance: first.instance | TileId::REPEATED,
+        ..first
+    };
+    let is_awaited = |flight: &Flight| [first, second].contains(&flight.tile.id) && flight.distance.is_some();
+    flights.iter().any(is_awaited)
+}
+
+impl Flight {
+    fn new(tile: &Tile, travel: &Travel, width: f64) -> Self {
+        let mut flight = Self {
+            tile: tile.clone(),
+            way: travel.route.clone(),
+            distance: None,
+            speed: 0.0,
+            is_waiting: false,
+            is_leaving: false,
+            is_new: true,
+        };
+        flight.set_off(0.0, width);
+        flight
+    }
+
+    /// Takes over the tile of a new drawing. If its route has grown, it flies on along the new points.
+    fn continued(mut self, tile: &Tile, travel: &Travel, width: f64, travels: bool) -> Self {
+        let distance = self.distance.unwrap_or_else(|| self.route().length());
+        let last = std::mem::replace(&mut self.tile, tile.clone());
+        (self.is_leaving, self.is_new) = (false, false);
+
+        let passed = last.travel.as_ref().map_or(0, Travel::passed);
+        if travel.passed() <= passed {
+            // The layout may have changed since the tile set off.
+            let ahead = self.way.iter_mut().rev().zip(travel.route.iter().rev());
+            ahead.for_each(|(point, now)| *point = *now);
+            return self;
+        }
+        self.way.push(last.rect.centre());
+        self.way.extend(&travel.route[passed..]);
+        self.set_off(distance, width);
+        if !travels {
+            self.finish();
+        }
+        self
+    }
+
+    fn route(&self) -> Route {
+        Route::new(self.way.iter().copied().chain([self.tile.rect.centre()]))
+    }
+
+    /// Starts a flight from `distance` to the end of the route.
+    fn set_off(&mut self, distance: f64, width: f64) {
+        let rest = self.route().length() - distance;
+        self.distance = (rest > 0.0).then_some(distance);
+        self.speed = rest / (CROSSING_MS * rest / width).clamp(SHORTEST_MS, Flights::LONGEST_MS);
+    }
+
+    fn advance(&mut self, ms: f64) {
+        if !self.is_waiting {
+            let distance = self.distance.map(|distance| distance + self.speed * ms);
+            self.distance = distance.filter(|distance| *distance < self.route().length() - 0.5);
+        }
+    }
+
+    fn finish(&mut self) {
+        (self.distance, self.is_waiting) = (None, false);
+    }
+
+    fn is_visible(&self) -> bool {
+        let is_gone = (self.tile.merges || self.is_leaving) && self.distance.is_none();
+        !self.is_waiting && !is_gone
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{KeyMark, Rect};
+
+    fn tile(instance: u16) -> Tile {
+        let id = TileId {
+            instance,
+            ..TileId::default()
+        };
+        Tile::new(id, KeyMark::blank(), Rect::new(300.0, 0.0, 10.0, 10.0)).along([Point::new(0.0, 5.0)])
+    }
+
+    #[test]
+    fn a_copy_waits_for_its_record_even_if_it_is_listed_first() {
+        let (record, mut copy) = (tile(0), tile(1));
+        copy.travel.as_mut().unwrap().after = Some(record.id);
+        let tiles = [copy, record];
+        let mut flights = Flights::default();
+        let counts = [100.0, 100.0, Flights::LONGEST_MS, 100.0].map(|ms| {
+            flights.follow(400.0, &tiles, &[], TileMotion::Travel(ms));
+            flights.shapes(400.0)[0].len()
+        });
+        assert_eq!((counts[1], counts[3]), (1, 2));
+    }
+
+    #[test]
+    fn a_tile_stands_still_while_the_run_does() {
+        let mut flights = Flights::default();
+        let [start, under_way, paused] = [100.0, 300.0, 0.0].map(|ms| {
+            flights.follow(400.0, &[tile(0)], &[], TileMotion::Travel(ms));
+            flights.shapes(400.0)
+        });
+        assert_ne!(start, under_way);
+        assert_eq!(under_way, paused);
+    }
+}

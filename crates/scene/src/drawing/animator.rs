@@ -1,0 +1,117 @@
+//! Draws a view at the moments that the page asks for, and blends those drawings into frames.
+
+use super::{Drawing, DrawingRequest, ViewState};
+use crate::views::DrawnView;
+use partitura_draw::{Animation, Flights, FrameShape, Layer, Placement, Shape, TileMotion, Transition};
+use partitura_lesson::ViewId;
+use partitura_run::playback::Playback;
+
+/// The recent drawings of one picture. All times are display times, in microseconds.
+#[derive(Debug, Clone, Default)]
+pub struct Animator {
+    state: ViewState,
+    flights: Flights,
+    animation: Animation,
+    last: Option<LastDrawing>,
+    /// Whether the reader has asked for reduced motion. A frame is then just the last drawing, without travellers.
+    pub is_motion_reduced: bool,
+}
+
+/// What the last drawing showed.
+#[derive(Debug, Clone, Copy)]
+struct LastDrawing {
+    view: ViewId,
+    run_number: u64,
+    jumps: u64,
+    now_us: u64,
+    is_playing: bool,
+}
+
+impl Animator {
+    /// Draws `view` for the display time `at_us`. `playback` has the run of the request.
+    pub fn draw(&mut self, at_us: u64, view: &DrawnView, playback: &Playback, mut request: DrawingRequest) -> Drawing {
+        let now = LastDrawing {
+            view: view.id,
+            run_number: playback.run_number(),
+            jumps: playback.jumps(),
+            now_us: request.run.now(),
+            is_playing: playback.is_playing(),
+        };
+        let mut transition = self
+            .last
+            .replace(now)
+            .map_or(Transition::Jump, |last| last.transition_to(now));
+        if transition != Transition::Step {
+            self.state = ViewState::default();
+        }
+
+        request.style.is_at_rest |= self.is_motion_reduced;
+        let drawing = view.draw(request, &mut self.state);
+        let motion = match self.state.step_ms {
+            None => TileMotion::Appear,
+            Some(_) if request.style.is_at_rest => TileMotion::Finish,
+            Some(ms) => TileMotion::Travel(ms),
+        };
+        if motion == TileMotion::Appear && transition == Transition::Step {
+            transition = Transition::Jump;
+        }
+        self.flights
+            .follow(drawing.size.0, &drawing.tiles, &drawing.at_rest, motion);
+
+        let mut layers = drawing.with_tiles(self.flights.shapes(drawing.size.0));
+        layers.push(Layer {
+            id: "hints".to_owned(),
+            shapes: drawing.hints.clone(),
+        });
+        if self.is_motion_reduced {
+            self.animation = Animation::default();
+            layers
+                .iter_mut()
+                .for_each(|layer| layer.shapes.retain(|shape| !is_under_way(shape)));
+        }
+        self.animation.add(at_us, drawing.size.0, &layers, transition);
+        drawing
+    }
+
+    /// Returns the frame at `at_us`, from back to front.
+    pub fn frame(&self, at_us: u64) -> Vec<FrameShape> {
+        self.animation.frame(at_us)
+    }
+
+    /// Whether the frames from `at_us` on are all the same, until the next drawing.
+    pub fn is_at_rest(&self, at_us: u64) -> bool {
+        self.animation.is_at_rest(at_us)
+    }
+
+    /// Whether a tile of the last drawing has yet to arrive.
+    #[cfg(test)]
+    pub(crate) fn is_under_way(&self, tile: &partitura_draw::Tile) -> bool {
+        self.flights.is_under_way(tile.id)
+    }
+}
+
+impl LastDrawing {
+    fn transition_to(self, next: Self) -> Transition {
+        // An answer restarts the run, and comes back to the same moment.
+        let has_jumped = (self.run_number, self.jumps) != (next.run_number, next.jumps);
+        let is_same_moment = next
+            .now_us
+            .checked_sub(self.now_us)
+            .is_some_and(|us| us <= partitura_lesson::ANSWER_DELAY_US);
+        let has_stepped = !self.is_playing && !next.is_playing && self.now_us != next.now_us;
+        if self.view != next.view {
+            Transition::OtherView
+        } else if has_jumped && !(is_same_moment && (next.is_playing || self.run_number == next.run_number))
+            || has_stepped
+        {
+            Transition::Jump
+        } else {
+            Transition::Step
+        }
+    }
+}
+
+fn is_under_way(shape: &Shape) -> bool {
+    let Shape::Group(group) = shape else { return false };
+    matches!(&group.placement, Placement::Route(transit) if !transit.has_arrived())
+}

@@ -1,0 +1,132 @@
+//! A test helper that plays and draws a run as the page's frame loop does.
+
+use super::tests::with_request;
+use super::{Animator, Drawing};
+use crate::choices::Choices;
+use crate::playing::{open, open_step};
+use crate::views::DrawnView;
+use partitura_draw::FrameShape;
+use partitura_engine::base::Micros;
+use partitura_lesson::{Scenario, Speed, ViewId};
+use partitura_run::Side;
+use partitura_run::guess::GivenAnswer;
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+use partitura_run::redraw::{DuePart, RedrawSchedule, TICK_US, Timestep, play_steps};
+
+/// A playback on a screen. Its clock is the display time, in microseconds.
+pub(crate) struct Film {
+    pub(crate) playback: Playback,
+    pub(crate) animator: Animator,
+    /// The last drawing.
+    pub(crate) drawing: Drawing,
+    pub(crate) now_us: u64,
+    size: (f64, f64),
+    /// The view that is drawn instead of the one of the lesson or the stage.
+    view: Option<ViewId>,
+    timestep: Timestep,
+    schedule: RedrawSchedule,
+}
+
+impl Film {
+    pub(crate) fn new(playback: Playback, size: (f64, f64)) -> Self {
+        let mut film = Self {
+            playback,
+            animator: Animator::default(),
+            drawing: Drawing::default(),
+            now_us: 0,
+            size,
+            view: None,
+            timestep: Timestep::default(),
+            schedule: RedrawSchedule::default(),
+        };
+        film.draw(0);
+        film.wait(TICK_US);
+        film
+    }
+
+    /// Opens a step of a lesson, counted from 1, at the start of its clip.
+    pub(crate) fn of_step(lesson: &str, step: usize, size: (f64, f64)) -> Self {
+        let at_us = Scenario::built_in(lesson).unwrap().steps[step - 1].at_us;
+        Self::new(open_step(lesson, step, at_us), size)
+    }
+
+    /// Opens the free mode on the stage, and plays it in real time.
+    pub(crate) fn of_stage(size: (f64, f64)) -> Self {
+        let mut playback = open("empty-cluster;rate=20;processing.ms=8", 8_000_000);
+        playback.enter_stage();
+        let mut film = Self::new(playback, size);
+        film.press(Intent::Speed(Speed::Permille(1_000)));
+        film.press(Intent::TogglePlay);
+        film
+    }
+
+    pub(crate) fn of_view(mut self, view: ViewId) -> Self {
+        self.view = Some(view);
+        self.draw(self.now_us);
+        self
+    }
+
+    fn draw(&mut self, at_us: u64) {
+        let playback = &self.playback;
+        let usual = if playback.mode().is_stage() {
+            playback.stage_view()
+        } else {
+            playback.step_view()
+        };
+        if let Some(view) = DrawnView::of(self.view.unwrap_or(usual)).filter(|_| !playback.is_seeking()) {
+            let draw = |request: super::DrawingRequest| self.animator.draw(at_us, view, playback, request);
+            self.drawing = with_request(playback, self.size, &Choices::default(), draw);
+        }
+    }
+
+    pub(crate) fn press(&mut self, intent: Intent) {
+        self.playback.execute(intent);
+        self.draw(self.now_us);
+    }
+
+    /// Starts the open step's clip, as a reader does who skips its question.
+    pub(crate) fn start_clip(&mut self) {
+        self.press(if self.playback.is_asking() {
+            Intent::Answer(GivenAnswer::Pass)
+        } else {
+            Intent::PlayClip
+        });
+    }
+
+    /// Lets the next frame come after `us`.
+    pub(crate) fn wait(&mut self, us: u64) {
+        self.now_us += us;
+        let steps = self.timestep.due(self.now_us);
+        let Some(&last_us) = steps.last() else { return };
+        let motion = play_steps(&mut self.playback, &steps, |playback, step_us| {
+            playback.frame(step_us, || true)
+        });
+        let due = self.schedule.next(motion, last_us);
+        if due.contains(&DuePart::All) || due.contains(&DuePart::Picture(Side::Left)) {
+            self.draw(last_us);
+        }
+    }
+
+    pub(crate) fn frame(&self) -> Vec<FrameShape> {
+        self.animator.frame(self.now_us)
+    }
+
+    /// Plays the open clip, and calls `look` after each drawing.
+    pub(crate) fn play_clip(&mut self, mut look: impl FnMut(&Self)) {
+        self.start_clip();
+        while self.playback.is_playing() {
+            self.wait(TICK_US);
+            look(self);
+        }
+    }
+
+    /// Plays at the chosen speed until the virtual time `until_us`, and calls `look` after each drawing.
+    pub(crate) fn play_until(&mut self, until_us: Micros, mut look: impl FnMut(&Self)) {
+        self.press(Intent::TogglePlay);
+        while self.playback.run().now() < until_us && self.playback.is_playing() {
+            self.wait(TICK_US);
+            look(self);
+        }
+    }
+}

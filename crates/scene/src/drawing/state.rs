@@ -1,0 +1,93 @@
+//! What a view remembers from one drawing to the next, so that a fluctuation in the run does not shake the picture.
+//!
+//! **Invariant:** the state changes only while the run moves. So a paused run is drawn as it was while it played.
+
+use partitura_draw::{TagPositions, id_of};
+use partitura_engine::base::Micros;
+use std::collections::BTreeMap;
+use std::hash::Hash;
+
+/// The most time on the screen between two drawings that is not a jump, in milliseconds.
+const MAX_STEP_MS: f64 = 1_500.0;
+
+/// The values that one picture keeps. A *part* is any value that identifies something in all drawings.
+#[derive(Debug, Clone, Default)]
+pub struct ViewState {
+    /// The values by part and name, each with whether the current drawing has used it.
+    values: BTreeMap<(u64, &'static str), (f64, bool)>,
+    /// The virtual time and the speed of the last drawing.
+    last: Option<(Micros, f64)>,
+    /// The time on the screen for which the run has moved since the drawing before, in milliseconds. `None` after a jump.
+    pub(super) step_ms: Option<f64>,
+    /// The sum of all steps.
+    played_ms: f64,
+    /// Where the labels of the last drawing were.
+    pub(super) tags: TagPositions,
+}
+
+impl ViewState {
+    /// Begins a drawing of the virtual time `now_us`. `speed` is virtual time per unit of time on the screen. Returns
+    /// whether the run has gone on from the last drawing at the same speed.
+    pub(super) fn begin(&mut self, now_us: Micros, speed: f64) -> bool {
+        let last = self.last.replace((now_us, speed));
+        // If the speed has changed, most of the virtual time has passed at the higher one.
+        let step_ms = |(last_us, last_speed): (Micros, f64)| {
+            Some(now_us.checked_sub(last_us)? as f64 / 1e3 / speed.max(last_speed))
+        };
+        let step_ms = last.and_then(step_ms).filter(|ms| *ms <= MAX_STEP_MS);
+        if step_ms.is_none() {
+            self.values.clear();
+            self.tags.clear();
+        }
+        self.step_ms = step_ms;
+        self.played_ms += step_ms.unwrap_or(0.0);
+        step_ms.is_some() && last.is_some_and(|(_, last_speed)| last_speed == speed)
+    }
+
+    /// Ends a drawing, and drops the values that it did not use.
+    pub(super) fn end(&mut self) {
+        self.values.retain(|_, (_, is_used)| std::mem::take(is_used));
+    }
+
+    /// Returns a value of `part`, which is `first` if the last drawing did not have it.
+    pub(super) fn value(&mut self, part: u64, name: &'static str, first: f64) -> &mut f64 {
+        let (value, is_used) = self.values.entry((part, name)).or_insert((first, true));
+        *is_used = true;
+        value
+    }
+
+    /// Whether the current drawing has used a value already.
+    pub(super) fn has_used(&self, part: u64, name: &'static str) -> bool {
+        self.values.get(&(part, name)).is_some_and(|(_, is_used)| *is_used)
+    }
+
+    /// Returns the virtual time of the last drawing in which a condition of `part` did not hold, or else of the first.
+    pub(crate) fn holds_since(&mut self, part: impl Hash, holds: bool) -> Micros {
+        let now_us = self.last.map_or(0, |(now_us, _)| now_us) as f64;
+        let since_us = self.value(id_of(part), "holds since", now_us);
+        if !holds {
+            *since_us = now_us;
+        }
+        *since_us as Micros
+    }
+
+    /// Returns whether a condition of `part` holds, or has held within the last `ms` milliseconds on the screen.
+    pub(crate) fn has_held(&mut self, part: impl Hash, holds: bool, ms: f64) -> bool {
+        let played_ms = self.played_ms;
+        let held_ms = self.value(id_of(part), "held", f64::NEG_INFINITY);
+        if holds {
+            *held_ms = played_ms;
+        }
+        played_ms < *held_ms + ms
+    }
+
+    /// Applies hysteresis to a measurement: returns the value kept for `part`, unless `value` differs from it by more
+    /// than 7 % and by more than `min_change`. A change to or from 0 always passes.
+    pub(crate) fn settle(&mut self, part: impl Hash, value: f64, min_change: f64) -> f64 {
+        let kept = self.value(id_of(part), "settled", value);
+        if value == 0.0 || *kept == 0.0 || (*kept - value).abs() > min_change.max(0.07 * value) {
+            *kept = value;
+        }
+        *kept
+    }
+}

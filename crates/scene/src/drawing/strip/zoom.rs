@@ -1,0 +1,106 @@
+//! Chooses the pitch of strips. It is as large as it can be while the backlog fits and the strip scrolls slowly.
+//!
+//! A log begins with cells of the full size, and zooms out once they fill its strip. A clip has one pitch for all that it
+//! will show. A run that plays freely zooms when it must.
+
+use super::StripContent;
+use crate::drawing::Sheet;
+use partitura_draw::{Pitch, id_of};
+use partitura_run::forecast::LogLoad;
+use std::hash::Hash;
+
+/// The highest speed at which a strip scrolls, in pixels per second on the screen.
+const MAX_SCROLL: f64 = 200.0;
+/// In a lesson, a backlog of up to this many records is no reason to give up the names on the cells.
+const SHORT_BACKLOG: u64 = 8;
+/// The shares of those limits that a zoom aims at, so that the next one is not needed soon.
+const SCROLL_HEADROOM: f64 = 0.75;
+const BACKLOG_HEADROOM: f64 = 0.55;
+const FORECAST_HEADROOM: f64 = 0.92;
+/// A strip zooms in once it could have been this much larger for this long, in milliseconds on the screen.
+const ZOOM_IN_FACTOR: f64 = 2.0;
+const ZOOM_IN_AFTER_MS: f64 = 3_000.0;
+/// The time on the screen in which a zoom halves or doubles the pitch, in milliseconds.
+const HALVING_MS: f64 = 350.0;
+/// The pitch of a strip that is not zoomed out, whatever the size of its cells.
+const FULL: f64 = f64::INFINITY;
+
+impl Sheet<'_> {
+    /// Returns the pitch that the strips of `part` share. `cells` is their pitch unless they zoom out. `forecast` is the
+    /// most that one of their logs will have to show in the open clip.
+    pub(crate) fn zoom(
+        &mut self,
+        part: impl Hash,
+        cells: Pitch,
+        contents: &[StripContent],
+        forecast: Option<LogLoad>,
+    ) -> Pitch {
+        let record = self.zoomed(id_of(part), cells, contents, forecast).min(cells.cell);
+        Pitch { record, ..cells }
+    }
+
+    fn zoomed(&mut self, part: u64, cells: Pitch, contents: &[StripContent], forecast: Option<LogLoad>) -> f64 {
+        if self.state.has_used(part, "pitch") {
+            return *self.state.value(part, "pitch", FULL);
+        }
+        let goal = self.goal(part, cells, contents, forecast);
+        let all_fit = contents
+            .iter()
+            .all(|log| cells.fits(log.offsets.end.saturating_sub(log.offsets.start)));
+        let step_ms = self
+            .state
+            .step_ms
+            .filter(|_| !self.style.is_at_rest)
+            .unwrap_or(f64::INFINITY);
+        let pitch = self.state.value(part, "pitch", if all_fit { FULL } else { goal });
+        if *pitch == FULL && all_fit {
+            return FULL;
+        }
+
+        let (now, factor) = (pitch.min(cells.cell), (step_ms / HALVING_MS).exp2());
+        let next = goal.min(now * factor).max(now / factor);
+        *pitch = if next >= cells.cell { FULL } else { next };
+        *pitch
+    }
+
+    /// Returns the pitch that a zoom leads to.
+    fn goal(&mut self, part: u64, cells: Pitch, contents: &[StripContent], forecast: Option<LogLoad>) -> f64 {
+        let short = if self.style.is_simplified { SHORT_BACKLOG } else { 0 };
+        let for_backlog = |records: u64| {
+            if records > short {
+                cells.room / records as f64
+            } else {
+                FULL
+            }
+        };
+        let backlog = |log: &StripContent| {
+            log.offsets
+                .end
+                .saturating_sub(log.cursor.unwrap_or(u64::MAX).max(log.offsets.start))
+        };
+        let fitting = for_backlog(contents.iter().map(backlog).max().unwrap_or(0));
+        let per_s = contents.iter().map(|log| log.per_s).fold(0.0, f64::max) * self.speed;
+        let slow = if forecast.is_some() { FULL } else { MAX_SCROLL / per_s };
+
+        let planned = forecast.map_or(FULL, |load| {
+            FORECAST_HEADROOM * for_backlog(load.backlog).min(MAX_SCROLL / load.per_s)
+        });
+        let wanted = (SCROLL_HEADROOM * slow).min(BACKLOG_HEADROOM * fitting).min(planned);
+        let fits = |pitch: f64| pitch.min(cells.cell) <= fitting.min(slow);
+        let first = if fits(planned) { planned } else { wanted };
+        let has_new_plan = std::mem::replace(self.state.value(part, "planned", planned), planned) != planned;
+        let goal = *self.state.value(part, "goal", first);
+        let has_space = forecast.is_none() && wanted >= (ZOOM_IN_FACTOR * goal).min(cells.cell);
+        let has_had_space = !self.state.has_held((part, "is tight"), !has_space, ZOOM_IN_AFTER_MS);
+
+        let goal = if has_new_plan && forecast.is_some() {
+            first
+        } else if !fits(goal) || has_had_space {
+            wanted
+        } else {
+            goal
+        };
+        *self.state.value(part, "goal", goal) = goal;
+        goal
+    }
+}
