@@ -15,6 +15,8 @@ pub(crate) mod film;
 mod hotspot;
 mod legend;
 mod marks;
+#[cfg(test)]
+mod motion_rules;
 mod sheet;
 mod state;
 mod strip;

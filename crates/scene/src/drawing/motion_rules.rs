@@ -1,0 +1,313 @@
+//! The rules that the frames of the story and the stage keep, on a phone and on a projector.
+
+use super::film::Film;
+use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
+use partitura_draw::{FrameShape, Ink, Outline, Point, Rect, Segment, Shape};
+use partitura_lesson::{STORY, Scenario};
+use partitura_run::intent::Intent;
+use partitura_run::preset::Preset;
+use std::collections::BTreeMap;
+
+const SIZES: [(f64, f64); 2] = [PHONE_SIZE, PROJECTOR_SIZE];
+const SECOND_US: u64 = 1_000_000;
+/// The most that a shape may move in a frame, as a share of the picture's width, and that its opacity may change.
+const MAX_MOVE: f64 = 0.04;
+const MAX_FADE: f64 = 0.1;
+/// The highest mean speed of a strip, in pixels per second.
+const MAX_SCROLL: f64 = 200.0;
+
+/// Shows the next frame of a screen with `hz` frames a second.
+fn next_frame(film: &mut Film, hz: u64) -> Vec<FrameShape> {
+    let number = (film.now_us * hz).div_ceil(SECOND_US) + 1;
+    film.wait(number * SECOND_US / hz - film.now_us);
+    film.frame()
+}
+
+/// Returns some points on a shape.
+fn points(shape: &Shape) -> Vec<Point> {
+    match shape {
+        Shape::Painted(Outline::Rect(rect, _), _) => {
+            vec![Point::new(rect.x, rect.y), Point::new(rect.right(), rect.bottom())]
+        }
+        Shape::Painted(Outline::Circle(centre, _), _) => vec![*centre],
+        Shape::Painted(Outline::Path(path), _) => path.start().into_iter().chain(path.end()).collect(),
+        Shape::Text(label) => vec![label.at],
+        Shape::Group(_) => unreachable!("a frame has no groups"),
+    }
+}
+
+/// Whether the shape is the stripes of a band, which get more and fewer outside its visible part.
+fn is_band(one: &FrameShape) -> bool {
+    let is_box = |segment| matches!(segment, &Segment::Box(_, 0.0));
+    one.clip.is_some()
+        && matches!(&*one.shape, Shape::Painted(Outline::Path(path), _) if path.segments().iter().all(is_box))
+}
+
+fn is_visible(one: &FrameShape) -> bool {
+    let is_inside = |clip: Rect| {
+        points(&one.shape)
+            .iter()
+            .all(|point| (clip.x..=clip.right()).contains(&point.x))
+    };
+    one.clip.is_none_or(is_inside) && !is_band(one)
+}
+
+/// Returns the bounds of a shape that is the box of a cell.
+fn cell(one: &FrameShape) -> Option<Rect> {
+    match &*one.shape {
+        Shape::Painted(Outline::Rect(rect, _), paint) if matches!(paint.fill, Some(Ink::Key(_))) => {
+            one.clip.map(|_| *rect)
+        }
+        _ => None,
+    }
+}
+
+/// Checks the frames of one clip or action against the rules.
+#[derive(Default)]
+struct Judge {
+    before: BTreeMap<u64, FrameShape>,
+    /// How far each strip has scrolled in all, by its y.
+    scrolled: BTreeMap<i32, f64>,
+    frames: u32,
+    faults: Vec<String>,
+}
+
+impl Judge {
+    fn look(&mut self, film: &Film, frame: Vec<FrameShape>) {
+        let width = film.drawing.size.0;
+        let mut faults = Vec::new();
+        let now: BTreeMap<u64, FrameShape> = frame.iter().map(|one| (one.id, one.clone())).collect();
+        let mut scrolled = BTreeMap::new();
+        for one in self
+            .before
+            .values()
+            .chain(&frame)
+            .filter(|one| self.frames > 0 && is_visible(one))
+        {
+            let [before, after] = [&self.before, &now].map(|all| all.get(&one.id));
+            let [from, to] = [before, after].map(|one| one.map_or(0.0, |one| one.opacity));
+            if (to - from).abs() > MAX_FADE {
+                faults.push(format!("fades from {from:.2} to {to:.2}: {:?}", one.shape));
+            }
+            let Some((before, after)) = before.zip(after) else {
+                continue;
+            };
+            let moves = points(&before.shape).into_iter().zip(points(&after.shape));
+            let moved = moves.map(|(from, to)| from.distance(to)).fold(0.0, f64::max);
+            if moved > MAX_MOVE * width {
+                faults.push(format!("moves {moved:.0} px: {:?}", one.shape));
+            }
+
+            // While the layout moves a strip or zooms, its cells can go either way.
+            let is_in_place = before
+                .clip
+                .zip(after.clip)
+                .is_some_and(|(from, to)| (from.x - to.x).abs() < 1e-6);
+            if let Some((from, to)) = cell(before)
+                .zip(cell(after))
+                .filter(|(from, to)| is_in_place && (from.w - to.w).abs() < 1e-6)
+            {
+                scrolled.insert(to.centre().y as i32, from.x - to.x);
+                faults.extend((to.x > from.x + 1e-6).then(|| format!("a cell moves right: {to:?}")));
+            }
+        }
+        scrolled
+            .into_iter()
+            .for_each(|(y, pixels)| *self.scrolled.entry(y).or_default() += pixels);
+        faults.extend(uneven_cells(&frame));
+
+        let at_us = film.playback.run().now();
+        self.faults.extend(
+            faults
+                .into_iter()
+                .take(1)
+                .map(|fault| format!("at {at_us} µs: {fault}")),
+        );
+        (self.before, self.frames) = (now, self.frames + 1);
+    }
+
+    fn finish(mut self, name: &str) -> Option<String> {
+        let speed = 60.0 * self.scrolled.values().copied().fold(0.0, f64::max) / f64::from(self.frames);
+        self.faults
+            .extend((speed > MAX_SCROLL).then(|| format!("a strip scrolls at {speed:.0} px/s")));
+        let first = self.faults.first()?;
+        Some(format!("{name}: {} faults, first {first}", self.faults.len()))
+    }
+}
+
+/// Describes a strip whose cells are not a whole number of pitches apart.
+fn uneven_cells(frame: &[FrameShape]) -> Option<String> {
+    let mut strips: BTreeMap<String, Vec<Rect>> = BTreeMap::new();
+    for one in frame.iter().filter(|one| is_visible(one)) {
+        strips.entry(format!("{:?}", one.clip)).or_default().extend(cell(one));
+    }
+    strips.into_values().find_map(|mut cells| {
+        cells.sort_by(|a, b| a.centre().x.total_cmp(&b.centre().x));
+        let gaps = Vec::from_iter(cells.windows(2).map(|pair| pair[1].centre().x - pair[0].centre().x));
+        let pitch = gaps.iter().copied().filter(|gap| *gap > 1.0).reduce(f64::min)?;
+        let is_even = |gap: &f64| (gap - (gap / pitch).round() * pitch).abs() <= 0.5;
+        (!gaps.iter().all(is_even)).then(|| format!("cells are {gaps:.1?} apart"))
+    })
+}
+
+/// Plays a step's clip at 60 frames a second, until its picture is at rest.
+fn faults_of_clip(lesson: &str, step: usize, size: (f64, f64)) -> Option<String> {
+    let mut film = Film::of_step(lesson, step, size);
+    let mut judge = Judge::default();
+    judge.look(&film, film.frame());
+    film.start_clip();
+    while film.playback.is_playing() || !film.animator.is_at_rest(film.now_us) {
+        let frame = next_frame(&mut film, 60);
+        judge.look(&film, frame);
+    }
+    judge.finish(&format!("{lesson} {step} at {size:?}"))
+}
+
+/// Plays `seconds` of a clip at `hz`, and returns the frame at each half second.
+fn half_seconds(lesson: &str, step: usize, seconds: u64, hz: u64) -> Vec<Vec<Point>> {
+    let mut film = Film::of_step(lesson, step, PHONE_SIZE);
+    film.wait(SECOND_US - film.now_us);
+    film.start_clip();
+    let mut frames = Vec::new();
+    while film.now_us < (1 + seconds) * SECOND_US {
+        let frame = next_frame(&mut film, hz);
+        if film.now_us.is_multiple_of(SECOND_US / 2) {
+            frames.push(frame.iter().flat_map(|one| points(&one.shape)).collect());
+        }
+    }
+    frames
+}
+
+fn assert_same_at_any_frame_rate(lesson: &str, step: usize, seconds: u64) {
+    let [slow, usual, fast] = [20, 60, 144].map(|hz| half_seconds(lesson, step, seconds, hz));
+    assert_eq!(usual.len() as u64, 2 * seconds);
+    for (index, frame) in usual.iter().enumerate() {
+        for other in [&slow[index], &fast[index]] {
+            let is_same = frame.len() == other.len() && frame.iter().zip(other).all(|(a, b)| a.distance(*b) <= 0.01);
+            assert!(is_same, "{lesson} {step}, after {} half seconds", index + 1);
+        }
+    }
+}
+
+fn assert_a_pause_changes_nothing(mut film: Film, name: &str) {
+    for _ in 0..12 {
+        film.wait(SECOND_US / 10);
+    }
+    if !film.playback.is_playing() || film.playback.seek().is_some() {
+        return;
+    }
+    let playing = film.drawing.clone();
+    film.press(Intent::TogglePlay);
+    assert!(
+        playing.layers == film.drawing.layers && playing.tiles == film.drawing.tiles,
+        "{name}"
+    );
+    (0..25).for_each(|_| film.wait(SECOND_US / 50));
+    assert!(film.animator.is_at_rest(film.now_us), "{name}");
+}
+
+#[test]
+fn the_frames_do_not_depend_on_the_frame_rate() {
+    assert_same_at_any_frame_rate("hot-partition", 1, 2);
+}
+
+#[test]
+fn a_pause_changes_nothing_and_all_motion_ends_within_half_a_second() {
+    for (lesson, step) in [("hot-partition", 2), ("keys-and-partitions", 3), ("broker-dies", 1)] {
+        let mut film = Film::of_step(lesson, step, PHONE_SIZE);
+        film.start_clip();
+        assert_a_pause_changes_nothing(film, lesson);
+    }
+    assert_a_pause_changes_nothing(Film::of_stage(PHONE_SIZE), "the stage");
+}
+
+#[test]
+fn a_clip_moves_smoothly() {
+    assert_eq!(faults_of_clip("hot-partition", 1, PHONE_SIZE), None);
+}
+
+#[test]
+fn the_backlog_of_a_clip_has_one_scale_and_fits() {
+    for (lesson, size) in ["hot-partition", "salting"].into_iter().zip(SIZES) {
+        let mut lengths = Vec::new();
+        Film::of_step(lesson, 2, size).play_clip(|film| {
+            let (log, lag) = (
+                film.drawing.log("lane-2"),
+                film.drawing.hotspot("lane-2").value.unwrap(),
+            );
+            let cursor = log.strip.end_offset() - lag;
+            lengths.push((lag as f64, log.strip.end() - log.strip.border(cursor)));
+        });
+        // The zoom comes first.
+        let after_zoom = Vec::from_iter(lengths.into_iter().skip(12).filter(|(lag, _)| *lag > 0.0));
+        let (first_lag, first_length) = after_zoom[0];
+        let is_in_scale = |(lag, length): &(f64, f64)| (length / lag - first_length / first_lag).abs() < 1e-6;
+        assert!(after_zoom.iter().all(is_in_scale), "{lesson}: {after_zoom:.1?}");
+        assert!(
+            after_zoom.iter().any(|(_, length)| *length > 0.2 * size.0),
+            "{lesson}: {after_zoom:.1?}"
+        );
+    }
+}
+
+#[test]
+fn a_lesson_begins_with_named_cells_and_then_zooms_out() {
+    let mut pitches = Vec::new();
+    Film::of_step("hot-partition", 1, PROJECTOR_SIZE).play_clip(|film| {
+        let [cold, hot] = ["lane-0", "lane-2"].map(|id| film.drawing.log(id));
+        assert_eq!(cold.strip.pitch, hot.strip.pitch);
+        pitches.push((hot.strip.pitch.record, hot.cells.len() > 3 && film.drawing.says("B")));
+    });
+    assert!(pitches.iter().any(|(_, has_named_cells)| *has_named_cells));
+    assert!(
+        pitches.is_sorted_by(|a, b| a.0 >= b.0) && pitches[pitches.len() - 1].0 < 0.5 * pitches[0].0,
+        "{pitches:.1?}"
+    );
+}
+
+mod sweep {
+    use super::*;
+
+    fn steps() -> impl Iterator<Item = (&'static str, usize)> {
+        STORY
+            .iter()
+            .flat_map(|id| (1..=Scenario::built_in(id).unwrap().steps.len()).map(|step| (*id, step)))
+    }
+
+    #[test]
+    fn each_clip_of_the_story_moves_smoothly() {
+        let clips = steps().flat_map(|(lesson, step)| SIZES.map(|size| (lesson, step, size)));
+        let faults = Vec::from_iter(clips.filter_map(|(lesson, step, size)| faults_of_clip(lesson, step, size)));
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+    }
+
+    #[test]
+    fn no_clip_of_the_story_depends_on_the_frame_rate_or_on_a_pause() {
+        for (lesson, step) in steps() {
+            assert_same_at_any_frame_rate(lesson, step, 3);
+            let mut film = Film::of_step(lesson, step, PROJECTOR_SIZE);
+            film.start_clip();
+            assert_a_pause_changes_nothing(film, &format!("{lesson} {step}"));
+        }
+    }
+
+    #[test]
+    fn each_action_of_the_stage_moves_smoothly() {
+        let mut faults = Vec::new();
+        for size in SIZES {
+            let mut film = Film::of_stage(size);
+            for (preset, seconds) in Preset::ALL.into_iter().zip([8, 4, 8, 13, 10, 5, 12, 3, 4]) {
+                assert!(preset.is_offered(film.playback.run()), "{preset:?}");
+                let mut judge = Judge::default();
+                judge.look(&film, film.frame());
+                film.press(Intent::Try(preset));
+                for _ in 0..60 * seconds {
+                    let frame = next_frame(&mut film, 60);
+                    judge.look(&film, frame);
+                }
+                faults.extend(judge.finish(&format!("{preset:?} at {size:?}")));
+            }
+        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+    }
+}
