@@ -20,7 +20,10 @@ const SCENES = {
 };
 const [TURNS, FRAMES] = [25, 12];
 
-/** Opens a playing page. `turn` draws some frames, and returns the thread's milliseconds in the page's work and in all. */
+const mean = (times) => times.reduce((sum, time) => sum + time) / times.length;
+const p95 = (times) => times.toSorted((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1];
+
+/** Opens a playing page. `turn` draws some frames, and returns the main thread's milliseconds for each, with painting. */
 async function play(browser, baseURL, link) {
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
@@ -35,13 +38,21 @@ async function play(browser, baseURL, link) {
   await visit(page, link);
   await frames(page, 20);
   await page.keyboard.press("Space");
-  const turn = async () => {
-    await page.evaluate(async (count) => {
-      for (let frame = 0; frame < count; frame++) await new Promise(realFrame).then(() => passTime(1000 / 60));
-    }, FRAMES);
+  const busyMs = async () => {
     const { metrics } = await devtools.send("Performance.getMetrics");
-    const ms = (part) => 1000 * metrics.find(({ name }) => name === `${part}Duration`).value;
-    return [ms("Script") + ms("RecalcStyle") + ms("Layout"), ms("Task")];
+    return 1000 * metrics.find(({ name }) => name === "TaskDuration").value;
+  };
+  const turn = async () => {
+    const times = [];
+    for (let before = await busyMs(); times.length < FRAMES; before += times.at(-1)) {
+      // The browser paints after the callbacks of its frame, and before the next task.
+      await page.evaluate(async () => {
+        await passTime(1000 / 60);
+        await new Promise((painted) => realFrame(() => realSetTimeout(painted)));
+      });
+      times.push((await busyMs()) - before);
+    }
+    return times;
   };
   return { context, turn, times: [] };
 }
@@ -53,13 +64,16 @@ export async function measureFrames(browser, earlier) {
     const builds = await Promise.all(sites.map(({ url }) => play(browser, url, link)));
     // The first three turns warm up.
     for (let turn = -3; turn < TURNS; turn++) {
-      for (const build of builds) build.times.push(await build.turn());
+      for (const build of builds) {
+        const times = await build.turn();
+        if (turn >= 0) build.times.push(...times);
+      }
     }
     console.log(name);
-    for (const [index, part] of ["script, style and layout", "all tasks"].entries()) {
-      const [now, other] = builds.map(({ times }) => (times.at(-1)[index] - times[2][index]) / TURNS / FRAMES);
+    for (const [part, summed] of Object.entries({ "on average": mean, "at the 95th percentile": p95 })) {
+      const [now, other] = builds.map(({ times }) => summed(times));
       const beside = earlier ? `; the other build: ${other.toFixed(2)}; ratio ${(now / other).toFixed(2)}` : "";
-      console.log(`  ${now.toFixed(2)} ms in ${part}${beside}`);
+      console.log(`  ${now.toFixed(2)} ms ${part}${beside}`);
     }
     await Promise.all(builds.map(({ context }) => context.close()));
   }
