@@ -29,6 +29,7 @@ pub mod journal;
 mod keyframes;
 pub mod lag;
 pub mod landmark;
+pub mod legs;
 pub mod link;
 pub mod live;
 pub mod live_change;

@@ -7,6 +7,7 @@ mod auto_pause;
 mod board;
 mod branch;
 mod control;
+mod following;
 mod lesson;
 mod live;
 mod mode;
@@ -28,6 +29,7 @@ use crate::forecast::Forecast;
 use crate::guess::Guess;
 use crate::headline::Headline;
 use crate::intent::Intent;
+use crate::legs::Legs;
 use crate::link::{Link, LinkedPage};
 use crate::outlook::Outlook;
 use crate::player::Player;
@@ -65,6 +67,7 @@ pub struct Playback {
     outlook: Option<Outlook>,
     /// Looks ahead to the end of the open clip.
     forecast: Option<Forecast>,
+    legs: Legs,
     /// The result of the last change, as the lookahead has found it.
     ahead: Option<Headline>,
     /// Why settings could not be changed, by name.
@@ -171,6 +174,7 @@ impl Playback {
             waits: Vec::new(),
             outlook: None,
             forecast: None,
+            legs: Legs::default(),
             ahead: None,
             problems: ShortMap::new(),
             run_number: 0,
@@ -268,12 +272,17 @@ impl Playback {
         }
         self.forecast_clip(&mut may_go_on);
         let now = self.now();
-        let Some(target) = self.player.frame_at(self.speed_now(), wall_us, now) else {
+        if self.player.is_playing() {
+            self.find_legs(&mut may_go_on);
+        }
+        let speed = self.legs.slowed(self.speed_now(), now);
+        let Some(target) = self.player.frame_at(speed, wall_us, now) else {
             return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);
         };
         let target = target.max(self.present_us());
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
         let target = self.next_speed_change().map_or(target, |change| change.min(target));
+        let target = self.legs.next_change(now).map_or(target, |change| change.min(target));
         let skip = self.next_skip().filter(|skip| skip.start <= target);
         self.advance_to(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
         if let Some(skip) = skip.filter(|skip| self.now() >= skip.start) {
@@ -295,6 +304,7 @@ impl Playback {
     pub fn execute(&mut self, intent: Intent) -> IntentOutcome {
         self.touched_us = None;
         self.resume_for(&intent);
+        self.legs.forget_future(self.now());
         if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
             self.seek = None;
         }
@@ -442,6 +452,7 @@ impl Playback {
     fn restart(&mut self) {
         self.runs.iter_mut().for_each(|(_, run)| run.restart());
         self.run_number += 1;
+        self.legs = Legs::default();
     }
 
     /// The current virtual time, which is the same in both runs.

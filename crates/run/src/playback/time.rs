@@ -2,6 +2,7 @@
 
 use super::{IntentOutcome, Playback, Seek};
 use crate::history::History;
+use crate::legs::Legs;
 use crate::{Run, Side, Sides, span};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -36,6 +37,9 @@ impl Playback {
     /// Jumps to the nearest keyframe before `to`, without recording how far the user had got.
     pub(super) fn jump_to_keyframe(&mut self, to: Micros) {
         self.jumps += 1;
+        if to != self.now() {
+            self.legs = Legs::default();
+        }
         self.run_number += u64::from(to < self.now());
         self.runs.iter_mut().for_each(|(_, run)| run.jump_to_keyframe(to));
         // Two runs have their keyframes at different moments.
