@@ -1,9 +1,9 @@
-//! Says how far each travelling tile has come in a drawing. A view gives only the route, because the event behind it
-//! takes milliseconds, and the eye needs about a second.
+//! Says how far each travelling tile has come in a drawing. The tile of a followed record has a schedule. Any other sets
+//! off after its event, which takes milliseconds, and travels for about a second.
 //!
 //! A tile moves only while the run does, so a pause stops it where it is.
 
-use crate::{Placement, Point, RecordLook, Route, Shape, Tile, TileId, Transit, Travel};
+use crate::{Placement, Point, RecordLook, Route, Schedule, Shape, Tile, TileId, Transit, Travel};
 use std::cmp::Reverse;
 use std::mem::take;
 use std::rc::Rc;
@@ -76,6 +76,7 @@ impl Flights {
         for (tile, travel) in tiles {
             let position = before.iter().position(|flight| flight.tile.id == tile.id);
             let flight = match position.map(|position| before.swap_remove(position)) {
+                before if let Some(schedule) = travel.schedule => Flight::scheduled(before, tile, travel, schedule),
                 Some(flight) => flight.continued(tile, travel, width, travels),
                 None => {
                     let mut flight = Flight::new(tile, travel, width);
@@ -91,7 +92,7 @@ impl Flights {
             self.all.push(flight);
         }
 
-        before.retain(|flight| flight.distance.is_some() && !at_rest.contains(&flight.tile.id));
+        before.retain(|flight| flight.distance.is_some() && flight.speed > 0.0 && !at_rest.contains(&flight.tile.id));
         before.iter_mut().for_each(|flight| flight.is_leaving = true);
         self.all.append(&mut before);
         // Named tiles are drawn on top.
@@ -161,6 +162,37 @@ impl Flight {
             is_new: true,
         };
         flight.set_off(0.0, width);
+        flight
+    }
+
+    /// Puts a tile where its schedule says. Its earlier legs stay a part of its way, so that it is one movement.
+    fn scheduled(before: Option<Self>, tile: &Tile, travel: &Travel, schedule: Schedule) -> Self {
+        let is_new = before.is_none();
+        let mut way = Vec::new();
+        if let Some(before) = before {
+            let last = before.tile.travel.unwrap_or_default();
+            way = before.way;
+            if last.schedule.is_some_and(|last| last.leg == schedule.leg) {
+                way.truncate(way.len().saturating_sub(last.route.len()));
+            } else {
+                way.push(before.tile.rect.centre());
+            }
+        }
+        let start = Route::new(way.iter().copied()).length();
+        way.extend(&travel.route);
+
+        let mut flight = Self {
+            tile: tile.clone(),
+            way,
+            distance: None,
+            speed: 0.0,
+            is_waiting: false,
+            is_leaving: false,
+            is_new,
+        };
+        let length = flight.route().length();
+        flight.distance = (schedule.progress < 1.0).then_some(start + schedule.progress * (length - start));
+        flight.is_new &= flight.distance.is_some();
         flight
     }
 

@@ -202,11 +202,7 @@ impl Track {
             distance += weight * own;
             under_way += if has_arrived { 0.0 } else { *weight };
             if let Some(length) = transit.map(|transit| transit.route.length()) {
-                assumed = if own > (1.0 - NEAR_END) * length {
-                    (length, true)
-                } else {
-                    (own, false)
-                };
+                assumed = (if own > (1.0 - NEAR_END) * length { length } else { own }, has_arrived);
             }
         }
 

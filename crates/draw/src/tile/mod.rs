@@ -76,6 +76,17 @@ pub struct Travel {
     pub age_ms: f64,
     /// The tile that must arrive before this one sets off, as a record before its copy.
     pub after: Option<TileId>,
+    /// For a tile whose arrival time is known. Its `route` is then that of the present leg only.
+    pub schedule: Option<Schedule>,
+}
+
+/// Where a tile is whose legs have known times.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Schedule {
+    /// Tells the present leg from the tile's earlier ones.
+    pub leg: u64,
+    /// The share of that leg that lies behind the tile, from 0 to 1.
+    pub progress: f64,
 }
 
 impl Travel {
@@ -120,7 +131,7 @@ impl Tile {
     /// The default of [`Tile::min_font`].
     pub const MIN_FONT: f64 = 10.0;
 
-    /// Creates a plain tile that fills `rect`. The tile glides when its position changes.
+    /// Creates a plain tile that fills `rect`.
     pub fn new(id: TileId, mark: KeyMark, rect: Rect) -> Self {
         Self {
             id,

@@ -87,7 +87,10 @@ impl Sheet<'_> {
         let since_us = self.now.saturating_sub((route.length() / per_us) as Micros);
         let slot_us = ((MIN_GAP / (width / 5.0).max(1.0) / per_us) as Micros).max(1);
         let mut records: Vec<(Micros, RecordId)> = Vec::new();
-        for (at_us, record) in passed.take_while(|(at_us, _)| *at_us >= since_us) {
+        for (at_us, record) in passed
+            .take_while(|(at_us, _)| *at_us >= since_us)
+            .filter(|(_, record)| !self.is_followed(*record))
+        {
             // Only the first record of each time slot gets a dot, so the same dots are chosen in each drawing.
             records.pop_if(|(later_us, _)| *later_us / slot_us == at_us / slot_us);
             records.push((at_us.min(self.now), record));

@@ -35,11 +35,16 @@ impl Sheet<'_> {
             .extend(selected.map(|hotspot| Ink::Focus.stroke(2.0).rect(hotspot.rect, 9.0)));
     }
 
-    /// A record can be in several strips. Leaves each name only on the tile that has set off last, or else on the first.
+    /// A record can be in several strips. Leaves each name only on the tile that is followed, or has set off last, or
+    /// else on the first.
     pub(super) fn keep_last_callouts(&mut self) {
-        let age_ms = |tile: &Tile| tile.travel.as_ref().map_or(0.0, |travel| travel.age_ms);
+        let age_ms = |tile: &Tile| match &tile.travel {
+            Some(travel) if travel.schedule.is_some() => -1.0,
+            travel => travel.as_ref().map_or(0.0, |travel| travel.age_ms),
+        };
         let named = self.drawing.tiles.iter_mut().filter(|tile| tile.is_named());
-        let mut tiles = Vec::from_iter(named.filter(|_| !self.stored_records.is_empty()));
+        let mut tiles =
+            Vec::from_iter(named.filter(|_| !self.stored_records.is_empty() || !self.style.legs.is_empty()));
         sort_by(&mut tiles, |a, b| age_ms(a).total_cmp(&age_ms(b)));
         let mut seen = Vec::new();
         for tile in tiles {

@@ -12,6 +12,7 @@ mod consumer_look;
 mod edge;
 #[cfg(test)]
 pub(crate) mod film;
+mod followed;
 mod hotspot;
 mod legend;
 mod marks;

@@ -1,7 +1,9 @@
 //! The rules that the frames of the story and the stage keep, on a phone and on a projector.
 
 use super::film::Film;
+use super::strip::tests::DrawnLog;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
+use crate::palette::record_of;
 use partitura_draw::{FrameShape, Ink, Outline, Point, Rect, Segment, Shape};
 use partitura_lesson::{STORY, Scenario};
 use partitura_run::intent::Intent;
@@ -95,7 +97,10 @@ impl Judge {
             let moves = points(&before.shape).into_iter().zip(points(&after.shape));
             let moved = moves.map(|(from, to)| from.distance(to)).fold(0.0, f64::max);
             if moved > MAX_MOVE * width {
-                faults.push(format!("moves {moved:.0} px: {:?}", one.shape));
+                faults.push(format!(
+                    "moves {moved:.0} px at opacity {to:.2}: {:?}",
+                    points(&one.shape)
+                ));
             }
 
             // While the layout moves a strip or zooms, its cells can go either way.
@@ -263,6 +268,78 @@ fn a_lesson_begins_with_named_cells_and_then_zooms_out() {
         pitches.is_sorted_by(|a, b| a.0 >= b.0) && pitches[pitches.len() - 1].0 < 0.5 * pitches[0].0,
         "{pitches:.1?}"
     );
+}
+
+/// The followed record in one drawing.
+#[derive(Debug)]
+struct Sighting {
+    /// The end of the leg that it is on, if it is on one.
+    leg: Option<u64>,
+    /// The number of its tiles that are under way, and of those that have its name.
+    moving: usize,
+    named: usize,
+    /// The number of strips that have it.
+    stored: usize,
+}
+
+/// Plays on until the run stands still, for at most `seconds`, and looks at the record `name` in each drawing.
+fn follow(film: &mut Film, (key, sequence): (&str, u32), seconds: u64) -> Vec<Sighting> {
+    let mut sightings = Vec::new();
+    while film.playback.is_playing() && (sightings.len() as u64) < 10 * seconds {
+        film.wait(SECOND_US / 10);
+        let (drawing, run) = (&film.drawing, film.playback.run());
+        let id = run.world().dictionary().find_key(key).map(|key| (key, sequence));
+        let tiles = Vec::from_iter(drawing.tiles.iter().filter(|tile| record_of(tile) == id));
+        let moving = Vec::from_iter(tiles.iter().filter(|tile| film.animator.is_under_way(tile)));
+        let has_it = |log: &&DrawnLog| log.cells.iter().any(|(record, _)| Some(record.id) == id);
+        sightings.push(Sighting {
+            leg: moving.iter().find_map(|tile| Some(tile.travel.as_ref()?.schedule?.leg)),
+            moving: moving.len(),
+            named: moving.iter().filter(|tile| tile.callout.is_some()).count(),
+            stored: drawing.logs.iter().filter(has_it).count(),
+        });
+    }
+    sightings
+}
+
+/// Checks that the record is one tile with its name, whose legs take 600 to 1,200 ms. Returns the number of strips that
+/// have it during each leg.
+fn stored_during_legs(sightings: &[Sighting]) -> Vec<usize> {
+    assert!(
+        sightings.iter().all(|one| one.moving <= 1 && one.named == one.moving),
+        "{sightings:?}"
+    );
+    let legs = sightings
+        .chunk_by(|a, b| a.leg == b.leg)
+        .filter(|leg| leg[0].leg.is_some());
+    let stored = |leg: &[Sighting]| {
+        assert!((6..=12).contains(&leg.len()), "{sightings:?}");
+        assert!(
+            leg.iter().all(|one| one.stored == leg[0].stored),
+            "it is stored before it lands: {leg:?}"
+        );
+        leg[0].stored
+    };
+    legs.map(stored).collect()
+}
+
+#[test]
+fn the_broken_order_is_one_tile_that_lands_when_it_is_stored() {
+    let legs_of_step = |step: usize, size| {
+        let mut film = Film::of_step("retry-topics", step, size);
+        film.start_clip();
+        stored_during_legs(&follow(&mut film, ("kite", 7), 60))
+    };
+    // To P1, to its consumer, to the first retry topic, to its consumer, and to the second.
+    assert_eq!(legs_of_step(2, PHONE_SIZE), [0, 1, 1, 2, 2]);
+    assert_eq!(legs_of_step(4, PROJECTOR_SIZE), [4, 4]);
+}
+
+#[test]
+fn the_stage_follows_a_poison_pill() {
+    let mut film = Film::of_stage(PROJECTOR_SIZE);
+    film.press(Intent::Try(Preset::PoisonPill));
+    assert_eq!(stored_during_legs(&follow(&mut film, ("pill", 1), 4)), [0, 1]);
 }
 
 mod sweep {

@@ -3,7 +3,9 @@
 use crate::drawing::Sheet;
 use crate::palette::tile_id;
 use partitura_draw::symbols::{cross_symbol, cursor};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, TileId, Travel, around, path_along};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, Strip, TileId, Travel, around, path_along};
+use partitura_engine::base::PartitionId;
+use partitura_run::legs::Stop;
 use partitura_run::projections::system::RecordFlow;
 use partitura_run::projections::traffic::RecordId;
 
@@ -90,6 +92,26 @@ impl Sheet<'_> {
         tile_id(record, COPIES | (reader * COPIES_OF_READER) | instance)
     }
 
+    /// Draws the followed records that leave the log `partition` along `line`, from their cells in `strip`.
+    pub(crate) fn follow_to_consumer(
+        &mut self,
+        partition: PartitionId,
+        strip: &Strip,
+        line: &ReaderLine,
+        shows_key: bool,
+    ) {
+        for leg in self
+            .legs()
+            .into_iter()
+            .filter(|leg| (leg.stop, leg.partition) == (Stop::Consumer, partition))
+        {
+            let cell = strip.cell(leg.offset);
+            // The line begins at the cursor, which is beside the cell.
+            let route = [cell.centre()].into_iter().chain(line.points().skip(1)).collect();
+            self.follow(leg, route, around(line.end(), cell.w, cell.h), strip.rect, shows_key);
+        }
+    }
+
     /// Sends a copy of each record that was just read along `line`, which is `width` pixels wide: as a tile if the eye
     /// can follow it, and otherwise as a dot. `instance` is that of the log's tiles, and `reader` tells its groups apart.
     pub(crate) fn copies(&mut self, line: &ReaderLine, width: f64, read: &RecordFlow, instance: u16, reader: u16) {
@@ -105,7 +127,7 @@ impl Sheet<'_> {
             if age_ms > COPY_MS {
                 break;
             }
-            if !self.follows_each_record && !self.is_named(id) {
+            if !self.follows_each_record && !self.is_named(id) || reader == 0 && self.is_followed(id) {
                 continue;
             }
 
@@ -120,6 +142,7 @@ impl Sheet<'_> {
                 route: [origin].into_iter().chain(line.points()).collect(),
                 age_ms,
                 after: Some(tile_id(id, instance)),
+                schedule: None,
             });
             self.record_once(tile);
         }

@@ -181,7 +181,7 @@ impl Sheet<'_> {
             tile.travel = None;
             if picture.strip.shows(offset) && !(tile.is_named() && picture.strip.is_zoomed_out()) {
                 self.note_stored(&tile, record);
-                if tile.is_named() || (picture.travel)(&record).is_some() {
+                if tile.is_named() || self.travel_of(picture, &record).is_some() {
                     self.add_traveller(picture, &record, tile);
                     continue;
                 }
@@ -235,13 +235,17 @@ impl Sheet<'_> {
         }
     }
 
+    fn travel_of(&self, picture: &LogPicture, record: &StoredRecord) -> Option<Travel> {
+        (picture.travel)(record).filter(|_| !self.is_followed(record.id))
+    }
+
     fn add_traveller(&mut self, picture: &LogPicture, record: &StoredRecord, mut tile: Tile) {
         // Of a record's tiles in several logs, the youngest gets the name.
         let in_place = || Travel {
             age_ms: self.age_ms(record.sent_us),
             ..Travel::default()
         };
-        tile.travel = Some((picture.travel)(record).unwrap_or_else(in_place));
+        tile.travel = Some(self.travel_of(picture, record).unwrap_or_else(in_place));
         // A duplicate has the id of its original.
         while self.drawing.tiles.iter().any(|other| other.id == tile.id) {
             tile.id.instance = tile.id.instance.wrapping_add(TileId::REPEATED);

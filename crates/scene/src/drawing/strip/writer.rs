@@ -118,7 +118,7 @@ impl Sheet<'_> {
             return log.end();
         }
         let is_on_the_way = |offset: &Offset| {
-            let record = StoredRecord::at(log, *offset);
+            let record = StoredRecord::at(log, *offset).filter(|record| !self.is_followed(record.id));
             let sent_us = record
                 .map(|record| record.sent_us)
                 .filter(|sent_us| *sent_us > self.followed_since_us);

@@ -85,6 +85,12 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
             .take(((sheet.size.1 / HEIGHT_PER_RECENT) as usize).clamp(1, MAX_RECENT))
             .collect();
         names.extend(recent);
+
+        // A followed record sets off before the run knows its value.
+        let unknown = sheet.legs().into_iter().filter(|leg| value(flow, leg.record).is_none());
+        let unknown = unknown.filter(|leg| leg.time.end > sheet.now && names.iter().all(|(id, _)| *id != leg.record));
+        let unknown = Names::from_iter(unknown.map(|leg| (leg.record, leg.text.as_deref().map(str::to_owned))));
+        names.extend(unknown);
     }
     names
 }

@@ -10,7 +10,7 @@ use tiny_sort::stable::sort_by_key;
 
 /// The wall-clock time that a record takes from one stop to the next, in microseconds.
 const LEG_US: f64 = 850_000.0;
-/// The fraction of `LEG_US` during which a record moves, so that its sprite reaches a stop before the result is drawn.
+/// The fraction of `LEG_US` during which a record moves, so that its tile reaches a stop before the result is drawn.
 const MOVING: f64 = 0.78;
 /// The highest rate, in records per wall-clock second, at which records are animated. Above it, they appear at their
 /// stops at once.

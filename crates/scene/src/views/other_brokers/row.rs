@@ -145,7 +145,7 @@ impl ProductRow {
         if !producer::is_slow(sheet) {
             return tile;
         }
-        // The route of an older job has as many points as that of a new one, so that a sprite knows which ones it has
+        // The route of an older job has as many points as that of a new one, so that a tile knows which ones it has
         // passed.
         let is_new = job
             .sent_us

@@ -77,6 +77,7 @@ pub(in crate::views::flow) fn draw_lines(
                 }
                 if group == 0 {
                     draw_blocking(sheet, flow, row, &line);
+                    sheet.follow_to_consumer(row.id, &row.strip, &line, flow.names_keys);
                 }
                 add(line);
             }
@@ -166,6 +167,8 @@ fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -
     if let Some(next_us) = next_us.filter(|next_us| *next_us > blocking.tried_us) {
         tile = tile.timed(next_us.saturating_sub(sheet.now) as f64 / (next_us - blocking.tried_us) as f64);
     }
-    sheet.record_once(tile.along(line.points().filter(|point| point.x < bounds.x)));
+    // A followed record has come this way already.
+    let is_new = !sheet.is_followed(record.id);
+    sheet.record_once(tile.along(line.points().filter(|point| is_new && point.x < bounds.x)));
     Some(())
 }

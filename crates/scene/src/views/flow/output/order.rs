@@ -106,6 +106,7 @@ pub(super) fn shapes(
             route: line.into_iter().flat_map(Course::points).collect(),
             age_ms: record.age_ms,
             after: Some(Sheet::copy_id(record.id, Row::INSTANCE, 0)),
+            schedule: None,
         });
         sheet.record(tile);
     }

@@ -8,6 +8,7 @@ use crate::views::flow::sources::Ribbons;
 use crate::views::flow::{Flow, names};
 use partitura_draw::{Ink, Point, Rect, Travel, around};
 use partitura_engine::base::Micros;
+use partitura_run::legs::Stop;
 use partitura_run::projections::traffic::{RecordId, RouteKey};
 use partitura_run::symptom::Severity;
 
@@ -56,7 +57,7 @@ impl<'a> Ways<'a> {
         Travel {
             route: self.ribbons.route(subject, key, self.row.partition.index),
             age_ms: self.clock.age_ms(sent_us),
-            after: None,
+            ..Travel::default()
         }
     }
 }
@@ -77,6 +78,14 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ways: &Ways) {
         }
     }
 
+    for leg in sheet.legs().into_iter().filter(|leg| leg.partition == row.id) {
+        let route = match leg.stop {
+            Stop::Log => ways.ribbons.route(leg.record.0, leg.key, row.partition.index),
+            Stop::Forwarded(_) => ways.redrives.travel(row.partition.index, 0.0).route,
+            Stop::Consumer => continue,
+        };
+        sheet.follow(leg, route, slot, row.strip.rect, flow.names_keys);
+    }
     draw_unstored(sheet, flow, row, ways);
     if row.stuck > 0 || row.write_symptom.is_some() {
         let severity = row.write_symptom.map(|symptom| symptom.severity);
@@ -124,7 +133,7 @@ fn draw_unstored(sheet: &mut Sheet, flow: &Flow, row: &Row, ways: &Ways) {
             .take(if records.is_empty() { 0 } else { usize::MAX })
             .map(|record| record.id),
     );
-    records.retain(|(id, ..)| !stored.contains(id));
+    records.retain(|(id, ..)| !stored.contains(id) && !sheet.is_followed(*id));
 
     let slot = row.next_slot();
     let side = slot.w.min(slot.h).min(MAX_UNSTORED_SIDE);

@@ -18,6 +18,7 @@ use crate::palette::tile_id;
 use crate::rates::record_flow;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Travel, path_along, symbols};
 use partitura_engine::apps::application::ConsumerRole;
+use partitura_run::legs::Stop;
 use partitura_run::projections::system::Party;
 use row::SideRow;
 
@@ -67,6 +68,7 @@ pub(super) fn draw(
     for row in &side_rows {
         let entrance = draw_failures(sheet, row, &origin);
         draw_log(sheet, flow, row, &origin, lines, &entrance, &redrives);
+        follow(sheet, flow, row, &origin, lines, &entrance, &redrives);
         row.draw_labels_and_card(sheet, layout);
         origin = Origin {
             exits: vec![vec![Point::new(row.card.centre().x, row.card.bottom())]],
@@ -136,6 +138,40 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
     entrance
 }
 
+/// Draws the followed records that come to the row's strip, or leave it.
+fn follow(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    row: &SideRow,
+    origin: &Origin,
+    lines: &[Line],
+    entrance: &[Point],
+    redrives: &Redrives,
+) {
+    for leg in sheet.legs().into_iter().filter(|leg| leg.role == row.topic.role) {
+        let Stop::Forwarded(from) = leg.stop else { continue };
+        let of_partition = lines
+            .iter()
+            .find(|line| (Some(line.partition), line.group) == (from, 0));
+        let card = origin
+            .line
+            .as_ref()
+            .or(of_partition.map(|line| &line.line))
+            .map(ReaderLine::end);
+        let mut route = redrives.travel(leg.partition.index, 0.0).route;
+        if route.is_empty() || sheet.world.group().application.redrives_to() != leg.role {
+            let to_rail = card
+                .zip(entrance.first())
+                .map(|(card, rail)| [card, Point::new(rail.x, card.y)]);
+            route = to_rail.into_iter().flatten().chain(entrance.iter().copied()).collect();
+        }
+        sheet.follow(leg, route, row.next_slot(), row.strip.rect, flow.names_keys);
+    }
+    if let Some((side, line)) = row.topic.shown.zip(row.line.as_ref()) {
+        sheet.follow_to_consumer(side.id, &row.strip, line, flow.names_keys);
+    }
+}
+
 fn draw_log(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -184,6 +220,7 @@ fn draw_log(
             route,
             age_ms,
             after: Some(tile_id(record.id, origin.instance)),
+            schedule: None,
         })
     };
 

@@ -8,6 +8,7 @@ use crate::views::flow::layout::Layout;
 use crate::views::flow::partitions::Row;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Travel, path_along};
 use partitura_engine::apps::application::ConsumerRole;
+use partitura_run::legs::Stop;
 use partitura_run::projections::system::Party;
 
 const TURN_RADIUS: f64 = 8.0;
@@ -33,8 +34,15 @@ impl Redrives {
         let goals: Vec<(Option<u16>, RowBounds, Rect)> = match side_rows.iter().find(|row| row.topic.role == role) {
             Some(retry) => vec![(None, retry.bounds, retry.next_slot())],
             None => {
-                let has_got_one =
-                    |row: &&Row| record_flow(sheet.run, Party::Output(flow.groups[0].focus.group), row.id).is_some();
+                let legs = sheet.legs();
+                let is_awaited = |row: &Row| {
+                    legs.iter()
+                        .any(|leg| leg.partition == row.id && matches!(leg.stop, Stop::Forwarded(_)))
+                };
+                let has_got_one = |row: &&Row| {
+                    is_awaited(row)
+                        || record_flow(sheet.run, Party::Output(flow.groups[0].focus.group), row.id).is_some()
+                };
                 let goal = |row: &Row| (Some(row.partition.index), row.bounds, row.next_slot());
                 rows.iter().filter(has_got_one).map(goal).collect()
             }
@@ -77,7 +85,7 @@ impl Redrives {
         Travel {
             route: route.map_or_else(Vec::new, |(_, route)| route.clone()),
             age_ms,
-            after: None,
+            ..Travel::default()
         }
     }
 }

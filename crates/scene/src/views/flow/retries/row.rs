@@ -10,6 +10,7 @@ use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Strip};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::Offset;
 use partitura_format::{counted, grouped, time_exact};
+use partitura_run::legs::{Leg, Stop};
 use partitura_run::projections::system::Party;
 
 /// The most width of the topics' names, as a share of the picture's.
@@ -63,7 +64,7 @@ pub(super) fn lay_out<'t>(
             h: height,
             ..layout.cards
         };
-        let has_reader = topic.role != ConsumerRole::DeadLetter || topic.done > 0;
+        let has_reader = topic.role != ConsumerRole::DeadLetter || topic.done > 0 || is_redriving(sheet);
         let inlet = Point::new(card.x, y.min(card.bottom() - 0.3 * card.h));
         SideRow {
             topic,
@@ -76,6 +77,12 @@ pub(super) fn lay_out<'t>(
         }
     };
     topics.iter().zip(&layout.side_rows).map(row).collect()
+}
+
+/// Whether a followed record is on its way back to its topic, before the redrive has counted it.
+fn is_redriving(sheet: &Sheet) -> bool {
+    let is_redrive = |leg: &&Leg| matches!(leg.stop, Stop::Forwarded(_)) && leg.role == ConsumerRole::Main;
+    sheet.legs().iter().any(is_redrive)
 }
 
 /// Returns the width that the names of the topics need, left of their strips.

@@ -108,7 +108,8 @@ fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Opt
     let is_busy = logs.iter().all(|side| side.log.end() >= BUSY);
     let usual = flow.traffic.named.all().first().map(|record| record.partition);
     logs.iter().copied().max_by_key(|side| {
-        let has_named = !sheet.named_offsets(side.log).is_empty();
+        let is_awaited = sheet.legs().iter().any(|leg| leg.partition == side.id);
+        let has_named = is_awaited || !sheet.named_offsets(side.log).is_empty();
         let is_usual = sheet.style.is_simplified && Some(side.id.index) == usual && side.log.records() > 0;
         (
             has_named,

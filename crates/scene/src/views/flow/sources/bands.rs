@@ -9,6 +9,7 @@ use crate::views::flow::layout::Layout;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_format::counted;
 use partitura_lesson::Target;
+use partitura_run::legs::Stop;
 use partitura_run::projections::traffic::{Route, RouteKey};
 use tiny_sort::stable::sort_by_key;
 
@@ -44,7 +45,18 @@ pub(super) struct Band {
 
 /// Returns the sources from top to bottom. Without keys, the producers are the only one.
 pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source> {
-    let routes: Vec<Route> = flow.traffic.routes.all(sheet.now).collect();
+    let mut routes: Vec<Route> = flow.traffic.routes.all(sheet.now).collect();
+    // The first record of a key sets off before it is counted.
+    let first_legs = sheet
+        .legs()
+        .into_iter()
+        .filter(|leg| leg.stop == Stop::Log && leg.time.end > sheet.now);
+    routes.extend(first_legs.map(|leg| Route {
+        subject: Some(leg.record.0),
+        key: leg.key,
+        partition: leg.partition.index,
+        per_s: 0.0,
+    }));
     let (subjects, left_out) = match flow.has_keys {
         true => subjects(sheet, flow, &routes, layout),
         false => (Vec::new(), 0),

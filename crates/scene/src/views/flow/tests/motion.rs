@@ -47,18 +47,22 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
 }
 
 #[test]
-fn a_redriven_record_is_a_new_tile_that_comes_from_the_dlq() {
+fn a_redriven_record_comes_from_the_dlq() {
     let playback = open_step("retry-topics", 5, 61_900_000);
     let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
     let mut comes_from_the_dlq = Vec::new();
     watch(playback, 62_200_000, 10_000, |picture| {
-        let (partition, dlq) = (picture.log("lane-1").rect, picture.log("dead-letters").rect);
-        let stored = picture.tiles.iter().filter(|tile| partition.contains(&tile.rect));
-        let redriven = stored.filter(|tile| record_of(tile) == Some(id) && tile.id != tile_id(id, 0));
-        comes_from_the_dlq.extend(redriven.map(|tile| tile.travel.as_ref().unwrap().route[0].y >= dlq.y));
+        let own = picture.tiles.iter().filter(|tile| record_of(tile) == Some(id));
+        let starts = own.filter_map(|tile| {
+            tile.travel
+                .as_ref()
+                .filter(|travel| travel.schedule.is_some())?
+                .route
+                .first()
+        });
+        comes_from_the_dlq.extend(starts.map(|start| start.y >= picture.log("dead-letters").rect.y));
     });
-    comes_from_the_dlq.dedup();
-    assert_eq!(comes_from_the_dlq, [true]);
+    assert_eq!(comes_from_the_dlq.first(), Some(&true));
 }
 
 #[test]

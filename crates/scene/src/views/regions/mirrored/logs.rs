@@ -63,7 +63,7 @@ fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog
         (is_slow && clock.is_recent(record.sent_us)).then_some(Travel {
             route,
             age_ms,
-            after: None,
+            ..Travel::default()
         })
     };
 
