@@ -36,8 +36,11 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         DESK.1 - taken(has_topics, TOPICS_HEIGHT),
     );
     let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT)
-        + taken(playback.step().is_some_and(|step| step.ask.is_some()), ANSWERS_HEIGHT)
-        + taken(playback.metric().is_some(), METRIC_HEIGHT);
+        + taken(caption::question_kind(playback).is_some(), ANSWERS_HEIGHT)
+        + taken(
+            playback.metric().is_some() && caption::question_kind(playback).is_none(),
+            METRIC_HEIGHT,
+        );
     let phone = (PHONE.0, PHONE.1 - beside);
     let picture = match (pictures.picture(phone), pictures.picture(desk)) {
         (Ok(small), Ok(large)) => html! {

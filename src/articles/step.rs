@@ -2,6 +2,7 @@
 //! `static/css/article.css` shows the result once it is ticked.
 
 use super::stage::stage;
+use crate::lesson::caption;
 use crate::lesson::text::{self, asked, number_field, position, prose, step_explanation};
 use partitura_handbook::lesson_address;
 use partitura_lesson::{Answers, Ask, Glossary, Step};
@@ -86,7 +87,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
             class="page"
             data-mode="lesson"
             data-view={playback.step_view().name()}
-            data-question={playback.step().and_then(|step| step.ask.as_ref()).map(|_| "")}
+            data-question={caption::question_kind(playback)}
             data-side="none"
             data-step={number.to_string()}
             data-at={playback.step().map(|step| (step.at_us as f64 / 1e6).to_string())}

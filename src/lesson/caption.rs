@@ -50,6 +50,15 @@ pub fn metric(playback: &Playback) -> Html {
     }
 }
 
+/// Returns the page's `data-question`, if the open step has a question. A phone then keeps the space free that the line
+/// needs after the answer, so that the picture stays where it is.
+pub fn question_kind(playback: &Playback) -> Option<&'static str> {
+    let step = playback
+        .step()
+        .filter(|step| step.ask.is_some() && !playback.is_at_summary())?;
+    Some(if step.metric.is_some() { "with-metric" } else { "plain" })
+}
+
 /// Renders the status line of the left run, or a default text if there is nothing to report.
 pub fn line(playback: &Playback, symptoms: &Symptoms) -> Html {
     let line = match StatusLine::from_playback(playback, Side::Left, symptoms) {
