@@ -1,18 +1,7 @@
 // The run as a visitor uses it: playing, pausing, steps, settings and links.
 
-import { paintedDots } from "./canvas.mjs";
-import {
-  expect,
-  expectAccessibleEverywhere,
-  frames,
-  goOn,
-  id,
-  open,
-  pause,
-  playUntil,
-  set,
-  test,
-} from "./support.mjs";
+import { paintedDots, paintedTexts } from "./canvas.mjs";
+import { expect, expectAccessibleEverywhere, frames, goOn, id, open, pause, playUntil, set, test } from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
 const GRID = "./#v1;scenario=world-cup;room=brokers";
@@ -26,7 +15,7 @@ test("a run plays with records in flight, stands still in a pause, and moves by 
   const before = await text(page, "clock");
   await playUntil(page, async (expect) => expect(await paintedDots(page), "records in flight").toBeGreaterThan(0));
   await playUntil(page, async (expect) => expect(await text(page, "clock")).not.toBe(before));
-  await expect(id(page, "brokers")).toContainText("leader");
+  await playUntil(page, async (expect) => expect(await paintedTexts(page)).toContain("leader"));
   await expect(id(page, "row-P0")).toHaveAccessibleName(/P0/);
 
   await pause(page);

@@ -81,7 +81,10 @@ for (const [size, guess] of [[phone, "Add a random number"], [{ width: 1280, hei
     await expect(page.getByRole("img")).toBeInViewport({ ratio: 0.99 });
     await expectAccessible(page);
     await expectNothingSticksOut(page);
-    const parts = seen(page, ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture, canvas");
+    const parts = seen(
+      page,
+      ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture, canvas",
+    );
     const positions = () =>
       parts.evaluateAll((all) =>
         all.map((part) => {

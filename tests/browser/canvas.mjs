@@ -14,7 +14,9 @@ export function watchCanvases() {
     };
   };
   after("clearRect", ({ canvas }) => (canvas.frame = { texts: [], dots: 0 }));
-  after("fillText", ({ canvas, font, textAlign }, text, x, y) => canvas.frame?.texts.push({ text, x, y, font, textAlign }));
+  after("fillText", ({ canvas, font, textAlign }, text, x, y) =>
+    canvas.frame?.texts.push({ text, x, y, font, textAlign }),
+  );
   after("arc", ({ canvas }, _x, _y, radius) => {
     if (canvas.frame && radius >= 2.8 && radius <= 3.4) canvas.frame.dots++;
   });

@@ -191,8 +191,7 @@ test("a playing flow prints on one page, dark on white, with its lanes and its n
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const picture = page.locator(".drawing-picture");
-  for (const part of [picture, picture.getByText("GOAL Messi")])
-    await expect(part).toBeInViewport({ ratio: 0.99 });
+  for (const part of [picture, picture.getByText("GOAL Messi")]) await expect(part).toBeInViewport({ ratio: 0.99 });
   await expect(picture.getByText("P0", { exact: true })).toHaveCSS("fill", "rgb(27, 31, 36)");
   await expect(id(page, "flow-key")).toBeHidden();
   await page.emulateMedia({ media: null });

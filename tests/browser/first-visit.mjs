@@ -34,7 +34,10 @@ function watchVisit() {
   const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
   const hasText = () => seen("[data-place=run] h2").some((title) => title.textContent.includes("What do you change?"));
   const hasApp = () => seen("#app .answer").length > 0 && !document.getElementById("article");
-  globalThis.visited = Promise.all([until(() => hasText() && seen(".stage-frame :is(svg text, canvas)").length), until(hasApp)]);
+  globalThis.visited = Promise.all([
+    until(() => hasText() && seen(".stage-frame :is(svg text, canvas)").length),
+    until(hasApp),
+  ]);
 }
 
 async function visit(browser, link) {

@@ -41,8 +41,7 @@ function watchSeek() {
     new MutationObserver(() => {
       if (document.querySelector("#app .page")) began ??= performance.now();
       const hasPicture =
-        document.querySelector("#app .drawing-things [data-testid^=lane-]") &&
-        !document.querySelector(".seeking");
+        document.querySelector("#app .drawing-things [data-testid^=lane-]") && !document.querySelector(".seeking");
       if (hasPicture) done(performance.now() - began);
     }).observe(document, { subtree: true, childList: true });
   });

@@ -2,6 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import { paintedTexts } from "./canvas.mjs";
 import {
   expect,
   expectAccessible,
@@ -83,12 +84,13 @@ test("the page can be read before the app arrives, after less than 80 KB", async
 
 test("a visitor makes a key hot in the picture, and salts it", async ({ page }) => {
   await visit(page);
-  const [picture, caption] = [".live-picture.moving", ".live-caption.moving"].map((part) => page.locator(part));
+  const caption = page.locator(".live-caption.moving");
+  const picture = async () => (await paintedTexts(page, ".live-picture.moving")).join();
   await page.getByRole("button", { name: "Make a key hot" }).click();
   await playUntil(page, (expect) => expect(caption).toHaveClass(/bad/));
-  await expect(picture).not.toContainText("#0");
+  expect(await picture()).not.toContain("#0");
   await page.getByRole("button", { name: "Salt it" }).click();
-  await playUntil(page, (expect) => expect(picture).toContainText("#0"));
+  await playUntil(page, async (expect) => expect(await picture()).toContain("#0"));
   await playUntil(page, (expect) => expect(caption).toHaveClass(/good/));
   await expect(page.locator("svg.live-picture")).toBeHidden();
 });
