@@ -168,10 +168,7 @@ impl Label {
 
     /// Returns the letters of the text, which stay the same while a number in it changes.
     pub fn words(&self) -> String {
-        self.text
-            .chars()
-            .filter(|letter| letter.is_ascii_alphabetic())
-            .collect()
+        self.text.chars().filter(char::is_ascii_alphabetic).collect()
     }
 
     /// Returns a generous estimate of the text's width, in pixels.

@@ -226,7 +226,7 @@ impl CanvasPen {
             Segment::Line(to) => context.line_to(to.x, to.y),
             Segment::Quadratic([control, to]) => context.quadratic_curve_to(control.x, control.y, to.x, to.y),
             Segment::Cubic([first, second, to]) => {
-                context.bezier_curve_to(first.x, first.y, second.x, second.y, to.x, to.y)
+                context.bezier_curve_to(first.x, first.y, second.x, second.y, to.x, to.y);
             }
             Segment::Arc(arc) => {
                 let (centre, end) = (arc.centre, arc.start + arc.sweep);
@@ -242,7 +242,7 @@ impl CanvasPen {
                 );
             }
             Segment::Box(Rect { x, y, w, h }, corner) if corner > 0.0 => {
-                _ = context.round_rect_with_f64(x, y, w, h, corner)
+                _ = context.round_rect_with_f64(x, y, w, h, corner);
             }
             Segment::Box(Rect { x, y, w, h }, _) => context.rect(x, y, w, h),
             Segment::Close => context.close_path(),

@@ -3,7 +3,7 @@
 use super::{Drawing, DrawingRequest, ViewState};
 use crate::views::DrawnView;
 use partitura_draw::{Animation, Flights, FrameShape, Layer, Placement, Shape, TileMotion, Transition};
-use partitura_lesson::ViewId;
+use partitura_lesson::{ANSWER_DELAY_US, ViewId};
 use partitura_run::playback::Playback;
 
 /// The recent drawings of one picture. All times are display times, in microseconds.
@@ -97,7 +97,7 @@ impl LastDrawing {
         let is_same_moment = next
             .now_us
             .checked_sub(self.now_us)
-            .is_some_and(|us| us <= partitura_lesson::ANSWER_DELAY_US);
+            .is_some_and(|us| us <= ANSWER_DELAY_US);
         let has_stepped = !self.is_playing && !next.is_playing && self.now_us != next.now_us;
         if self.view != next.view {
             Transition::OtherView

@@ -14,7 +14,7 @@ const MIN_TAG_FONT: f64 = 12.0;
 impl Sheet<'_> {
     pub(super) fn draw_marks(&mut self) {
         let mut captions = self.place_captions(&[]);
-        self.draw_labels(captions.iter().map(|caption| caption.frame).collect());
+        self.draw_labels(&Vec::from_iter(captions.iter().map(|caption| caption.frame)));
         let names = self
             .drawing
             .tiles
@@ -56,7 +56,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn draw_labels(&mut self, captions: Vec<Rect>) {
+    fn draw_labels(&mut self, captions: &[Rect]) {
         let pointed = &self.shown.pointed;
         let mut marks = pointed.ringed_now();
         marks.retain(|(name, _)| !self.unmarked.iter().any(|other| other == name));
@@ -83,7 +83,7 @@ impl Sheet<'_> {
         let font = self.min_font.max(MIN_TAG_FONT);
         let mut label_layout = TagLayout::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), font, taken)
             .avoiding(take(&mut self.kept_clear))
-            .sparing([&captions[..], &self.named_cells].concat())
+            .sparing([captions, &self.named_cells].concat())
             .continuing(take(&mut self.state.tags));
         drawing.tiles.iter_mut().for_each(|tile| label_layout.name(tile));
         for (near, text) in self.notes.drain(..) {

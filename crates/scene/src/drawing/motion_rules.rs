@@ -75,7 +75,7 @@ struct Judge {
 }
 
 impl Judge {
-    fn look(&mut self, film: &Film, frame: Vec<FrameShape>) {
+    fn look(&mut self, film: &Film, frame: &[FrameShape]) {
         let width = film.drawing.size.0;
         let mut faults = Vec::new();
         let now: BTreeMap<u64, FrameShape> = frame.iter().map(|one| (one.id, one.clone())).collect();
@@ -83,7 +83,7 @@ impl Judge {
         for one in self
             .before
             .values()
-            .chain(&frame)
+            .chain(frame)
             .filter(|one| self.frames > 0 && is_visible(one))
         {
             let [before, after] = [&self.before, &now].map(|all| all.get(&one.id));
@@ -119,7 +119,7 @@ impl Judge {
         scrolled
             .into_iter()
             .for_each(|(y, pixels)| *self.scrolled.entry(y).or_default() += pixels);
-        faults.extend(uneven_cells(&frame));
+        faults.extend(uneven_cells(frame));
 
         let at_us = film.playback.run().now();
         self.faults.extend(
@@ -159,11 +159,11 @@ fn uneven_cells(frame: &[FrameShape]) -> Option<String> {
 fn faults_of_clip(lesson: &str, step: usize, size: (f64, f64)) -> Option<String> {
     let mut film = Film::of_step(lesson, step, size);
     let mut judge = Judge::default();
-    judge.look(&film, film.frame());
+    judge.look(&film, &film.frame());
     film.start_clip();
     while film.playback.is_playing() || !film.animator.is_at_rest(film.now_us) {
         let frame = next_frame(&mut film, 60);
-        judge.look(&film, frame);
+        judge.look(&film, &frame);
     }
     judge.finish(&format!("{lesson} {step} at {size:?}"))
 }
@@ -376,11 +376,11 @@ mod sweep {
             for (preset, seconds) in Preset::ALL.into_iter().zip([8, 4, 8, 13, 10, 5, 12, 3, 4]) {
                 assert!(preset.is_offered(film.playback.run()), "{preset:?}");
                 let mut judge = Judge::default();
-                judge.look(&film, film.frame());
+                judge.look(&film, &film.frame());
                 film.press(Intent::Try(preset));
                 for _ in 0..60 * seconds {
                     let frame = next_frame(&mut film, 60);
-                    judge.look(&film, frame);
+                    judge.look(&film, &frame);
                 }
                 faults.extend(judge.finish(&format!("{preset:?} at {size:?}")));
             }

@@ -56,7 +56,7 @@ fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
     let mut film = Film::new(open("dual-write", 4_500_000), WIDE).of_view(ViewId::Outbox);
     let mut has_travelled = false;
     film.play_until(5_700_000, |film| {
-        has_travelled |= film.drawing.tiles.iter().any(|tile| film.animator.is_under_way(tile))
+        has_travelled |= film.drawing.tiles.iter().any(|tile| film.animator.is_under_way(tile));
     });
     assert!(has_travelled);
 

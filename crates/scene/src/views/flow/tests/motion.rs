@@ -215,7 +215,7 @@ mod sweep {
                 if step.view == Some("flow") {
                     let mut found = None;
                     watch_clip(id, number, |picture| {
-                        found = found.take().or_else(|| wrong_route(picture))
+                        found = found.take().or_else(|| wrong_route(picture));
                     });
                     wrong.extend(found.map(|found| format!("{id} {number}: {found}")));
                 }
