@@ -33,8 +33,9 @@ export function watchCanvases() {
       return { text: text.replace(/\s/g, " "), size: scale * size, box, canvas };
     });
   };
+  const isShown = (canvas) => canvas.frame && canvas.offsetWidth > 0;
   globalThis.painted = (selector = "#app") => {
-    const canvases = [...document.querySelectorAll(`${selector} .drawing-canvas`)].filter((canvas) => canvas.frame);
+    const canvases = [...document.querySelectorAll(`${selector} .drawing-canvas`)].filter(isShown);
     return { texts: canvases.flatMap(textsOf), dots: canvases.reduce((sum, { frame }) => sum + frame.dots, 0) };
   };
 }

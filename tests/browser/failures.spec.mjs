@@ -24,8 +24,8 @@ const KEYED = "./#v1;scenario=world-cup;step=4";
 const worldCup = readFileSync(new URL("../../scenarios/world-cup.toml", import.meta.url), "utf8");
 
 /** Opens a run, crashes broker 3, and waits until the controller has fenced the broker. */
-async function crashed(page) {
-  await openInBrokers(page, KEYED);
+async function crashed(page, link = KEYED) {
+  await openInBrokers(page, link);
   await pause(page);
   await id(page, "broker-B3").click(header);
   await choose(page, /^Crash/);
@@ -113,7 +113,8 @@ test("the chain of causes leads from an event, a mark or a leader back to the us
 });
 
 test("a trial with another setting shows the first ledger next to the new one", async ({ page }) => {
-  await crashed(page);
+  // A design that falls behind is offered remedies instead.
+  await crashed(page, `${KEYED};rate=10`);
   await id(page, "panel-tab-3").click();
   const first = await id(page, "ledger-sent").getAttribute("data-value");
   await id(page, "trial").selectOption("acks=1");

@@ -63,17 +63,14 @@ const max = (costs, name) => Math.max(...costs.map((cost) => cost[name]));
 
 // The limits are a quarter above the current numbers. If a change needs to draw more, raise them, and check the
 // benchmark.
-const LIMITS = { turns: 20, calls: 3_800, elements: 250 };
+const LIMITS = { turns: 20, paintingCalls: 5_200, calls: 9_000, elements: 13 };
 
-test("most frames draw only records, and no frame draws the whole page", async ({ page }) => {
+test("most frames only paint the canvas, and no frame renders the whole page", async ({ page }) => {
   const costs = await playCounted(page, oneRun);
-  expect(max(costs, "records"), "records in flight").toBeGreaterThan(50);
-  // In a frame that draws only records, just the clock, its microseconds and the playhead change.
-  const others = costs.filter(({ elements }) => elements > 3);
-  expect(others.length, "frames of a second in which a part of the page is drawn").toBeLessThanOrEqual(LIMITS.turns);
-  for (const { calls, records } of costs.filter(({ elements }) => elements <= 3).slice(1)) {
-    expect(calls, `calls for ${records} records`).toBeLessThanOrEqual(60 + 4 * Math.max(records, MAX_TILES));
-  }
+  expect(max(costs, "records"), "records in flight").toBeGreaterThan(MAX_TILES);
+  const painting = costs.filter(({ elements }) => elements === 0);
+  expect(costs.length - painting.length, "frames of a second that change the page").toBeLessThanOrEqual(LIMITS.turns);
+  expect(max(painting, "calls"), "calls in a frame that only paints").toBeLessThanOrEqual(LIMITS.paintingCalls);
   expect(max(costs, "calls"), "calls in the dearest frame").toBeLessThanOrEqual(LIMITS.calls);
   expect(max(costs, "elements"), "elements changed in one frame").toBeLessThanOrEqual(LIMITS.elements);
 });

@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { test as base, expect } from "@playwright/test";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
 import { QUICK } from "./brokers.mjs";
+import { paintedTexts, watchCanvases } from "./canvas.mjs";
 import { dist } from "./server.mjs";
 import { id } from "./support.mjs";
 
@@ -38,6 +39,7 @@ const test = base.extend({
     const server = await serve("--set", "num.partitions=3", ...QUICK);
     const exceptions = [];
     page.on("pageerror", (error) => exceptions.push(error.message));
+    await page.addInitScript(watchCanvases);
     await page.goto(server.address);
     await use(server);
     await server.stop();
@@ -61,7 +63,7 @@ const test = base.extend({
   },
 });
 
-const stage = (page) => page.locator(".stage-area");
+const expectPainted = (page, text) => expect.poll(async () => (await paintedTexts(page)).join()).toContain(text);
 const status = async (server) => (await fetch(new URL("/api/status", server.address))).json();
 
 /** Waits until the page has compared a digest from after this moment, and has found no difference. */
@@ -77,10 +79,10 @@ test("real clients appear with their keys, and a click on a record shows what th
   server,
   clients,
 }) => {
-  for (const name of ["sales", "shop", "billing", "clerk"]) await expect(stage(page)).toContainText(name);
+  for (const name of ["sales", "shop", "billing", "clerk"]) await expectPainted(page, name);
   await id(page, "view-flow").click();
   await clients.send();
-  for (const name of ["anna", "ben", "clerk"]) await expect(stage(page)).toContainText(name);
+  for (const name of ["anna", "ben", "clerk"]) await expectPainted(page, name);
   await page.locator('.drawing-things [data-testid^="record-"]').first().dispatchEvent("click");
   await expect(id(page, "real-record")).toContainText(/order of (anna|ben).*Header source.*till/);
   await page.keyboard.press("Escape");
@@ -99,7 +101,7 @@ test("a click crashes a broker of the server, and the picture can go back while 
   clients,
 }) => {
   await id(page, "view-brokers").click();
-  await expect(stage(page)).toContainText("clerk");
+  await expectPainted(page, "clerk");
   await clients.disconnect();
   await id(page, "broker-B2").click({ position: { x: 40, y: 20 } });
   await expect(page.getByRole("menuitem", { name: /^Lose an answer/ })).toBeVisible();

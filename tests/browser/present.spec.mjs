@@ -1,5 +1,6 @@
 // The page on a projector, in an iframe, and in small windows.
 
+import { paintedTexts } from "./canvas.mjs";
 import { measure } from "./slides.mjs";
 import { arrive, expect, expectAccessible, frames, id, playUntil, test, visit } from "./support.mjs";
 
@@ -22,13 +23,13 @@ async function press(page, key) {
 }
 
 /** All type has 1/40 of the height, and nothing is cut off. The picture follows a new size a moment later. */
-const expectReadable = (page, texts = 20) =>
-  expect(async () => {
+const expectReadable = (page, texts = 10) =>
+  playUntil(page, async (expect) => {
     const { count, minSize, cut } = await measure(page);
     expect(count).toBeGreaterThan(texts);
     expect(minSize).toBeGreaterThanOrEqual((await page.evaluate(() => innerHeight)) / 40);
     expect(cut).toEqual([]);
-  }).toPass();
+  });
 
 test("one key of a remote control leads through a lesson, and the answer waits for it", async ({ page }) => {
   await present(page, "./#v1;scenario=broker-dies");
@@ -91,7 +92,7 @@ test("type has 1/40 of the height with two runs side by side, and in the view Gr
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
   await visit(page, "./#v1;scenario=stop-the-world;at=30;room=groups");
-  await expect(page.locator('.slide [data-testid="row-P0"]').first()).toBeVisible();
+  expect(await paintedTexts(page, ".slide")).toContain("P0");
   await expectReadable(page);
 });
 
