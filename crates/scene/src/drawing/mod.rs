@@ -17,7 +17,7 @@ mod hotspot;
 mod legend;
 mod marks;
 #[cfg(test)]
-mod motion_rules;
+mod motion_tests;
 mod sheet;
 mod state;
 mod strip;
