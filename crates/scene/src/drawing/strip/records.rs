@@ -73,6 +73,8 @@ pub(crate) struct LogPicture<'a> {
     pub(crate) shows_keys: bool,
     /// Whether a named record gets its frame and its name here. Off if it has a tile of its own elsewhere.
     pub(crate) shows_names: bool,
+    /// Whether the last record keeps a cell of the full size on a band, so that it can be clicked.
+    pub(crate) shows_last: bool,
     /// The offsets of the strip's named records, which stay in view. If it is `None`, they are looked up near the end.
     pub(crate) named: Option<&'a [Offset]>,
     /// Returns the state of a record.
@@ -94,6 +96,7 @@ impl<'a> LogPicture<'a> {
             symptom: None,
             shows_keys: true,
             shows_names: true,
+            shows_last: false,
             named: None,
             look: &|_| RecordLook::Plain,
             travel: &|_| None,
@@ -141,14 +144,15 @@ impl Sheet<'_> {
             self.band(picture)
         };
         let records = Shape::group(0, Placement::Strip(strip.scale(picture.end)), shapes);
-        // The last record of such a log docks, so that it does not look empty.
-        let last = picture
-            .is_out_of_view()
-            .then(|| picture.record_at(picture.end - 1))
-            .flatten();
-        let last = last.map(|record| {
-            self.stored_tile(picture, &record, strip.cell(record.strip_offset))
-                .without_name()
+        // The last record of a log that is out of view docks, so that the log does not look empty.
+        let has_last = picture.is_out_of_view() || picture.shows_last && !strip.has_cells();
+        let last = picture.end.checked_sub(1).filter(|_| has_last);
+        let last = last.and_then(|offset| picture.record_at(offset)).map(|record| {
+            let tile = self.stored_tile(picture, &record, strip.cell(record.strip_offset));
+            if picture.shows_last && !tile.is_named() {
+                self.note_stored(&tile, record);
+            }
+            tile.without_name()
         });
         self.layer(
             format!("{id}-records"),

@@ -232,6 +232,7 @@ fn draw_log(
         shows_keys: flow.names_keys,
         look: &|record| RecordLook::read_if(!logs.waits(side.id, record.offset)),
         travel: &travel,
+        shows_last: topic.role == ConsumerRole::DeadLetter,
         ..LogPicture::new(&id, side.log, &row.strip)
     });
     for record in (row.end..side.log.end()).filter_map(|offset| StoredRecord::at(side.log, offset)) {
