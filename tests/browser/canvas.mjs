@@ -17,6 +17,10 @@ export function watchCanvases() {
   after("fillText", ({ canvas, font, textAlign }, text, x, y) =>
     canvas.frame?.texts.push({ text, x, y, font, textAlign }),
   );
+  // The still shapes are copied from a second canvas.
+  after("drawImage", ({ canvas }, { frame }) => {
+    if (canvas.frame && frame) canvas.frame = { texts: [...frame.texts], dots: frame.dots };
+  });
   after("arc", ({ canvas }, _x, _y, radius) => {
     if (canvas.frame && radius >= 2.8 && radius <= 3.4) canvas.frame.dots++;
   });
@@ -25,7 +29,8 @@ export function watchCanvases() {
   const textsOf = (canvas) => {
     const { x: left, y: top, width: shown } = canvas.getBoundingClientRect();
     const scale = shown / canvas.offsetWidth;
-    return canvas.frame.texts.map(({ text, x, y, font, textAlign }) => {
+    const inReadingOrder = canvas.frame.texts.toSorted((a, b) => Math.round(a.y - b.y) || a.x - b.x);
+    return inReadingOrder.map(({ text, x, y, font, textAlign }) => {
       ruler.font = font;
       const [size, width] = [Number(/([\d.]+)px/.exec(font)[1]), ruler.measureText(text).width];
       const start = x - { start: 0, center: width / 2, end: width }[textAlign];
@@ -40,7 +45,7 @@ export function watchCanvases() {
   };
 }
 
-/** Returns the texts in the pictures, in the order in which they are painted. */
+/** Returns the texts in the pictures, from top to bottom and from left to right. */
 export const paintedTexts = (page, selector) =>
   page.evaluate((selector) => painted(selector).texts.map(({ text }) => text), selector);
 

@@ -24,7 +24,7 @@ mod tag_layout;
 mod theme;
 mod tile;
 
-pub use animation::{Animation, FrameShape, Transition};
+pub use animation::{Animation, Backdrop, FrameShape, Repaint, Transition};
 pub use arrow_keys::ArrowKey;
 pub use colour::{Colour, KeyMark};
 pub use course::{Course, path_along, point_along};

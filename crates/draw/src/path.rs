@@ -1,7 +1,7 @@
 //! Paths. They hold numbers, so that two of the same structure can be blended.
 
 use crate::length::write_length;
-use crate::{Point, Rect, between};
+use crate::{Point, Rect, around, between};
 use std::f64::consts::{PI, TAU};
 
 /// One step of a path. All coordinates are absolute.
@@ -63,6 +63,21 @@ impl PathData {
     /// The segments, in drawing order.
     pub fn segments(&self) -> &[Segment] {
         &self.0
+    }
+
+    /// Returns a box around the path, with its control points and whole ellipses; `None` if it is empty.
+    pub fn bounds(&self) -> Option<Rect> {
+        let union = |all: Rect, one: Rect| all.union(&one);
+        let of_points = |points: &[Point]| points.iter().map(|point| around(*point, 0.0, 0.0)).reduce(union);
+        let of_segment = |segment: &Segment| match segment {
+            Segment::Move(to) | Segment::Line(to) => of_points(&[*to]),
+            Segment::Quadratic(points) => of_points(points),
+            Segment::Cubic(points) => of_points(points),
+            Segment::Arc(arc) => Some(around(arc.centre, 2.0 * arc.radius_x, 2.0 * arc.radius_y)),
+            Segment::Box(rect, _) => Some(*rect),
+            Segment::Close => None,
+        };
+        self.segments().iter().filter_map(of_segment).reduce(union)
     }
 
     /// The point at which the path begins.

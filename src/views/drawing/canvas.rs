@@ -3,12 +3,13 @@
 use super::pen::CanvasPen;
 use crate::browser::now_ms;
 use crate::context::RunContext;
-use partitura_draw::Animation;
+use partitura_draw::{Animation, Backdrop, FrameShape};
 use partitura_run::Side;
 use partitura_scene::drawing::Animator;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 use yewdux::Store;
@@ -18,17 +19,46 @@ pub(super) struct Canvas {
     /// `None` for a preview.
     side: Option<Side>,
     pub(super) animator: Animator,
-    pen: Option<CanvasPen>,
+    painter: Option<Painter>,
     /// Whether the canvas shows the frame at which the picture has come to rest.
     is_finished: bool,
+}
+
+/// Paints a canvas, and keeps its still shapes on a second one, which is not on the page.
+struct Painter {
+    pen: CanvasPen,
+    backdrop_pen: CanvasPen,
+    backdrop: Backdrop,
+}
+
+impl Painter {
+    fn new(element: &HtmlCanvasElement, size: (f64, f64)) -> Option<Self> {
+        let hidden = gloo::utils::document().create_element("canvas").ok()?;
+        Some(Self {
+            pen: CanvasPen::new(element, size)?,
+            backdrop_pen: CanvasPen::new(hidden.unchecked_ref(), size)?,
+            backdrop: Backdrop::default(),
+        })
+    }
+
+    fn paint(&mut self, frame: &[FrameShape], at_us: u64) {
+        let repaint = self.backdrop.split(frame, at_us);
+        if let Some(shapes) = repaint.backdrop {
+            self.backdrop_pen.paint(None, &shapes);
+        }
+        self.pen.paint(Some(&self.backdrop_pen), &repaint.foreground);
+    }
 }
 
 impl Canvas {
     /// Prepares the canvas for a new drawing of that size. An empty canvas is painted at once.
     pub(super) fn show(&mut self, element: &HtmlCanvasElement, size: (f64, f64), at_us: u64) {
-        let is_new = self.pen.as_ref().is_none_or(|pen| pen.is_stale(element, size));
+        let is_new = self
+            .painter
+            .as_ref()
+            .is_none_or(|painter| painter.pen.is_stale(element, size));
         if is_new {
-            self.pen = CanvasPen::new(element, size);
+            self.painter = Painter::new(element, size);
         }
         self.is_finished &= !is_new && self.animator.is_at_rest(at_us) && !self.animator.is_motion_reduced;
         if is_new {
@@ -37,8 +67,8 @@ impl Canvas {
     }
 
     fn paint(&mut self, at_us: u64) {
-        if let Some(pen) = self.pen.as_mut().filter(|_| !self.is_finished) {
-            pen.paint(&self.animator.frame(at_us));
+        if let Some(painter) = self.painter.as_mut().filter(|_| !self.is_finished) {
+            painter.paint(&self.animator.frame(at_us), at_us);
             self.is_finished = self.animator.is_at_rest(at_us);
         }
     }
@@ -75,7 +105,7 @@ impl Canvases {
             animator: before
                 .map(|canvas| canvas.borrow().animator.clone())
                 .unwrap_or_default(),
-            pen: None,
+            painter: None,
             is_finished: false,
         }));
         all.push(canvas.clone());

@@ -83,13 +83,21 @@ impl CanvasPen {
         self.context.canvas().as_ref() != Some(canvas) || self.surroundings != Surroundings::now(size)
     }
 
-    /// Replaces what the canvas shows.
-    pub(super) fn paint(&mut self, frame: &[FrameShape]) {
+    /// Replaces what the canvas shows with `frame`, on top of what the canvas of `backdrop` shows.
+    pub(super) fn paint(&mut self, backdrop: Option<&Self>, frame: &[&FrameShape]) {
         let (width, height) = self.surroundings.size;
         self.context.clear_rect(0.0, 0.0, width + 1.0, height + 1.0);
+        if let Some(image) = backdrop.and_then(|pen| pen.context.canvas()) {
+            self.set_alpha(1.0);
+            // Both canvases have the same pixels.
+            self.context.save();
+            let _ = self.context.reset_transform();
+            let _ = self.context.draw_image_with_html_canvas_element(&image, 0.0, 0.0);
+            self.context.restore();
+        }
         for shapes in frame.chunk_by(|a, b| a.clip == b.clip) {
             let Some(clip) = shapes[0].clip else {
-                shapes.iter().for_each(|one| self.shape(one));
+                shapes.iter().for_each(|one| self.shape(one, 0.0));
                 continue;
             };
             let outside = self.settings.clone();
@@ -102,13 +110,14 @@ impl CanvasPen {
             shapes
                 .iter()
                 .filter(|one| !is_left_of(&one.shape, left))
-                .for_each(|one| self.shape(one));
+                .for_each(|one| self.shape(one, left));
             self.context.restore();
             self.settings = outside;
         }
     }
 
-    fn shape(&mut self, one: &FrameShape) {
+    /// Paints a shape, of which nothing is visible before the x `left`.
+    fn shape(&mut self, one: &FrameShape, left: f64) {
         let [fill, stroke] = [0, 1].map(|index| {
             let own = one.shape.inks()[index]?;
             let other = one
@@ -128,7 +137,7 @@ impl CanvasPen {
         match &*one.shape {
             Shape::Painted(outline, paint) => {
                 self.set_alpha(one.opacity * paint.opacity);
-                self.fill_and_stroke(outline, paint);
+                self.fill_and_stroke(outline, paint, left);
             }
             Shape::Text(label) => {
                 self.set_alpha(one.opacity);
@@ -175,7 +184,7 @@ impl CanvasPen {
         let _ = self.context.fill_text(&label.text, label.at.x, label.at.y);
     }
 
-    fn fill_and_stroke(&mut self, outline: &Outline, paint: &Paint) {
+    fn fill_and_stroke(&mut self, outline: &Outline, paint: &Paint, left: f64) {
         let context = &self.context;
         // A single rectangle is much faster than a path with many.
         if let (Outline::Path(path), None) = (outline, paint.stroke)
@@ -185,7 +194,9 @@ impl CanvasPen {
                 .all(|segment| matches!(segment, Segment::Box(_, 0.0)))
         {
             for segment in path.segments() {
-                if let Segment::Box(rect, _) = segment {
+                if let Segment::Box(rect, _) = segment
+                    && rect.right() > left
+                {
                     context.fill_rect(rect.x, rect.y, rect.w, rect.h);
                 }
             }

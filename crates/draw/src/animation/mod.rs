@@ -6,11 +6,14 @@
 //!
 //! **Invariant:** a frame depends only on the drawings and on its display time, and not on the frames before it.
 
+mod backdrop;
 mod numbers;
 mod pairing;
 #[cfg(test)]
 mod tests;
 mod track;
+
+pub use backdrop::{Backdrop, Repaint};
 
 use crate::{Layer, Rect, Shape};
 use pairing::Pairing;
@@ -57,6 +60,8 @@ pub struct FrameShape {
     pub other_inks: Option<(Rc<Shape>, f64)>,
     /// The area outside which the shape is invisible.
     pub clip: Option<Rect>,
+    /// Whether the shape lies outside all strips, and has not changed for a while.
+    pub is_still: bool,
 }
 
 impl Animation {
@@ -83,6 +88,7 @@ impl Animation {
 
         let has_changed = Pairing::new(self, width, transition).add(layers);
         self.times_us.push(at_us);
+        self.tracks.iter_mut().for_each(|track| track.note_change(at_us));
         if has_changed || unseen > 0 {
             self.changed_us = at_us;
         }
@@ -103,7 +109,7 @@ impl Animation {
                 .iter()
                 .zip(&scales)
                 .find(|(strip, _)| Some(strip.id) == track.strip);
-            track.blended(&weights, strip.map(|(strip, scale)| (strip, *scale)))
+            track.blended(at_us, &weights, strip.map(|(strip, scale)| (strip, *scale)))
         };
         self.tracks.iter().filter_map(blended).collect()
     }

@@ -168,6 +168,7 @@ impl<'a> Pairing<'a> {
             strip: context.strip,
             is_band: context.is_band,
             versions: vec![Some(Rc::new(version))],
+            changed_us: 0,
         });
     }
 

@@ -116,3 +116,20 @@ fn a_travelling_shape_does_not_cut_the_corner_of_its_route() {
         assert!(at.y.abs() < 1e-6 || (at.x - 100.0).abs() < 1e-6, "{at:?}");
     }
 }
+
+#[test]
+fn the_backdrop_has_the_still_shapes_that_no_moving_one_lies_under() {
+    let card = |x: f64| Ink::Text.fill().rect(Rect::new(x, 0.0, 20.0, 20.0), 0.0);
+    // The dot passes over the first card, and later under the second.
+    let drawing = |tick: u32| vec![card(0.0), dot(5.0 * f64::from(tick), 10.0), card(150.0)];
+    let mut backdrop = Backdrop::default();
+    let mut sizes = Vec::new();
+    for (frame, shapes) in (0..).zip(frames((0..60).map(drawing).collect())) {
+        let repaint = backdrop.split(&shapes, frame * TICK_US / 6);
+        sizes.extend(repaint.backdrop.map(|shapes| shapes.len()));
+        let is_under_the_card = (147.1..172.9).contains(&centre(&shapes[1]).x);
+        assert_eq!(sizes.last().unwrap_or(&0) + repaint.foreground.len(), 3);
+        assert!(!is_under_the_card || repaint.foreground.len() == 2, "frame {frame}");
+    }
+    assert_eq!(sizes, [2, 1, 2]);
+}

@@ -12,6 +12,8 @@ const FADE_GAIN: f64 = 1.5;
 const NEAR_END: f64 = 0.3;
 /// A shape keeps to its route until the drawings in which it is under way have less than the inverse of this weight.
 const SHIFT_GAIN: f64 = 8.0;
+/// The time without a change after which a shape counts as still, in microseconds. It must be longer than a blend.
+const STILL_US: u64 = 1_000_000;
 
 /// A shape in one drawing.
 #[derive(Debug, PartialEq)]
@@ -34,6 +36,8 @@ pub(super) struct Track {
     pub(super) is_band: bool,
     /// The shape in each drawing. A shape that has not changed shares its version with the drawing before.
     pub(super) versions: Vec<Option<Rc<Version>>>,
+    /// The time of the last drawing in which the shape has appeared, changed or been missing.
+    pub(super) changed_us: u64,
 }
 
 /// The scale of a strip over time.
@@ -114,13 +118,39 @@ impl Track {
         keep(&mut self.versions, kept)
     }
 
+    /// Updates `changed_us` for the last drawing, which is that of `at_us`.
+    pub(super) fn note_change(&mut self, at_us: u64) {
+        if !matches!(&self.versions[..], [.., Some(before), Some(now)] if Rc::ptr_eq(before, now)) {
+            self.changed_us = at_us;
+        }
+    }
+
     /// The shape in the last drawing that has it.
     pub(super) fn last(&self) -> Option<&Rc<Version>> {
         self.versions.iter().flatten().next_back()
     }
 
-    /// Returns the shape in the frame with these `weights`; `None` if it is invisible. `strip` has the frame's scale.
-    pub(super) fn blended(&self, weights: &[f64], strip: Option<(&StripTrack, Scale)>) -> Option<FrameShape> {
+    /// Returns the shape in the frame of `at_us`, which has these `weights`; `None` if it is invisible. `strip` has the
+    /// frame's scale.
+    pub(super) fn blended(
+        &self,
+        at_us: u64,
+        weights: &[f64],
+        strip: Option<(&StripTrack, Scale)>,
+    ) -> Option<FrameShape> {
+        if strip.is_none() && at_us >= self.changed_us + STILL_US {
+            // A shape that the last drawing lacks has faded out by now.
+            return self.versions.last()?.as_ref().map(|version| FrameShape {
+                id: self.id,
+                group: self.group,
+                shape: version.shape.clone(),
+                opacity: 1.0,
+                other_inks: None,
+                clip: None,
+                is_still: true,
+            });
+        }
+
         let share = |(index, &weight): (usize, &f64)| {
             Some(Share {
                 version: self.versions[index].as_ref().filter(|_| weight > 0.0)?,
@@ -178,6 +208,7 @@ impl Track {
             shape,
             opacity,
             clip: scale.map(|scale| scale.clip),
+            is_still: false,
         })
     }
 

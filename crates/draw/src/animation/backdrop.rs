@@ -1,0 +1,83 @@
+//! Finds the shapes of a frame that stand still, so that a painter can keep them as an image. Large outlines, and above all
+//! dashed ones, take most of the time of a frame, and rarely change.
+//!
+//! **Invariant:** the backdrop and then the other shapes give the same picture as all shapes in their order.
+
+use super::FrameShape;
+use crate::{Outline, Rect, Shape, around};
+use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
+
+/// The least time between two additions to a backdrop, in microseconds. Each makes the painter paint it again.
+const GROWS_EVERY_US: u64 = 1_000_000;
+
+/// The shapes that a painter has as an image.
+#[derive(Debug, Default)]
+pub struct Backdrop {
+    /// From back to front.
+    shapes: Vec<Rc<Shape>>,
+    /// Their ids, sorted.
+    ids: Vec<u64>,
+    grown_us: u64,
+}
+
+/// What a painter has to do for a frame. Both lists go from back to front.
+#[derive(Debug)]
+pub struct Repaint<'f> {
+    /// The shapes of the backdrop, if it has changed.
+    pub backdrop: Option<Vec<&'f FrameShape>>,
+    /// The shapes to paint on top of it.
+    pub foreground: Vec<&'f FrameShape>,
+}
+
+impl Backdrop {
+    /// Splits the frame of the display time `at_us`, and remembers its backdrop.
+    pub fn split<'f>(&mut self, frame: &'f [FrameShape], at_us: u64) -> Repaint<'f> {
+        let may_grow = at_us >= self.grown_us + GROWS_EVERY_US;
+        if may_grow {
+            self.grown_us = at_us;
+        }
+
+        let (mut backdrop, mut foreground) = (Vec::new(), Vec::new());
+        let mut covered: Vec<Rect> = Vec::new();
+        for one in frame {
+            let Some(bounds) = one.clip.or_else(|| bounds(&one.shape)) else {
+                continue;
+            };
+            let is_candidate = one.is_still && (may_grow || self.ids.binary_search(&one.id).is_ok());
+            if is_candidate && !covered.iter().any(|other| other.overlaps(&bounds)) {
+                backdrop.push(one);
+            } else {
+                foreground.push(one);
+                // The cells of a strip all have its clip.
+                covered.pop_if(|last| *last == bounds);
+                covered.push(bounds);
+            }
+        }
+
+        let is_kept = |(one, kept): (&&FrameShape, &Rc<Shape>)| Rc::ptr_eq(&one.shape, kept);
+        let is_same = backdrop.len() == self.shapes.len() && backdrop.iter().zip(&self.shapes).all(is_kept);
+        if !is_same {
+            self.shapes = backdrop.iter().map(|one| one.shape.clone()).collect();
+            self.ids = backdrop.iter().map(|one| one.id).collect();
+            sort_by_key(&mut self.ids, |id| *id);
+        }
+        Repaint {
+            backdrop: (!is_same).then_some(backdrop),
+            foreground,
+        }
+    }
+}
+
+/// Returns a box around all that `shape` paints; `None` if that is nothing.
+fn bounds(shape: &Shape) -> Option<Rect> {
+    let Shape::Painted(outline, paint) = shape else {
+        return shape.text_bounds();
+    };
+    let bounds = match outline {
+        Outline::Rect(rect, _) => *rect,
+        Outline::Circle(centre, radius) => around(*centre, 2.0 * radius, 2.0 * radius),
+        Outline::Path(path) => path.bounds()?,
+    };
+    Some(bounds.inset(-paint.stroke.map_or(0.0, |(_, width)| width / 2.0)))
+}
