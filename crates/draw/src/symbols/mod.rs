@@ -1,7 +1,7 @@
 //! The shared symbols for producers, consumers, partitions and so on. Views never draw these themselves, so each looks
 //! the same in every picture.
 //!
-//! A record is a [`Tile`](crate::Tile), or a [`Dot`](crate::Dot) if there are too many to follow.
+//! A record is a [`Tile`](crate::Tile), or a [`dot()`] if there are too many to follow.
 
 mod badge;
 mod bin;
