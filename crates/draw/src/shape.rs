@@ -42,7 +42,7 @@ pub struct Group {
 pub enum Placement {
     /// The layout.
     Layout,
-    /// Its progress along a route.
+    /// The group's progress along a route.
     Route(Transit),
     /// The scale of a strip. The shapes reach beyond its visible part, because they may still be scrolling out.
     Strip(Scale),

@@ -78,7 +78,7 @@ impl Legs {
         &self.all
     }
 
-    /// Drops what lies ahead, because the run's future may have changed. A tile that is on its way at `now` goes on.
+    /// Drops the legs that have not begun at `now`, because the future of the run may have changed.
     pub(crate) fn forget_future(&mut self, now: Micros) {
         self.ahead = None;
         self.all.retain(|leg| leg.time.start < now);

@@ -37,11 +37,11 @@ pub struct Animation {
 /// How a drawing is related to the one before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Transition {
-    /// It shows the same moment, or the next. All shapes move.
+    /// The drawing shows the same moment, or the next. All shapes move.
     Step,
-    /// It shows a distant moment, or another run. The layout moves, and the records cross-fade.
+    /// The drawing shows a distant moment, or another run. The layout moves, and the records cross-fade.
     Jump,
-    /// It shows another view. All shapes cross-fade.
+    /// The drawing shows another view. All shapes cross-fade.
     OtherView,
 }
 

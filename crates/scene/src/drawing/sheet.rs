@@ -43,7 +43,7 @@ pub(crate) struct Sheet<'r> {
     pub(crate) follows_each_record: bool,
     /// What has set off up to this virtual time is drawn at rest, because an earlier drawing had it so.
     pub(super) travels_since_us: Micros,
-    /// The same for the records that travel only because [`Sheet::follows_each_record`] is set.
+    /// Like `travels_since_us`, for the records that travel only because [`Sheet::follows_each_record`] is set.
     pub(crate) followed_since_us: Micros,
     /// The longest name among the frequent keys.
     pub(super) longest_key: &'r str,
