@@ -166,11 +166,6 @@ impl Label {
         self
     }
 
-    /// Returns the letters of the text, which stay the same while a number in it changes.
-    pub fn words(&self) -> String {
-        self.text.chars().filter(char::is_ascii_alphabetic).collect()
-    }
-
     /// Returns a generous estimate of the text's width, in pixels.
     pub fn width(&self) -> f64 {
         self.text.chars().count() as f64 * self.size * self.em()
@@ -205,6 +200,11 @@ pub fn text_on_baseline(x: f64, y: f64, size: f64, text: impl Into<String>) -> L
 /// Creates a label in the main text colour whose lowercase letters are vertically centred on `y`.
 pub fn text_at(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     text_on_baseline(x, y + 0.36 * size, size, text)
+}
+
+/// Returns the letters of `text`, which stay the same while a number in it changes.
+pub fn words(text: &str) -> String {
+    text.chars().filter(char::is_ascii_alphabetic).collect()
 }
 
 #[cfg(test)]

@@ -31,7 +31,7 @@ pub use course::{Course, path_along, point_along};
 pub use flights::{Flights, TileMotion};
 pub use geometry::{Point, Rect, around, between, on_curve};
 pub use ink::{Ink, Paint};
-pub use label::{Align, Label, text_at, text_on_baseline};
+pub use label::{Align, Label, text_at, text_on_baseline, words};
 pub use length::px;
 pub use path::{EllipseArc, PathData, Segment, Sweep};
 pub use route::Route;

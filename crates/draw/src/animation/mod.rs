@@ -20,6 +20,9 @@ use pairing::Pairing;
 use std::rc::Rc;
 use track::{StripTrack, Track};
 
+/// How long before its time a drawing may be added, in microseconds.
+const MAX_EARLY_US: u64 = 100_000;
+
 /// The recent drawings of one picture. All times are display times, in microseconds.
 #[derive(Debug, Clone, Default)]
 pub struct Animation {
@@ -60,7 +63,7 @@ pub struct FrameShape {
     pub other_inks: Option<(Rc<Shape>, f64)>,
     /// The area outside which the shape is invisible.
     pub clip: Option<Rect>,
-    /// Whether the shape lies outside all strips, and has not changed for a while.
+    /// Whether the shape has not changed for a while.
     pub is_still: bool,
 }
 
@@ -68,11 +71,14 @@ impl Animation {
     /// How long a drawing takes to replace those before it. All motion ends this long after the last change.
     pub const BLEND_US: u64 = 400_000;
 
+    /// How long after its drawing a text changes. A text outside the picture should wait as long.
+    pub const TEXT_DELAY_US: u64 = Self::BLEND_US / 2;
+
     /// Adds the drawing of the time `at_us`, which is `width` pixels wide. A time before that of the last drawing counts
     /// as the same. The first drawing appears at once.
     pub fn add(&mut self, at_us: u64, width: f64, layers: &[Layer], transition: Transition) {
         let at_us = at_us.max(self.times_us.last().copied().unwrap_or(0));
-        let is_replaced = |next_us: &u64| next_us + Self::BLEND_US <= at_us;
+        let is_replaced = |next_us: &u64| next_us + Self::BLEND_US + MAX_EARLY_US <= at_us;
         let replaced = self
             .times_us
             .iter()
@@ -89,6 +95,7 @@ impl Animation {
         let has_changed = Pairing::new(self, width, transition).add(layers);
         self.times_us.push(at_us);
         self.tracks.iter_mut().for_each(|track| track.note_change(at_us));
+        self.strips.iter_mut().for_each(|strip| strip.note_change(at_us));
         if has_changed || unseen > 0 {
             self.changed_us = at_us;
         }
@@ -99,7 +106,7 @@ impl Animation {
         self.times_us.len() < 2 || at_us >= self.changed_us + Self::BLEND_US
     }
 
-    /// Returns the frame at `at_us`, from back to front. The time must not be before that of the last drawing.
+    /// Returns the frame at `at_us`, from back to front. The time may be up to 100 ms before that of the last drawing.
     pub fn frame(&self, at_us: u64) -> Vec<FrameShape> {
         let weights = self.weights(at_us);
         let scales = Vec::from_iter(self.strips.iter().map(|strip| strip.blended(&weights)));

@@ -1,6 +1,6 @@
 //! A shape as a list of numbers, which can be blended, and a structure, which cannot.
 
-use crate::{Outline, Point, Rect, Segment, Shape, id_of};
+use crate::{Outline, Point, Rect, Segment, Shape, id_of, words};
 use std::mem::discriminant;
 
 /// What a number of a shape measures.
@@ -84,7 +84,7 @@ pub(super) fn structure(shape: &Shape) -> u64 {
             ];
             id_of((discriminant(outline), segments, style))
         }
-        Shape::Text(label) => id_of((label.words(), label.align as u8)),
+        Shape::Text(label) => id_of((words(&label.text), label.align as u8)),
         Shape::Group(group) => group.id,
     }
 }

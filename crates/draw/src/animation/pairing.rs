@@ -85,6 +85,14 @@ impl<'a> Pairing<'a> {
                 self.extend(old[next_old].take(), None);
                 next_old += 1;
             }
+            // The partner may have changed its place in the order, and takes those along.
+            if let Some(partner) = partner {
+                let first = is_continued[..partner]
+                    .iter()
+                    .rposition(|is| *is)
+                    .map_or(0, |index| index + 1);
+                (first..partner).for_each(|index| self.extend(old[index].take(), None));
+            }
             self.extend(partner.and_then(|index| old[index].take()), Some(new));
             while old.get(next_old).is_some_and(Option::is_none) {
                 next_old += 1;
@@ -196,7 +204,12 @@ impl<'a> Pairing<'a> {
         let id = self.next_id();
         let mut scales = vec![None; self.animation.times_us.len()];
         scales.push(Some(scale));
-        self.animation.strips.push(StripTrack { id, class, scales });
+        self.animation.strips.push(StripTrack {
+            id,
+            class,
+            scales,
+            changed_us: 0,
+        });
         id
     }
 

@@ -47,6 +47,8 @@ pub(super) struct StripTrack {
     /// The groups around the strip, and its own.
     pub(super) class: u64,
     pub(super) scales: Vec<Option<Scale>>,
+    /// The time of the last drawing in which the strip has appeared, changed or been missing.
+    pub(super) changed_us: u64,
 }
 
 /// Keeps the entries of the `kept` drawings. Returns whether any of them is set.
@@ -59,6 +61,13 @@ fn keep<T>(entries: &mut Vec<Option<T>>, kept: Range<usize>) -> bool {
 impl StripTrack {
     pub(super) fn keep(&mut self, kept: Range<usize>) -> bool {
         keep(&mut self.scales, kept)
+    }
+
+    /// Updates `changed_us` for the last drawing, which is that of `at_us`.
+    pub(super) fn note_change(&mut self, at_us: u64) {
+        if !matches!(&self.scales[..], [.., Some(before), Some(now)] if before == now) {
+            self.changed_us = at_us;
+        }
     }
 
     /// Returns the mean scale. A cell is then where it would be on average, also if some of the drawings lack it.
@@ -138,7 +147,8 @@ impl Track {
         weights: &[f64],
         strip: Option<(&StripTrack, Scale)>,
     ) -> Option<FrameShape> {
-        if strip.is_none() && at_us >= self.changed_us + STILL_US {
+        let changed_us = strip.map_or(0, |(strip, _)| strip.changed_us).max(self.changed_us);
+        if at_us >= changed_us + STILL_US {
             // A shape that the last drawing lacks has faded out by now.
             return self.versions.last()?.as_ref().map(|version| FrameShape {
                 id: self.id,
@@ -146,7 +156,7 @@ impl Track {
                 shape: version.shape.clone(),
                 opacity: 1.0,
                 other_inks: None,
-                clip: None,
+                clip: strip.and_then(|(strip, _)| Some((*strip.scales.last()?)?.clip)),
                 is_still: true,
             });
         }

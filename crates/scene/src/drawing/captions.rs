@@ -1,7 +1,10 @@
 //! Texts that are only drawn where they cover no other text.
 
 use super::sheet::Sheet;
-use partitura_draw::{Ink, Label, Placement, Rect, Shape, id_of};
+use partitura_draw::{Ink, Label, Placement, Rect, Shape, id_of, words};
+
+/// The time on the screen for which a label stays after its reason has gone, in milliseconds. Any less could not be read.
+pub(crate) const LABEL_MS: f64 = 1_100.0;
 
 /// How a caption stands out from what is behind it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -105,12 +108,15 @@ impl Sheet<'_> {
             } else {
                 Ink::Paper
             };
-            let pill = |ink: Ink| ink.fill().rect(frame, frame.h / 2.0);
-            let name = (about, label.words());
+            let name = (about, words(&label.text));
             let own = match style {
                 CaptionStyle::Plain => vec![Shape::Text(label)],
-                CaptionStyle::Patched => vec![pill(Ink::Paper), Shape::Text(centred)],
-                CaptionStyle::Filled => vec![pill(label.ink), on_pill.text(centred)],
+                CaptionStyle::Patched => vec![Ink::Paper.fill().rect(frame, frame.h / 2.0), Shape::Text(centred)],
+                CaptionStyle::Filled => {
+                    // The records behind it can have nearly its colour.
+                    let paint = label.ink.fill().edged(Ink::Paper, 1.5);
+                    vec![paint.rect(frame, frame.h / 2.0), on_pill.text(centred)]
+                }
             };
             shapes.push(Shape::group(name, Placement::Layout, own));
         }
