@@ -17,7 +17,7 @@ use partitura_engine::base::Micros;
 use partitura_format::clock_us;
 use partitura_run::heap;
 use partitura_run::playback::Playback;
-use partitura_run::redraw::{DuePart, FrameTimes, Motion, RedrawSchedule, Timestep, play_steps};
+use partitura_run::redraw::{DuePart, FrameTimes, Motion, RedrawSchedule, Timestep, drawing_time_us, play_steps};
 use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;
@@ -202,7 +202,7 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
     let Some(&step_us) = steps.last().filter(|_| !due.is_empty()) else {
         return paint();
     };
-    state.targets.canvases.draw_for(step_us);
+    state.targets.canvases.draw_for(drawing_time_us(step_us));
     due.into_iter()
         .for_each(|part| state.context.advance(|_| ((), Some(part))));
     // Yew draws after this call, and before the browser. What is spawned now runs after that.

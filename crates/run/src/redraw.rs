@@ -58,6 +58,12 @@ impl Timestep {
     }
 }
 
+/// Returns the display time of a drawing that is made after the step at `step_us`. A clip can end between two ticks, and
+/// which step first finds that out depends on the frame rate.
+pub fn drawing_time_us(step_us: u64) -> u64 {
+    step_us.next_multiple_of(TICK_US)
+}
+
 /// Takes the `steps` of a frame. `play` advances the playback to a display time, and returns whether the run has moved.
 pub fn play_steps(playback: &mut Playback, steps: &[u64], mut play: impl FnMut(&mut Playback, u64) -> bool) -> Motion {
     let mut has_moved = false;
