@@ -1,18 +1,18 @@
-//! Says how far each travelling tile has come in a drawing. The tile of a followed record has a schedule. Any other sets
-//! off after its event, which takes milliseconds, and travels for about a second.
+//! Says how far each travelling tile has come in a drawing. The tile of a followed record has a schedule. Any other moves
+//! to the place that its view gives it, in about a second.
 //!
 //! A tile moves only while the run does, so a pause stops it where it is.
 
 use crate::{Placement, Point, RecordLook, Route, Schedule, Shape, Tile, TileId, Transit, Travel};
-use std::cmp::Reverse;
 use std::mem::take;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
 /// The time in which a tile covers a distance as long as the picture is wide, in milliseconds on the screen.
 const CROSSING_MS: f64 = 1_400.0;
-/// The shortest time for a flight. The longest is [`Flights::LONGEST_MS`].
+/// The shortest and the longest time for a flight.
 const SHORTEST_MS: f64 = 600.0;
+const LONGEST_MS: f64 = 1_000.0;
 
 /// How a drawing's tiles get from where the drawing before had them.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -34,8 +34,6 @@ struct Flight {
     distance: Option<f64>,
     /// The speed, in pixels per millisecond.
     speed: f64,
-    /// Whether the tile is hidden until another one has arrived.
-    is_waiting: bool,
     /// Whether the drawing no longer has the tile. It finishes its route, and is then removed.
     is_leaving: bool,
     is_new: bool,
@@ -48,39 +46,23 @@ pub struct Flights {
 }
 
 impl Flights {
-    /// The longest time for a flight, in milliseconds on the screen.
-    pub const LONGEST_MS: f64 = 1_000.0;
-
-    /// Moves on to the next drawing, which is `width` pixels wide. It has these travelling `tiles`, and draws the records
-    /// `at_rest` in their strips.
-    pub fn follow(&mut self, width: f64, tiles: &[Tile], at_rest: &[TileId], motion: TileMotion) {
+    /// Moves on to the next drawing, which is `width` pixels wide, and has these `tiles`.
+    pub fn follow(&mut self, width: f64, tiles: &[Tile], motion: TileMotion) {
         let mut before = take(&mut self.all);
         let travels = matches!(motion, TileMotion::Travel(ms) if ms > 0.0);
         match motion {
-            TileMotion::Travel(ms) => {
-                for index in 0..before.len() {
-                    let is_waiting = before[index].is_waiting && is_held_back(&before[index].tile, &before);
-                    before[index].is_waiting = is_waiting;
-                    before[index].advance(ms);
-                }
-            }
+            TileMotion::Travel(ms) => before.iter_mut().for_each(|flight| flight.advance(ms)),
             TileMotion::Finish => before.iter_mut().for_each(Flight::finish),
             TileMotion::Appear => before.clear(),
         }
 
-        let mut tiles = Vec::from_iter(tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))));
-        // A new tile may have to wait for another new one, which has set off earlier.
-        sort_by_key(&mut tiles, |(_, travel)| {
-            (travel.after.is_some(), Reverse(travel.age_ms as u64))
-        });
-        for (tile, travel) in tiles {
+        for (tile, travel) in tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))) {
             let position = before.iter().position(|flight| flight.tile.id == tile.id);
             let flight = match position.map(|position| before.swap_remove(position)) {
                 before if let Some(schedule) = travel.schedule => Flight::scheduled(before, tile, travel, schedule),
                 Some(flight) => flight.continued(tile, travel, width, travels),
                 None => {
                     let mut flight = Flight::new(tile, travel, width);
-                    flight.is_waiting = is_held_back(tile, &before) || is_held_back(tile, &self.all);
                     flight.advance(travel.age_ms);
                     if !travels {
                         flight.finish();
@@ -92,7 +74,7 @@ impl Flights {
             self.all.push(flight);
         }
 
-        before.retain(|flight| flight.distance.is_some() && flight.speed > 0.0 && !at_rest.contains(&flight.tile.id));
+        before.retain(|flight| flight.distance.is_some() && flight.speed > 0.0);
         before.iter_mut().for_each(|flight| flight.is_leaving = true);
         self.all.append(&mut before);
         // Named tiles are drawn on top.
@@ -108,8 +90,8 @@ impl Flights {
             .any(|flight| flight.tile.id == id && flight.distance.is_some())
     }
 
-    /// Draws the tiles where they are now, within `width`. Returns the records, and then their names.
-    pub fn shapes(&self, width: f64) -> [Vec<Shape>; 2] {
+    /// Draws the tiles where they are now, in a picture of that `size`. Returns the records, and then their names.
+    pub fn shapes(&self, size: (f64, f64)) -> [Vec<Shape>; 2] {
         let (mut records, mut names) = (Vec::new(), Vec::new());
         for flight in self.all.iter().filter(|flight| flight.is_visible()) {
             let route = Rc::new(flight.route());
@@ -118,7 +100,7 @@ impl Flights {
                 is_departing: flight.is_new,
                 route,
             };
-            let mut tile = flight.tile.moved_to(transit.route.at(transit.distance), width);
+            let mut tile = flight.tile.moved_to(transit.route.at(transit.distance), size);
             // A record gets its offset, and can be read, only once it has arrived.
             if flight.distance.is_some() {
                 tile.offset = None;
@@ -128,26 +110,22 @@ impl Flights {
                     tile.look
                 };
             }
-            let group = |shapes| Shape::group(tile.id, Placement::Route(transit.clone()), shapes);
-            records.push(group(tile.shapes()));
-            names.extend(tile.callout.is_some().then(|| group(tile.name_shapes())));
+            // A record's name is one thing, which moves from a stored tile to one that travels.
+            if tile.callout.is_some() {
+                let placement = match transit.route.length() > 0.0 {
+                    true => Placement::Route(transit.clone()),
+                    false => Placement::Layout,
+                };
+                names.push(Shape::group(
+                    (tile.id.subject, tile.id.sequence),
+                    placement,
+                    tile.name_shapes(),
+                ));
+            }
+            records.push(Shape::group(tile.id, Placement::Route(transit), tile.shapes()));
         }
         [records, names]
     }
-}
-
-/// Whether the tile that `tile` must follow is among `flights`, and still on its way.
-fn is_held_back(tile: &Tile, flights: &[Flight]) -> bool {
-    let Some(first) = tile.travel.as_ref().and_then(|travel| travel.after) else {
-        return false;
-    };
-    // After a redrive, it is the record's second tile that is on its way to the log.
-    let second = TileId {
-        instance: first.instance | TileId::REPEATED,
-        ..first
-    };
-    let is_awaited = |flight: &Flight| [first, second].contains(&flight.tile.id) && flight.distance.is_some();
-    flights.iter().any(is_awaited)
 }
 
 impl Flight {
@@ -157,7 +135,6 @@ impl Flight {
             way: travel.route.clone(),
             distance: None,
             speed: 0.0,
-            is_waiting: false,
             is_leaving: false,
             is_new: true,
         };
@@ -186,7 +163,6 @@ impl Flight {
             way,
             distance: None,
             speed: 0.0,
-            is_waiting: false,
             is_leaving: false,
             is_new,
         };
@@ -226,23 +202,20 @@ impl Flight {
     fn set_off(&mut self, distance: f64, width: f64) {
         let rest = self.route().length() - distance;
         self.distance = (rest > 0.0).then_some(distance);
-        self.speed = rest / (CROSSING_MS * rest / width).clamp(SHORTEST_MS, Flights::LONGEST_MS);
+        self.speed = rest / (CROSSING_MS * rest / width).clamp(SHORTEST_MS, LONGEST_MS);
     }
 
     fn advance(&mut self, ms: f64) {
-        if !self.is_waiting {
-            let distance = self.distance.map(|distance| distance + self.speed * ms);
-            self.distance = distance.filter(|distance| *distance < self.route().length() - 0.5);
-        }
+        let distance = self.distance.map(|distance| distance + self.speed * ms);
+        self.distance = distance.filter(|distance| *distance < self.route().length() - 0.5);
     }
 
     fn finish(&mut self) {
-        (self.distance, self.is_waiting) = (None, false);
+        self.distance = None;
     }
 
     fn is_visible(&self) -> bool {
-        let is_gone = (self.tile.merges || self.is_leaving) && self.distance.is_none();
-        !self.is_waiting && !is_gone
+        !self.is_leaving || self.distance.is_some()
     }
 }
 
@@ -251,33 +224,14 @@ mod tests {
     use super::*;
     use crate::{KeyMark, Rect};
 
-    fn tile(instance: u16) -> Tile {
-        let id = TileId {
-            instance,
-            ..TileId::default()
-        };
-        Tile::new(id, KeyMark::blank(), Rect::new(300.0, 0.0, 10.0, 10.0)).along([Point::new(0.0, 5.0)])
-    }
-
-    #[test]
-    fn a_copy_waits_for_its_record_even_if_it_is_listed_first() {
-        let (record, mut copy) = (tile(0), tile(1));
-        copy.travel.as_mut().unwrap().after = Some(record.id);
-        let tiles = [copy, record];
-        let mut flights = Flights::default();
-        let counts = [100.0, 100.0, Flights::LONGEST_MS, 100.0].map(|ms| {
-            flights.follow(400.0, &tiles, &[], TileMotion::Travel(ms));
-            flights.shapes(400.0)[0].len()
-        });
-        assert_eq!((counts[1], counts[3]), (1, 2));
-    }
-
     #[test]
     fn a_tile_stands_still_while_the_run_does() {
+        let bounds = Rect::new(300.0, 0.0, 10.0, 10.0);
+        let tiles = [Tile::new(TileId::default(), KeyMark::blank(), bounds).along([Point::new(0.0, 5.0)])];
         let mut flights = Flights::default();
         let [start, under_way, paused] = [100.0, 300.0, 0.0].map(|ms| {
-            flights.follow(400.0, &[tile(0)], &[], TileMotion::Travel(ms));
-            flights.shapes(400.0)
+            flights.follow(400.0, &tiles, TileMotion::Travel(ms));
+            flights.shapes((400.0, 300.0))
         });
         assert_ne!(start, under_way);
         assert_eq!(under_way, paused);

@@ -82,7 +82,25 @@ impl TagLayout {
     fn call_out(&mut self, tile: &mut Tile, text: String) {
         let label = text_at(0.0, 0.0, self.font, text).strong().fit(self.widest());
         let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
-        tile.callout = Some((self.find(&label.text, near, label.width() + 8.0, true), label.text));
+        let width = label.width() + 8.0;
+
+        // A name that travels passes over other texts anyway. To change sides, it would have to cover its tile.
+        let schedule = tile.travel.as_ref().and_then(|travel| travel.schedule);
+        let frame = if schedule.is_some_and(|schedule| !schedule.has_ended) {
+            let above = Point::new(-width / 2.0, -near.h / 2.0 - self.height());
+            let before = self.before.iter().find(|(other, _)| *other == label.text);
+            let is_above = before.is_none_or(|(_, at)| at.y < 0.0);
+            let at = if is_above {
+                above
+            } else {
+                Point::new(above.x, near.h / 2.0)
+            };
+            self.placed.push((label.text.clone(), at));
+            Rect::new(near.centre().x + at.x, near.centre().y + at.y, width, self.height())
+        } else {
+            self.find(&label.text, near, width, true)
+        };
+        tile.callout = Some((frame, label.text));
     }
 
     /// Returns the width in pixels of a lesson step's label with `text`, including its padding.

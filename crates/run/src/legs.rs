@@ -1,29 +1,34 @@
-//! Finds out in advance where a followed record goes, so that its tile can leave early, and land when its event happens.
+//! The way of a followed record, as legs. Its tile leaves early, and lands when its event happens.
 //!
-//! A clone of the run plays a little ahead. An event that comes too soon after the one before it slows the run down, until
-//! the tile has had time to travel.
+//! An event that comes too soon after the one before it slows the run down, until the tile has had time to travel.
 
 use crate::Run;
 use crate::projections::traffic::{RecordId, RouteKey};
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::{BrokerId, EventId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::base::{BrokerId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
-use partitura_lesson::Speed;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The time that a leg takes on the screen, in milliseconds, and the most that the rounding of a speed may make of it.
-const LEG_MS: u64 = 800;
-const LONGEST_LEG_MS: u64 = 1_200;
+/// The time that a leg takes on the screen, in milliseconds.
+const LEG_MS: u64 = 900;
+/// The share of that time in which the tile travels. It is early, because a frame trails the run.
+const TRAVEL_SHARE: f64 = 0.88;
+/// The longest time between two legs of a record that is closed, and the least that a leg is given if it has a choice.
+const MAX_GAP_US: Micros = 10_000;
+const SHORTEST_US: Micros = 1_000;
 /// The most legs that are kept.
 const KEPT: usize = 64;
 
 /// Where a leg leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stop {
-    /// From the producers to the end of the log.
-    Log,
+    /// From the producers to the end of this leader's log.
+    Log(BrokerId),
+    /// From the leader to the end of the log of this follower, which is the first to fetch the record.
+    Replica(BrokerId),
     /// From a consumer to the end of the log, as a retry, a dead letter or a redrive. The value is the partition that the
     /// consumer has read it from, if that is known.
     Forwarded(Option<u16>),
@@ -50,27 +55,34 @@ pub struct Leg {
 }
 
 impl Leg {
-    /// Returns the share of the leg that lies behind the record at `now`, from 0 to 1.
+    /// Returns the share of the way that lies behind the tile at `now`, from 0 to 1.
     pub fn progress(&self, now: Micros) -> f64 {
-        let rest = self.time.end.saturating_sub(now);
-        1.0 - rest as f64 / (self.time.end - self.time.start).max(rest).max(1) as f64
+        if now >= self.time.end {
+            return 1.0;
+        }
+        let elapsed = now.saturating_sub(self.time.start) as f64 / (self.time.end - self.time.start) as f64;
+        (elapsed / TRAVEL_SHARE).min(1.0)
     }
 
-    /// The speed at which the leg takes its time on the screen, in thousandths of real time.
-    fn permille(&self) -> u32 {
-        let length_us = self.time.end - self.time.start;
-        (length_us / LEG_MS).max(length_us.div_ceil(LONGEST_LEG_MS)).max(1) as u32
+    /// Whether both lead to the same place, such as two fetches of one record, or two attempts at it.
+    fn repeats(&self, other: &Self) -> bool {
+        let is_same_stop = match (self.stop, other.stop) {
+            (Stop::Replica(_), Stop::Replica(_)) | (Stop::Forwarded(_), Stop::Forwarded(_)) => true,
+            (own, other) => own == other,
+        };
+        is_same_stop && (self.record, self.partition) == (other.record, other.partition)
     }
 }
 
-/// The legs of the followed records, and the clone of the run that finds the next ones.
+/// The legs of the followed records.
 #[derive(Default)]
 pub(crate) struct Legs {
-    /// In the order of their ends.
+    /// The legs that have a start, in the order of their ends.
     all: Vec<Leg>,
-    ahead: Option<Box<Run>>,
-    /// The last event of the clone that was looked at.
-    seen: EventId,
+    /// The later ones. Their `time` begins at the earliest moment at which the tile can leave.
+    found: Vec<Leg>,
+    /// The legs that were under way when the future changed. Each goes on if it is found again.
+    interrupted: Vec<Leg>,
 }
 
 impl Legs {
@@ -78,75 +90,63 @@ impl Legs {
         &self.all
     }
 
-    /// Drops the legs that have not begun at `now`, because the future of the run may have changed.
+    /// Drops the legs that have not ended at `now`, because the run's future is looked at again.
     pub(crate) fn forget_future(&mut self, now: Micros) {
-        self.ahead = None;
-        self.all.retain(|leg| leg.time.start < now);
+        self.found.clear();
+        self.interrupted = Vec::from_iter(self.all.extract_if(.., |leg| leg.time.end > now));
+        self.interrupted.retain(|leg| leg.time.start <= now);
     }
 
-    /// Returns `speed`, or the lower one that a leg needs at `now`.
-    pub(crate) fn slowed(&self, speed: Speed, now: Micros) -> Speed {
-        let under_way = self.all.iter().filter(|leg| leg.time.contains(&now));
-        match (speed, under_way.map(Leg::permille).min()) {
-            (Speed::Permille(own), Some(slowed)) => Speed::Permille(own.min(slowed)),
-            _ => speed,
-        }
-    }
-
-    /// The first moment after `now` at which a leg begins or ends.
-    pub(crate) fn next_change(&self, now: Micros) -> Option<Micros> {
-        let moments = self.all.iter().flat_map(|leg| [leg.time.start, leg.time.end]);
-        moments.filter(|at_us| *at_us > now).min()
-    }
-
-    /// Looks a leg's time ahead of `shown`, which plays at `permille` of real time, but not beyond `until_us`.
-    pub(crate) fn look_ahead(
-        &mut self,
-        shown: &mut Run,
-        permille: u32,
-        until_us: Micros,
-        is_followed: &dyn Fn(&Run, &Leg) -> bool,
-        may_go_on: &mut dyn FnMut() -> bool,
-    ) {
-        /// The clone's lead, in legs. A leg must be known before the step in which it begins.
-        const LEAD: f64 = 1.25;
-        let (now, leg_us) = (shown.now(), LEG_MS * u64::from(permille));
-        let mut ahead = self.ahead.take().unwrap_or_else(|| {
-            self.seen = shown.world().trace().count();
-            Box::new(shown.fork())
-        });
-        let target = until_us.min(now + (LEAD * leg_us as f64) as Micros);
-        if target > ahead.now() {
-            ahead.advance_to(target, may_go_on);
-        }
-
-        for event in ahead.world().trace().since(self.seen) {
-            self.seen = event.id;
-            for leg in legs_of(event, &ahead)
-                .into_iter()
-                .filter(|leg| is_followed(&ahead, leg))
-            {
-                self.add(leg, event.at.saturating_sub(leg_us).max(now));
+    /// Returns how far the run may go in a step from `now` to `target`, which it would take at `permille` of real time. A
+    /// short leg slows it down, and it stops where a leg begins or ends.
+    pub(crate) fn limit(&self, now: Micros, target: Micros, permille: u32) -> Micros {
+        let usual_us = LEG_MS * u64::from(permille.max(1));
+        let limit_of = |leg: &Leg| {
+            if now < leg.time.start {
+                return leg.time.start;
             }
-        }
-        self.ahead = Some(ahead);
+            let step_us = ((target - now) * (leg.time.end - leg.time.start)).div_ceil(usual_us);
+            leg.time.end.min(now + step_us)
+        };
+        let coming = self.all.iter().filter(|leg| leg.time.end > now);
+        coming.map(limit_of).fold(target, Micros::min)
     }
 
-    /// Adds a leg that begins at `earliest_us`, or when the record's last one has ended.
-    fn add(&mut self, mut leg: Leg, earliest_us: Micros) {
+    /// Notes the legs that end with `event` of the run `ahead`, and that `is_followed` accepts.
+    pub(crate) fn find(&mut self, event: &Event, ahead: &Run, is_followed: &dyn Fn(&Run, &Leg) -> bool) {
+        let legs = legs_of(event, ahead).into_iter();
+        self.found.extend(legs.filter(|leg| is_followed(ahead, leg)));
+    }
+
+    /// Gives a start to the legs that end by `until_us`. Until then, the run plays at `permille` of real time.
+    pub(crate) fn schedule(&mut self, now: Micros, permille: u32, until_us: Micros) {
+        let due = self.found.partition_point(|leg| leg.time.end <= until_us);
+        for mut leg in Vec::from_iter(self.found.drain(..due)) {
+            let usual_us = leg.time.end.saturating_sub(LEG_MS * u64::from(permille));
+            leg.time.start = match self.interrupted.iter().position(|earlier| earlier.repeats(&leg)) {
+                Some(index) => self.interrupted.remove(index).time.start,
+                None => leg.time.start.max(usual_us).max(now),
+            };
+            self.add(leg, now);
+        }
+    }
+
+    /// Adds a leg, which does not begin before the record's last one has ended.
+    fn add(&mut self, mut leg: Leg, now: Micros) {
         if let Some(last) = self.all.iter().rfind(|last| last.record == leg.record) {
-            // A record that is retried in place has reached its consumer already.
-            if (last.partition, last.offset, last.stop == Stop::Consumer)
-                == (leg.partition, leg.offset, leg.stop == Stop::Consumer)
-            {
+            if last.repeats(&leg) && last.offset == leg.offset {
                 return;
             }
             if let Stop::Forwarded(from) = &mut leg.stop {
                 *from = Some(last.partition.index);
             }
-            leg.time.start = last.time.end.min(leg.time.end);
+            // The tile would vanish in a gap that is too short to mean anything.
+            let is_next = last.time.end >= now && leg.time.start < last.time.end + MAX_GAP_US;
+            if is_next || leg.time.start < last.time.end {
+                leg.time.start = last.time.end;
+            }
         }
-        leg.time.start = leg.time.start.max(earliest_us).min(leg.time.end);
+        leg.time.start = leg.time.start.min(leg.time.end);
         if self.all.len() == KEPT {
             self.all.remove(0);
         }
@@ -154,12 +154,33 @@ impl Legs {
     }
 }
 
-/// Returns the legs of named records that end with `event`. They have no start yet.
+/// Returns the batch at `offset` in the log of `broker`.
+pub(crate) fn entry_at(
+    focus: Focus<'_>,
+    broker: BrokerId,
+    partition: PartitionId,
+    offset: Offset,
+) -> Option<&LogEntry> {
+    focus
+        .world()
+        .replica_at(broker, partition)?
+        .log()
+        .entries_from(offset)
+        .next()
+}
+
+/// Returns the legs of named records that end with `event`.
 fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
     let focus = run.focus();
     let named = run.projections().traffic.named.all();
     let leg = |record: RecordId, stop: Stop, partition: PartitionId, offset: Offset| {
         let named = named.iter().find(|named| named.id == record)?;
+        // A record stays in its log while it waits for its turn, or for the delay of its retry topic.
+        let processing_us = focus.group().application.processing_us.max(SHORTEST_US);
+        let earliest_us = match stop {
+            Stop::Consumer => event.at.saturating_sub(processing_us),
+            _ => 0,
+        };
         Some(Leg {
             key: named.key,
             text: named.text.clone(),
@@ -168,8 +189,28 @@ fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
             stop,
             partition,
             offset,
-            time: 0..event.at,
+            time: earliest_us..event.at,
         })
+    };
+    let of_batch = |broker: BrokerId, partition, base_offset, as_leader: bool| {
+        let Some(entry) = entry_at(focus, broker, partition, base_offset) else {
+            return Vec::new();
+        };
+        let stop = if !as_leader {
+            Stop::Replica(broker)
+        } else if entry.batch.headers().is_empty() {
+            Stop::Log(broker)
+        } else {
+            Stop::Forwarded(None)
+        };
+        let records = entry.records();
+        let mut legs = Vec::from_iter(records.filter_map(|(offset, record)| leg(record.id(), stop, partition, offset)));
+        if stop == Stop::Forwarded(None) {
+            // A dead letter stays where it is until a redrive has read it.
+            let sent_us = entry.batch.sent_us(0).min(event.at.saturating_sub(SHORTEST_US));
+            legs.iter_mut().for_each(|leg| leg.time.start = sent_us);
+        }
+        legs
     };
     match (event.node, event.fact) {
         _ if named.is_empty() => Vec::new(),
@@ -178,24 +219,16 @@ fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
             Fact::Appended {
                 partition,
                 base_offset,
-                as_leader: true,
+                as_leader,
                 ..
             },
-        ) => {
-            let replica = focus.replica_at(BrokerId(broker), partition);
-            let Some(entry) = replica.and_then(|replica| replica.log().entries_from(base_offset).next()) else {
-                return Vec::new();
-            };
-            let stop = if entry.batch.headers().is_empty() {
-                Stop::Log
-            } else {
-                Stop::Forwarded(None)
-            };
-            let records = entry.records();
-            records
-                .filter_map(|(offset, record)| leg(record.id(), stop, partition, offset))
-                .collect()
-        }
+        ) => of_batch(BrokerId(broker), partition, base_offset, as_leader),
+        (
+            NodeId::Broker(broker),
+            Fact::DuplicateDropped {
+                partition, base_offset, ..
+            },
+        ) => of_batch(BrokerId(broker), partition, base_offset, true),
         (
             _,
             Fact::RecordProcessed {

@@ -33,6 +33,7 @@ pub mod legs;
 pub mod link;
 pub mod live;
 pub mod live_change;
+pub mod lookahead;
 pub mod measure_change;
 pub mod outlook;
 pub mod pair;
@@ -91,6 +92,7 @@ pub struct Run {
     lesson_records: Rc<[RecordName]>,
     projections: Projections,
     travel: SeekCache,
+    lookahead: lookahead::Lookahead,
 }
 
 /// The number of inputs that the world handles between two checks of the wall clock and of new events.
@@ -112,6 +114,7 @@ impl Run {
             selection: Selection::default(),
             projections: Projections::default(),
             travel: SeekCache::default(),
+            lookahead: Default::default(),
         })
     }
 

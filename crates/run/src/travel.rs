@@ -170,6 +170,7 @@ impl Run {
             lesson_records: self.lesson_records.clone(),
             projections: state.projections,
             travel: SeekCache::default(),
+            lookahead: Default::default(),
         }
     }
 }

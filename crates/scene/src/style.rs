@@ -4,7 +4,6 @@ use crate::details::ShownDetails;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Pointer, Step};
 use partitura_run::forecast::ClipLoad;
-use partitura_run::legs::Leg;
 use partitura_run::playback::Playback;
 use partitura_run::projections::traffic::NamedRecord;
 
@@ -41,8 +40,6 @@ pub struct Style<'a> {
     pub(crate) speed: f64,
     /// Whether the clip has ended, so that all records are drawn where they have arrived.
     pub(crate) is_at_rest: bool,
-    /// The legs of the followed records, the next ones included.
-    pub(crate) legs: &'a [Leg],
     /// What the logs will have to show in the open clip, once that is known.
     pub(crate) forecast: Option<&'a ClipLoad>,
 }
@@ -83,7 +80,6 @@ impl<'a> Style<'a> {
             hides_losses: playback.has_only_earlier_losses(),
             speed: playback.speed_now().virtual_per_wall(),
             is_at_rest: playback.has_clip_ended(),
-            legs: playback.legs(),
             forecast: playback.clip_load(),
         }
     }

@@ -74,8 +74,6 @@ pub struct Travel {
     pub route: Vec<Point>,
     /// How long ago the tile set off, in milliseconds on the screen.
     pub age_ms: f64,
-    /// The tile that must arrive before this one sets off, as a record before its copy.
-    pub after: Option<TileId>,
     /// For a tile whose arrival time is known. Its `route` is then that of the present leg only.
     pub schedule: Option<Schedule>,
 }
@@ -87,6 +85,8 @@ pub struct Schedule {
     pub leg: u64,
     /// The share of that leg that lies behind the tile, from 0 to 1.
     pub progress: f64,
+    /// Whether the event of the leg has happened. The tile is at its end a little earlier.
+    pub has_ended: bool,
 }
 
 impl Travel {
@@ -121,8 +121,6 @@ pub struct Tile {
     pub callout: Option<(Rect, String)>,
     /// The tile's progress along its route. `None` if the tile is not animated, and appears at its position at once.
     pub travel: Option<Travel>,
-    /// Whether the tile has no position of its own, and disappears when it arrives, as a copy does in its consumer.
-    pub merges: bool,
     /// The smallest font size on the tile, in pixels. Text that would have to be smaller is left out.
     pub min_font: f64,
 }
@@ -145,7 +143,6 @@ impl Tile {
             pegs: Vec::new(),
             callout: None,
             travel: Some(Travel::default()),
-            merges: false,
             min_font: Self::MIN_FONT,
         }
     }

@@ -185,15 +185,15 @@ impl Tile {
         ]
     }
 
-    /// Returns this tile with its centre at `centre`. Its name comes along, but stays within `width`.
-    pub(crate) fn moved_to(&self, centre: Point, width: f64) -> Self {
+    /// Returns this tile with its centre at `centre`. Its name comes along, but stays within a picture of that size.
+    pub(crate) fn moved_to(&self, centre: Point, (width, height): (f64, f64)) -> Self {
         let dx = centre.x - self.rect.centre().x;
         let dy = centre.y - self.rect.centre().y;
         let moved = |rect: &Rect| Rect::new(rect.x + dx, rect.y + dy, rect.w, rect.h);
         let callout = self.callout.as_ref().map(|(frame, text)| {
             let frame = moved(frame);
             let x = frame.x.min(width - frame.w).max(0.0);
-            let y = frame.y.max(0.0);
+            let y = frame.y.min(height - frame.h).max(0.0);
             (Rect { x, y, ..frame }, text.clone())
         });
         Self {

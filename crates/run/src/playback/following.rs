@@ -1,74 +1,88 @@
-//! Follows single records through the view *Flow*, in a lesson and on the stage.
+//! Decides whether a run is played ahead, and which records its picture follows.
 
 use super::Playback;
-use crate::legs::Leg;
+use crate::legs::{Leg, Stop};
+use crate::lookahead::Pace;
 use crate::{RecordName, Run};
 use partitura_engine::base::Micros;
-use partitura_engine::sim::Command;
 use partitura_lesson::{Speed, ViewId};
 
+/// The most records in a second on the screen at which a run is played twice: in a lesson or on the stage, and in the
+/// workbench, where only records that the eye can follow are worth it.
+const MAX_PER_S: u64 = 1_000;
+const MAX_PER_S_IN_WORKBENCH: u64 = 8;
+/// The highest speed for that, in thousandths of real time. Even an idle cluster has its heartbeats and fetches.
+const MAX_PERMILLE: u32 = 20_000;
+
 impl Playback {
-    /// The legs of the followed records, the next ones included.
-    pub fn legs(&self) -> &[Leg] {
-        self.legs.all()
-    }
-
-    /// Whether the picture may have a record to follow. If not, the run need not be played twice.
-    fn follows_records(&self) -> bool {
-        let view = if self.mode.is_stage() {
-            self.stage_view()
+    /// The view of the open step or the stage; `None` in the workbench, where the user chooses it.
+    fn own_view(&self) -> Option<ViewId> {
+        if self.mode.is_stage() {
+            Some(self.stage_view())
         } else {
-            self.step_view()
-        };
-        let run = self.run();
-        let has_sent = || {
-            run.plan()
-                .actions
-                .iter()
-                .any(|action| matches!(action.command.split().1, Command::Send { .. }))
-        };
-        let has_records =
-            || !self.highlighted_records().is_empty() || !run.focus().topic().workload.listed.is_empty() || has_sent();
-        (self.is_lesson() || self.mode.is_stage()) && view == ViewId::Flow && !self.is_comparing() && has_records()
-    }
-
-    fn highlighted_records(&self) -> Vec<RecordName> {
-        let pointers = self
-            .step()
-            .filter(|_| self.is_lesson())
-            .into_iter()
-            .flat_map(|step| &step.highlight);
-        pointers
-            .filter_map(|pointer| RecordName::from_target(&pointer.target))
-            .collect()
-    }
-
-    /// Finds the next legs of the records that the open step highlights, or else of those that have a text.
-    pub(super) fn find_legs(&mut self, may_go_on: &mut dyn FnMut() -> bool) {
-        let Speed::Permille(permille) = self.speed_now() else {
-            return;
-        };
-        if !self.follows_records() {
-            return self.legs.forget_future(self.now());
+            self.is_lesson().then(|| self.step_view())
         }
+    }
 
-        let highlighted = if self.control_use().is_some() {
-            Vec::new()
-        } else {
-            self.highlighted_records()
+    fn is_worth_playing_ahead(&self, permille: u32) -> bool {
+        let max_per_s = match self.own_view() {
+            Some(ViewId::Flow | ViewId::Brokers) => MAX_PER_S,
+            Some(_) => return false,
+            None => MAX_PER_S_IN_WORKBENCH,
         };
+        let rate: u64 = self.run().world().topics().map(|topic| u64::from(topic.rate())).sum();
+        !self.run().is_live() && permille <= MAX_PERMILLE && rate * u64::from(permille) <= 1_000 * max_per_s
+    }
+
+    /// The records that the open step highlights, until the reader takes over.
+    fn highlighted_records(&self) -> Vec<RecordName> {
+        let Some(step) = self.step().filter(|_| self.is_lesson() && self.control_use().is_none()) else {
+            return Vec::new();
+        };
+        let targets = step.highlight.iter().map(|pointer| &pointer.target);
+        targets.filter_map(RecordName::from_target).collect()
+    }
+
+    /// Forgets all that was on its way, because the run jumps.
+    pub(super) fn reset_lookahead(&mut self) {
+        self.runs
+            .iter_mut()
+            .for_each(|(_, run)| run.lookahead = Default::default());
+    }
+
+    /// Finds the next arrivals, and the legs of the highlighted records. If there are none, *Flow* follows those that have
+    /// a text.
+    pub(super) fn play_ahead(&mut self, may_go_on: &mut dyn FnMut() -> bool) {
+        let permille = match self.speed_now() {
+            Speed::Permille(permille) if self.is_worth_playing_ahead(permille) => permille,
+            _ => return self.reset_lookahead(),
+        };
+        let changes = [self.next_speed_change(), self.next_skip().map(|skip| skip.start)];
+        let pace = Pace {
+            permille,
+            steady_until_us: changes.into_iter().flatten().min().unwrap_or(Micros::MAX),
+            pause_us: self.pause_at.unwrap_or(Micros::MAX),
+        };
+
+        // Of two runs side by side, one would slow down the other.
+        let view = if self.is_comparing() { None } else { self.own_view() };
+        let highlighted = self.highlighted_records();
         let is_followed = |run: &Run, leg: &Leg| {
             let (subject, sequence) = leg.record;
             let name = run.world().dictionary().key_text(subject);
-            match highlighted.is_empty() {
-                true => leg.text.is_some(),
-                false => highlighted
-                    .iter()
-                    .any(|one| *one.subject == **name && one.sequence == sequence),
+            let is_highlighted = highlighted
+                .iter()
+                .any(|one| *one.subject == **name && one.sequence == sequence);
+            match (view, leg.stop) {
+                (Some(ViewId::Flow), Stop::Log(_) | Stop::Forwarded(_) | Stop::Consumer) => {
+                    is_highlighted || highlighted.is_empty() && leg.text.is_some()
+                }
+                (Some(ViewId::Brokers), Stop::Log(_) | Stop::Replica(_)) => is_highlighted,
+                _ => false,
             }
         };
-        let until_us = self.pause_at.unwrap_or(Micros::MAX);
-        self.legs
-            .look_ahead(&mut self.runs.left, permille, until_us, &is_followed, may_go_on);
+        for (_, run) in self.runs.iter_mut() {
+            run.play_ahead(&pace, &is_followed, may_go_on);
+        }
     }
 }

@@ -309,7 +309,7 @@ impl Playback {
     /// Seeks to the end of a wait, and announces the skip.
     pub(super) fn skip(&mut self, skip: &Range<Micros>) {
         self.later = SkippedWait::new(skip.end - skip.start);
-        self.legs = Default::default();
+        self.reset_lookahead();
         self.player.set_playing(false);
         self.seek = Some(Seek {
             from: self.now(),

@@ -29,7 +29,6 @@ use crate::forecast::Forecast;
 use crate::guess::Guess;
 use crate::headline::Headline;
 use crate::intent::Intent;
-use crate::legs::Legs;
 use crate::link::{Link, LinkedPage};
 use crate::outlook::Outlook;
 use crate::player::Player;
@@ -67,7 +66,6 @@ pub struct Playback {
     outlook: Option<Outlook>,
     /// Looks ahead to the end of the open clip.
     forecast: Option<Forecast>,
-    legs: Legs,
     /// The result of the last change, as the lookahead has found it.
     ahead: Option<Headline>,
     /// Why settings could not be changed, by name.
@@ -174,7 +172,6 @@ impl Playback {
             waits: Vec::new(),
             outlook: None,
             forecast: None,
-            legs: Legs::default(),
             ahead: None,
             problems: ShortMap::new(),
             run_number: 0,
@@ -273,16 +270,19 @@ impl Playback {
         self.forecast_clip(&mut may_go_on);
         let now = self.now();
         if self.player.is_playing() {
-            self.find_legs(&mut may_go_on);
+            self.play_ahead(&mut may_go_on);
         }
-        let speed = self.legs.slowed(self.speed_now(), now);
+        let speed = self.speed_now();
         let Some(target) = self.player.frame_at(speed, wall_us, now) else {
             return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);
         };
         let target = target.max(self.present_us());
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
         let target = self.next_speed_change().map_or(target, |change| change.min(target));
-        let target = self.legs.next_change(now).map_or(target, |change| change.min(target));
+        let target = match speed {
+            Speed::Permille(permille) => self.run().lookahead.legs.limit(now, target, permille),
+            Speed::Max => target,
+        };
         let skip = self.next_skip().filter(|skip| skip.start <= target);
         self.advance_to(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
         if let Some(skip) = skip.filter(|skip| self.now() >= skip.start) {
@@ -304,7 +304,7 @@ impl Playback {
     pub fn execute(&mut self, intent: Intent) -> IntentOutcome {
         self.touched_us = None;
         self.resume_for(&intent);
-        self.legs.forget_future(self.now());
+        self.runs.iter_mut().for_each(|(_, run)| run.lookahead.forget_future());
         if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
             self.seek = None;
         }
@@ -452,7 +452,7 @@ impl Playback {
     fn restart(&mut self) {
         self.runs.iter_mut().for_each(|(_, run)| run.restart());
         self.run_number += 1;
-        self.legs = Legs::default();
+        self.reset_lookahead();
     }
 
     /// The current virtual time, which is the same in both runs.

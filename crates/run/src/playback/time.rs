@@ -2,7 +2,6 @@
 
 use super::{IntentOutcome, Playback, Seek};
 use crate::history::History;
-use crate::legs::Legs;
 use crate::{Run, Side, Sides, span};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -38,7 +37,7 @@ impl Playback {
     pub(super) fn jump_to_keyframe(&mut self, to: Micros) {
         self.jumps += 1;
         if to != self.now() {
-            self.legs = Legs::default();
+            self.reset_lookahead();
         }
         self.run_number += u64::from(to < self.now());
         self.runs.iter_mut().for_each(|(_, run)| run.jump_to_keyframe(to));

@@ -55,10 +55,9 @@ impl Animator {
         if motion == TileMotion::Appear && transition == Transition::Step {
             transition = Transition::Jump;
         }
-        self.flights
-            .follow(drawing.size.0, &drawing.tiles, &drawing.at_rest, motion);
+        self.flights.follow(drawing.size.0, &drawing.tiles, motion);
 
-        let mut layers = drawing.with_tiles(self.flights.shapes(drawing.size.0));
+        let mut layers = drawing.with_tiles(self.flights.shapes(drawing.size));
         layers.push(Layer {
             id: "hints".to_owned(),
             shapes: drawing.hints.clone(),

@@ -1,9 +1,10 @@
 //! An edge between two parts of a picture. It is solid only while records pass, and its width shows their rate.
 
 use super::sheet::Sheet;
-use partitura_draw::{Course, Ink, PathData, Point, Route, Shape, id_of, symbols};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Route, Shape, around, id_of, symbols};
 use partitura_engine::base::Micros;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::lookahead::Arrival;
+use partitura_run::projections::traffic::{RecordId, RouteKey};
 use std::hash::Hash;
 use std::mem::take;
 use std::rc::Rc;
@@ -16,10 +17,8 @@ pub(super) struct Stream {
     id: u64,
     route: Rc<Route>,
     width: f64,
-    /// The speed of the dots, in pixels per microsecond of virtual time.
-    per_us: f64,
-    /// The records, each with the time at which it has entered the edge.
-    records: Vec<(Micros, RecordId)>,
+    /// The records, each with the time of its event and its distance from the start of the edge.
+    records: Vec<(Micros, RecordId, f64)>,
 }
 
 impl Sheet<'_> {
@@ -46,10 +45,9 @@ impl Sheet<'_> {
         let all: usize = self.streams.iter().map(|stream| stream.records.len()).sum();
         let share = self.max_dots / self.settle("dots", all as f64, 8.0).max(self.max_dots);
         let lot = |seed: u64| (seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 48) as f64 / 65_536.0;
-        let mut shapes = Vec::new();
+        let mut shapes = take(&mut self.passing);
         for stream in take(&mut self.streams) {
-            for &(at_us, record) in stream.records.iter().filter(|(at_us, _)| lot(*at_us) < share) {
-                let distance = (self.now - at_us) as f64 * stream.per_us;
+            for &(at_us, record, distance) in stream.records.iter().filter(|(at_us, ..)| lot(*at_us) < share) {
                 // The dots are scattered across a wide edge.
                 let aside = (lot(record.1.into()) - 0.5) * (stream.width - 6.0).max(0.0);
                 let across = stream.route.across(distance);
@@ -73,8 +71,8 @@ impl Sheet<'_> {
         (Route::along(courses).length() / self.dot_speed * 1e6 * self.speed) as Micros
     }
 
-    /// Draws records as dots on the edge `part`, when there are too many to follow. `passed` yields the records that have
-    /// entered the edge with their entry times, the newest first. Dots that would overlap are omitted.
+    /// Draws records as dots on the edge `part`. `passed` yields the records that have entered the edge with their entry
+    /// times, the newest first.
     pub(crate) fn stream(
         &mut self,
         part: impl Hash,
@@ -82,24 +80,80 @@ impl Sheet<'_> {
         width: f64,
         passed: impl Iterator<Item = (Micros, RecordId)>,
     ) {
-        let per_us = self.dot_speed / 1e6 / self.speed;
         let route = Route::along(courses);
-        let since_us = self.now.saturating_sub((route.length() / per_us) as Micros);
-        let slot_us = ((MIN_GAP / (width / 5.0).max(1.0) / per_us) as Micros).max(1);
-        let mut records: Vec<(Micros, RecordId)> = Vec::new();
-        for (at_us, record) in passed
-            .take_while(|(at_us, _)| *at_us >= since_us)
-            .filter(|(_, record)| !self.is_followed(*record))
-        {
+        let (length, now, per_us) = (route.length(), self.now, self.dot_speed / 1e6 / self.speed);
+        let placed = passed.map(|(at_us, record)| (at_us, record, now.saturating_sub(at_us) as f64 * per_us));
+        let mut on_edge = placed.take_while(|(.., distance)| *distance <= length);
+        self.add_stream(id_of(part), route, width, &mut on_edge);
+    }
+
+    /// Draws the `arrivals` on the edge `part`, so that each reaches its end when it is stored. With a `slot` and
+    /// whether to name the keys they are tiles that land there, and otherwise dots.
+    pub(crate) fn arrivals(
+        &mut self,
+        part: impl Hash,
+        courses: &[Course],
+        width: f64,
+        arrivals: &[Arrival],
+        slot: Option<(Rect, bool)>,
+    ) {
+        let points = courses.iter().flat_map(|course| course.points());
+        let route = Route::new(points.chain(slot.map(|(slot, _)| slot.centre())));
+        let (length, now) = (route.length(), self.now);
+        let travel_us = 1e3 * Arrival::TRAVEL_MS as f64 * self.speed;
+        let distance = |arrival: &Arrival| length * (1.0 - (arrival.at_us - now) as f64 / travel_us);
+        let coming = arrivals.iter().rev().filter(|arrival| arrival.at_us > now);
+        let on_edge = coming.filter(|arrival| distance(arrival) >= 0.0 && self.knows(arrival.record, RouteKey::Own));
+        let on_edge = Vec::from_iter(on_edge);
+        let Some((slot, shows_key)) = slot else {
+            let mut placed = on_edge.iter().map(|one| (one.at_us, one.record, distance(one)));
+            return self.add_stream(id_of(part), route, width, &mut placed);
+        };
+
+        // A clip ends with all its tiles at rest.
+        let route = Rc::new(route);
+        for arrival in on_edge {
+            if !arrival.is_after_pause && !self.is_followed(arrival.record) {
+                self.pass(0, arrival.record, &route, distance(arrival), slot, shows_key);
+            }
+        }
+    }
+
+    /// Draws a record as a tile of the size of `bounds`, at `distance` along the edge `part`.
+    pub(super) fn pass(
+        &mut self,
+        part: u64,
+        record: RecordId,
+        route: &Rc<Route>,
+        distance: f64,
+        bounds: Rect,
+        shows_key: bool,
+    ) {
+        let tile = |at: Point| self.keyed_tile(record, 0, around(at, bounds.w, bounds.h), shows_key);
+        let shape = Route::traveller(route, id_of((part, record)), distance, &|at| tile(at).shapes());
+        self.passing.push(shape);
+    }
+
+    /// Adds the dots of an edge, the newest first. Dots that would overlap are omitted.
+    fn add_stream(
+        &mut self,
+        id: u64,
+        route: Route,
+        width: f64,
+        dots: &mut dyn Iterator<Item = (Micros, RecordId, f64)>,
+    ) {
+        let gap = MIN_GAP / (width / 5.0).max(1.0);
+        let slot_us = ((gap / self.dot_speed * 1e6 * self.speed) as Micros).max(1);
+        let mut records: Vec<(Micros, RecordId, f64)> = Vec::new();
+        for (at_us, record, distance) in dots.filter(|(_, record, _)| !self.is_followed(*record)) {
             // Only the first record of each time slot gets a dot, so the same dots are chosen in each drawing.
-            records.pop_if(|(later_us, _)| *later_us / slot_us == at_us / slot_us);
-            records.push((at_us.min(self.now), record));
+            records.pop_if(|(later_us, ..)| *later_us / slot_us == at_us / slot_us);
+            records.push((at_us, record, distance));
         }
         self.streams.push(Stream {
-            id: id_of(part),
+            id,
             route: Rc::new(route),
             width,
-            per_us,
             records,
         });
     }

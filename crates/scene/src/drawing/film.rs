@@ -1,18 +1,43 @@
 //! A test helper that plays and draws a run as the page's frame loop does.
 
 use super::tests::with_request;
-use super::{Animator, Drawing};
+use super::{Animator, Delayed, Drawing};
 use crate::choices::Choices;
 use crate::playing::{open, open_step};
+use crate::status_line::StatusLine;
 use crate::views::DrawnView;
 use partitura_draw::FrameShape;
 use partitura_engine::base::Micros;
-use partitura_lesson::{Scenario, Speed, ViewId};
+use partitura_lesson::{STORY, Scenario, Speed, ViewId};
 use partitura_run::Side;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::redraw::{DuePart, RedrawSchedule, TICK_US, Timestep, play_steps};
+use partitura_run::preset::Preset;
+use partitura_run::redraw::{DuePart, RedrawSchedule, TICK_US, Timestep, drawing_time_us, play_steps};
+
+pub(crate) const SECOND_US: u64 = 1_000_000;
+/// The actions of the stage in the order of their keys, each with the seconds that it takes to play out.
+pub(crate) const STAGE_ACTIONS: [(Preset, u64); 9] = {
+    let [hot, consumer, salt, crash, restart, pill, retries, fix, redrive] = Preset::ALL;
+    [
+        (hot, 8),
+        (consumer, 4),
+        (salt, 8),
+        (crash, 13),
+        (restart, 10),
+        (pill, 5),
+        (retries, 26),
+        (fix, 3),
+        (redrive, 4),
+    ]
+};
+
+/// The lessons of the story with the numbers of their steps, from 1.
+pub(crate) fn story_steps() -> impl Iterator<Item = (&'static str, usize)> {
+    let steps = |id: &&'static str| (1..=Scenario::built_in(id).unwrap().steps.len()).zip(std::iter::repeat(*id));
+    STORY.iter().flat_map(steps).map(|(step, id)| (id, step))
+}
 
 /// A playback on a screen. Its clock is the display time, in microseconds.
 pub(crate) struct Film {
@@ -20,6 +45,11 @@ pub(crate) struct Film {
     pub(crate) animator: Animator,
     /// The last drawing.
     pub(crate) drawing: Drawing,
+    /// The display time of that drawing, its virtual time, and the caption that is shown above it.
+    pub(crate) drawn_us: u64,
+    pub(crate) drawn_moment: Micros,
+    pub(crate) caption: String,
+    captions: Delayed<String>,
     pub(crate) now_us: u64,
     size: (f64, f64),
     /// The view that is drawn instead of the one of the lesson or the stage.
@@ -34,6 +64,10 @@ impl Film {
             playback,
             animator: Animator::default(),
             drawing: Drawing::default(),
+            drawn_us: 0,
+            drawn_moment: 0,
+            captions: Delayed::default(),
+            caption: String::new(),
             now_us: 0,
             size,
             view: None,
@@ -75,7 +109,17 @@ impl Film {
             playback.step_view()
         };
         if let Some(view) = DrawnView::of(self.view.unwrap_or(usual)).filter(|_| !playback.is_seeking()) {
-            let draw = |request: super::DrawingRequest| self.animator.draw(at_us, view, playback, request);
+            let draw = |request: super::DrawingRequest| {
+                let line = StatusLine::from_playback(playback, Side::Left, &request.shown.symptoms);
+                let text = line.map(|line| line.text).unwrap_or_default();
+                self.caption = self
+                    .captions
+                    .update(at_us, playback.is_playing(), &text, text.clone())
+                    .clone();
+                self.drawn_us = at_us;
+                self.drawn_moment = playback.run().now();
+                self.animator.draw(at_us, view, playback, request)
+            };
             self.drawing = with_request(playback, self.size, &Choices::default(), draw);
         }
     }
@@ -104,12 +148,24 @@ impl Film {
         });
         let due = self.schedule.next(motion, last_us);
         if due.contains(&DuePart::All) || due.contains(&DuePart::Picture(Side::Left)) {
-            self.draw(last_us);
+            self.draw(drawing_time_us(last_us));
         }
     }
 
     pub(crate) fn frame(&self) -> Vec<FrameShape> {
         self.animator.frame(self.now_us)
+    }
+
+    /// Lets the next frame of a screen with `hz` frames a second pass.
+    pub(crate) fn skip_frame(&mut self, hz: u64) {
+        let number = (self.now_us * hz).div_ceil(SECOND_US) + 1;
+        self.wait(number * SECOND_US / hz - self.now_us);
+    }
+
+    /// Shows the next frame of a screen with `hz` frames a second.
+    pub(crate) fn next_frame(&mut self, hz: u64) -> Vec<FrameShape> {
+        self.skip_frame(hz);
+        self.frame()
     }
 
     /// Plays the open clip, and calls `look` after each drawing.

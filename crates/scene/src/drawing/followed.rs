@@ -2,67 +2,68 @@
 
 use super::Sheet;
 use crate::palette::record_of;
-use partitura_draw::{Point, Rect, Schedule, Tile, Travel};
+use partitura_draw::{Point, RecordLook, Rect, Schedule, Tile, TileId, Travel};
+use partitura_engine::apps::application::ConsumerRole;
 use partitura_run::legs::{Leg, Stop};
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::projections::traffic::{RecordId, RouteKey};
 
 /// The instance of a followed record's tile.
 const FOLLOWED: u16 = 1 << 11;
+/// The width of the frame around a named tile.
+const FRAME: f64 = 3.5;
 
 impl<'r> Sheet<'r> {
     /// Whether a record travels on its legs. No other tile and no dot may then stand for it on the way.
     pub(crate) fn is_followed(&self, record: RecordId) -> bool {
-        self.style.legs.iter().any(|leg| leg.record == record)
+        self.run.legs().iter().any(|leg| leg.record == record)
+    }
+
+    /// Whether the run has the names of a record and its `key`. It may lack those of one that is not sent yet.
+    pub(crate) fn knows(&self, (subject, _): RecordId, key: RouteKey) -> bool {
+        let keys = self.world.dictionary();
+        Some(subject).max(key.hashed(subject)) <= keys.key_at(keys.key_count().saturating_sub(1))
     }
 
     /// Returns the leg that each followed record is on, or has finished last.
     pub(crate) fn legs(&self) -> Vec<&'r Leg> {
-        // A record that is not sent yet can have a key that the run does not know.
-        let keys = self.world.dictionary();
-        let newest_key = keys.key_at(keys.key_count().saturating_sub(1));
-        let is_known = |leg: &&Leg| Some(leg.record.0).max(leg.key.hashed(leg.record.0)) <= newest_key;
-
         let mut legs: Vec<&Leg> = Vec::new();
-        for leg in self
-            .style
-            .legs
-            .iter()
-            .rev()
-            .filter(|leg| leg.time.start < self.now)
-            .filter(is_known)
-        {
-            if legs.iter().all(|later| later.record != leg.record) {
+        for leg in self.run.legs().iter().rev() {
+            let has_begun = leg.time.start <= self.now && self.knows(leg.record, leg.key);
+            if has_begun && legs.iter().all(|later| later.record != leg.record) {
                 legs.push(leg);
             }
         }
         legs
     }
 
-    /// Draws the record of `leg` on `route`, which leads to `goal`. Once it has landed in `strip`, its tile lies on that of
-    /// its cell, if that has a name. So this must come after the strip is drawn.
-    pub(crate) fn follow(&mut self, leg: &Leg, route: Vec<Point>, goal: Rect, strip: Rect, shows_key: bool) {
-        let progress = leg.progress(self.now);
+    /// Draws the record of `leg` on `route`, which leads to `goal`. Once it is stored in the log whose tiles have
+    /// `instance`, its tile lies on that of its cell, if that has a name. So this must come after the log is drawn.
+    pub(crate) fn follow(&mut self, leg: &Leg, route: Vec<Point>, goal: Rect, instance: u16, shows_key: bool) {
         let mut tile = self.keyed_tile(leg.record, FOLLOWED, goal, shows_key);
-        if progress == 1.0 {
+        if matches!(leg.stop, Stop::Forwarded(_)) && leg.role != ConsumerRole::Main {
+            tile.look = RecordLook::Failed;
+        }
+        if self.now >= leg.time.end {
             let is_cell =
-                |cell: &&Tile| record_of(cell) == Some(leg.record) && cell.is_named() && strip.contains(&cell.rect);
-            let cell = self
-                .drawing
-                .tiles
-                .iter()
-                .rfind(is_cell)
-                .filter(|_| leg.stop != Stop::Consumer);
-            let Some(cell) = cell else { return };
+                |cell: &&Tile| record_of(cell) == Some(leg.record) && cell.id.instance & !TileId::REPEATED == instance;
+            let cell = self.drawing.tiles.iter().rfind(is_cell);
+            let Some(cell) = cell.filter(|_| leg.stop != Stop::Consumer) else {
+                return;
+            };
             tile = Tile {
                 id: tile.id,
                 ..cell.clone()
             };
         }
+        // A line can run closer to the edge of the picture than the tile and its frame fit.
+        let (margin_x, margin_y) = (goal.w / 2.0 + FRAME, goal.h / 2.0 + FRAME);
+        let inside = |point: Point| Point::new(point.x.max(margin_x), point.y.min(self.drawing.size.1 - margin_y));
         tile.travel = Some(Travel {
-            route,
+            route: route.into_iter().map(inside).collect(),
             schedule: Some(Schedule {
                 leg: leg.time.end,
-                progress,
+                progress: leg.progress(self.now),
+                has_ended: self.now >= leg.time.end,
             }),
             ..Travel::default()
         });

@@ -44,12 +44,16 @@ impl Sheet<'_> {
         };
         let named = self.drawing.tiles.iter_mut().filter(|tile| tile.is_named());
         let mut tiles =
-            Vec::from_iter(named.filter(|_| !self.stored_records.is_empty() || !self.style.legs.is_empty()));
+            Vec::from_iter(named.filter(|_| !self.stored_records.is_empty() || !self.run.legs().is_empty()));
         sort_by(&mut tiles, |a, b| age_ms(a).total_cmp(&age_ms(b)));
+        let followed = tiles.iter().filter(|tile| age_ms(tile) < 0.0);
+        let followed = Vec::from_iter(followed.map(|tile| (record_of(tile), tile.title.clone())));
         let mut seen = Vec::new();
         for tile in tiles {
             let name = (record_of(tile), tile.title.clone());
             match seen.contains(&name) {
+                // The frame shows where a followed record is now.
+                true if followed.contains(&name) => tile.title = None,
                 true => tile.title = Some(String::new()),
                 false => seen.push(name),
             }

@@ -7,8 +7,8 @@
 
 mod animator;
 mod captions;
-mod clock;
 mod consumer_look;
+mod delayed;
 mod edge;
 #[cfg(test)]
 pub(crate) mod film;
@@ -25,9 +25,9 @@ mod strip;
 pub(crate) mod tests;
 
 pub use animator::Animator;
-pub(crate) use captions::CaptionStyle;
-pub(crate) use clock::WallClock;
+pub(crate) use captions::{CaptionStyle, LABEL_MS};
 pub(crate) use consumer_look::ConsumerLook;
+pub use delayed::Delayed;
 pub use hotspot::{Click, Hotspot};
 pub use legend::{LegendEntry, SAMPLE};
 pub(crate) use legend::{entries, log_symbols, sample_tile, shared_symbols};
@@ -42,7 +42,7 @@ use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
 use crate::style::Style;
 use partitura_board::PartId;
-use partitura_draw::{ArrowKey, Layer, Rect, Shape, StaticPicture, Tile, TileId, ungrouped};
+use partitura_draw::{ArrowKey, Layer, Rect, Shape, StaticPicture, Tile, ungrouped};
 use partitura_run::Run;
 
 /// The inputs for drawing one view.
@@ -88,8 +88,6 @@ pub struct Drawing {
     pub(crate) main_path: Vec<(String, String)>,
     /// The tiles of the records that keep their identity from one drawing to the next.
     pub(crate) tiles: Vec<Tile>,
-    /// The ids of the tiles that are part of their strips, and do not travel.
-    pub(crate) at_rest: Vec<TileId>,
     /// The logs that are drawn as strips, for tests to compare with the run.
     #[cfg(test)]
     pub(crate) logs: Vec<strip::tests::DrawnLog>,
@@ -125,7 +123,7 @@ impl Drawing {
 
     /// Returns the drawing as a still picture, with each tile at its destination.
     pub fn still(&self) -> StaticPicture {
-        let tiles = || self.tiles.iter().filter(|tile| tile.travel.is_some() && !tile.merges);
+        let tiles = || self.tiles.iter().filter(|tile| tile.travel.is_some());
         let layers = self.with_tiles([Tile::shapes, Tile::name_shapes].map(|draw| tiles().flat_map(draw).collect()));
         StaticPicture {
             size: self.size,

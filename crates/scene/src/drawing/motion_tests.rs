@@ -1,29 +1,17 @@
-//! The rules that the frames of the story and the stage keep, on a phone and on a projector.
+//! The frames of the story and the stage are smooth, on a phone and on a projector.
 
-use super::film::Film;
-use super::strip::tests::DrawnLog;
+use super::film::{Film, SECOND_US, STAGE_ACTIONS, story_steps};
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
-use crate::palette::record_of;
 use partitura_draw::{FrameShape, Ink, Outline, Point, Rect, Segment, Shape};
-use partitura_lesson::{STORY, Scenario};
 use partitura_run::intent::Intent;
-use partitura_run::preset::Preset;
 use std::collections::BTreeMap;
 
 const SIZES: [(f64, f64); 2] = [PHONE_SIZE, PROJECTOR_SIZE];
-const SECOND_US: u64 = 1_000_000;
 /// The most that a shape may move in a frame, as a share of the picture's width, and that its opacity may change.
 const MAX_MOVE: f64 = 0.04;
 const MAX_FADE: f64 = 0.1;
 /// The highest mean speed of a strip, in pixels per second.
 const MAX_SCROLL: f64 = 200.0;
-
-/// Shows the next frame of a screen with `hz` frames a second.
-fn next_frame(film: &mut Film, hz: u64) -> Vec<FrameShape> {
-    let number = (film.now_us * hz).div_ceil(SECOND_US) + 1;
-    film.wait(number * SECOND_US / hz - film.now_us);
-    film.frame()
-}
 
 /// Returns some points on a shape.
 fn points(shape: &Shape) -> Vec<Point> {
@@ -162,39 +150,44 @@ fn faults_of_clip(lesson: &str, step: usize, size: (f64, f64)) -> Option<String>
     judge.look(&film, &film.frame());
     film.start_clip();
     while film.playback.is_playing() || !film.animator.is_at_rest(film.now_us) {
-        let frame = next_frame(&mut film, 60);
+        let frame = film.next_frame(60);
         judge.look(&film, &frame);
     }
     judge.finish(&format!("{lesson} {step} at {size:?}"))
 }
 
-/// Plays `seconds` of a clip at `hz`, and returns the frame at each half second.
-fn half_seconds(lesson: &str, step: usize, seconds: u64, hz: u64) -> Vec<Vec<Point>> {
-    let mut film = Film::of_step(lesson, step, PHONE_SIZE);
-    film.wait(SECOND_US - film.now_us);
-    film.start_clip();
+/// Plays on for `seconds` at `hz`, and returns the frame at each half second.
+fn half_seconds(film: &mut Film, seconds: u64, hz: u64) -> Vec<Vec<Point>> {
     let mut frames = Vec::new();
-    while film.now_us < (1 + seconds) * SECOND_US {
-        let frame = next_frame(&mut film, hz);
+    while (frames.len() as u64) < 2 * seconds {
+        film.skip_frame(hz);
         if film.now_us.is_multiple_of(SECOND_US / 2) {
-            frames.push(frame.iter().flat_map(|one| points(&one.shape)).collect());
+            frames.push(film.frame().iter().flat_map(|one| points(&one.shape)).collect());
         }
     }
     frames
 }
 
-fn assert_same_at_any_frame_rate(lesson: &str, step: usize, seconds: u64) {
-    let [slow, usual, fast] = [20, 60, 144].map(|hz| half_seconds(lesson, step, seconds, hz));
-    assert_eq!(usual.len() as u64, 2 * seconds);
+fn assert_same_frames([slow, usual, fast]: [Vec<Vec<Point>>; 3], name: &str) {
     for (index, frame) in usual.iter().enumerate() {
         for other in [&slow[index], &fast[index]] {
             let is_same = frame.len() == other.len() && frame.iter().zip(other).all(|(a, b)| a.distance(*b) <= 0.01);
-            assert!(is_same, "{lesson} {step}, after {} half seconds", index + 1);
+            assert!(is_same, "{name}, after {} half seconds", index + 1);
         }
     }
 }
 
-fn assert_a_pause_changes_nothing(mut film: Film, name: &str) {
+fn assert_same_at_any_frame_rate(lesson: &str, step: usize, size: (f64, f64), seconds: u64) {
+    let frames = [20, 60, 144].map(|hz| {
+        let mut film = Film::of_step(lesson, step, size);
+        film.wait(SECOND_US - film.now_us);
+        film.start_clip();
+        half_seconds(&mut film, seconds, hz)
+    });
+    assert_same_frames(frames, &format!("{lesson} {step}"));
+}
+
+fn assert_a_pause_changes_nothing(film: &mut Film, name: &str) {
     for _ in 0..12 {
         film.wait(SECOND_US / 10);
     }
@@ -213,7 +206,7 @@ fn assert_a_pause_changes_nothing(mut film: Film, name: &str) {
 
 #[test]
 fn the_frames_do_not_depend_on_the_frame_rate() {
-    assert_same_at_any_frame_rate("hot-partition", 1, 2);
+    assert_same_at_any_frame_rate("hot-partition", 1, PHONE_SIZE, 2);
 }
 
 #[test]
@@ -221,9 +214,9 @@ fn a_pause_changes_nothing_and_all_motion_ends_within_half_a_second() {
     for (lesson, step) in [("hot-partition", 2), ("keys-and-partitions", 3), ("broker-dies", 1)] {
         let mut film = Film::of_step(lesson, step, PHONE_SIZE);
         film.start_clip();
-        assert_a_pause_changes_nothing(film, lesson);
+        assert_a_pause_changes_nothing(&mut film, lesson);
     }
-    assert_a_pause_changes_nothing(Film::of_stage(PHONE_SIZE), "the stage");
+    assert_a_pause_changes_nothing(&mut Film::of_stage(PHONE_SIZE), "the stage");
 }
 
 #[test]
@@ -270,101 +263,41 @@ fn a_lesson_begins_with_named_cells_and_then_zooms_out() {
     );
 }
 
-/// The followed record in one drawing.
-#[derive(Debug)]
-struct Sighting {
-    /// The end of the leg that it is on, if it is on one.
-    leg: Option<u64>,
-    /// The number of its tiles that are under way, and of those that have its name.
-    moving: usize,
-    named: usize,
-    /// The number of strips that have it.
-    stored: usize,
-}
-
-/// Plays on until the run stands still, for at most `seconds`, and looks at the record `name` in each drawing.
-fn follow(film: &mut Film, (key, sequence): (&str, u32), seconds: u64) -> Vec<Sighting> {
-    let mut sightings = Vec::new();
-    while film.playback.is_playing() && (sightings.len() as u64) < 10 * seconds {
-        film.wait(SECOND_US / 10);
-        let (drawing, run) = (&film.drawing, film.playback.run());
-        let id = run.world().dictionary().find_key(key).map(|key| (key, sequence));
-        let tiles = Vec::from_iter(drawing.tiles.iter().filter(|tile| record_of(tile) == id));
-        let moving = Vec::from_iter(tiles.iter().filter(|tile| film.animator.is_under_way(tile)));
-        let has_it = |log: &&DrawnLog| log.cells.iter().any(|(record, _)| Some(record.id) == id);
-        sightings.push(Sighting {
-            leg: moving.iter().find_map(|tile| Some(tile.travel.as_ref()?.schedule?.leg)),
-            moving: moving.len(),
-            named: moving.iter().filter(|tile| tile.callout.is_some()).count(),
-            stored: drawing.logs.iter().filter(has_it).count(),
-        });
-    }
-    sightings
-}
-
-/// Checks that the record is one tile with its name, whose legs take 600 to 1,200 ms. Returns the number of strips that
-/// have it during each leg.
-fn stored_during_legs(sightings: &[Sighting]) -> Vec<usize> {
-    assert!(
-        sightings.iter().all(|one| one.moving <= 1 && one.named == one.moving),
-        "{sightings:?}"
-    );
-    let legs = sightings
-        .chunk_by(|a, b| a.leg == b.leg)
-        .filter(|leg| leg[0].leg.is_some());
-    let stored = |leg: &[Sighting]| {
-        assert!((6..=12).contains(&leg.len()), "{sightings:?}");
-        assert!(
-            leg.iter().all(|one| one.stored == leg[0].stored),
-            "it is stored before it lands: {leg:?}"
-        );
-        leg[0].stored
-    };
-    legs.map(stored).collect()
-}
-
-#[test]
-fn the_broken_order_is_one_tile_that_lands_when_it_is_stored() {
-    let legs_of_step = |step: usize, size| {
-        let mut film = Film::of_step("retry-topics", step, size);
-        film.start_clip();
-        stored_during_legs(&follow(&mut film, ("kite", 7), 60))
-    };
-    // To P1, to its consumer, to the first retry topic, to its consumer, and to the second.
-    assert_eq!(legs_of_step(2, PHONE_SIZE), [0, 1, 1, 2, 2]);
-    assert_eq!(legs_of_step(4, PROJECTOR_SIZE), [4, 4]);
-}
-
-#[test]
-fn the_stage_follows_a_poison_pill() {
-    let mut film = Film::of_stage(PROJECTOR_SIZE);
-    film.press(Intent::Try(Preset::PoisonPill));
-    assert_eq!(stored_during_legs(&follow(&mut film, ("pill", 1), 4)), [0, 1]);
-}
-
 mod sweep {
     use super::*;
 
-    fn steps() -> impl Iterator<Item = (&'static str, usize)> {
-        STORY
-            .iter()
-            .flat_map(|id| (1..=Scenario::built_in(id).unwrap().steps.len()).map(|step| (*id, step)))
-    }
-
     #[test]
     fn each_clip_of_the_story_moves_smoothly() {
-        let clips = steps().flat_map(|(lesson, step)| SIZES.map(|size| (lesson, step, size)));
+        let clips = story_steps().flat_map(|(lesson, step)| SIZES.map(|size| (lesson, step, size)));
         let faults = Vec::from_iter(clips.filter_map(|(lesson, step, size)| faults_of_clip(lesson, step, size)));
         assert!(faults.is_empty(), "{}", faults.join("\n"));
     }
 
     #[test]
     fn no_clip_of_the_story_depends_on_the_frame_rate_or_on_a_pause() {
-        for (lesson, step) in steps() {
-            assert_same_at_any_frame_rate(lesson, step, 3);
+        for (lesson, step) in story_steps() {
+            assert_same_at_any_frame_rate(lesson, step, PHONE_SIZE, 16);
             let mut film = Film::of_step(lesson, step, PROJECTOR_SIZE);
             film.start_clip();
-            assert_a_pause_changes_nothing(film, &format!("{lesson} {step}"));
+            assert_a_pause_changes_nothing(&mut film, &format!("{lesson} {step}"));
+        }
+    }
+
+    #[test]
+    fn no_action_of_the_stage_depends_on_the_frame_rate_or_on_a_pause() {
+        for size in SIZES {
+            let mut films = [20, 60, 144].map(|hz| (Film::of_stage(size), hz));
+            for (preset, seconds) in STAGE_ACTIONS {
+                let [slow, usual, fast] = films.each_mut().map(|(film, hz)| {
+                    film.wait(film.now_us.next_multiple_of(SECOND_US / 10) - film.now_us);
+                    film.press(Intent::Try(preset));
+                    let frames = half_seconds(film, seconds, *hz);
+                    assert_a_pause_changes_nothing(film, &format!("{preset:?}"));
+                    film.press(Intent::TogglePlay);
+                    frames
+                });
+                assert_same_frames([slow, usual, fast], &format!("{preset:?} at {size:?}"));
+            }
         }
     }
 
@@ -373,13 +306,13 @@ mod sweep {
         let mut faults = Vec::new();
         for size in SIZES {
             let mut film = Film::of_stage(size);
-            for (preset, seconds) in Preset::ALL.into_iter().zip([8, 4, 8, 13, 10, 5, 12, 3, 4]) {
+            for (preset, seconds) in STAGE_ACTIONS {
                 assert!(preset.is_offered(film.playback.run()), "{preset:?}");
                 let mut judge = Judge::default();
                 judge.look(&film, &film.frame());
                 film.press(Intent::Try(preset));
                 for _ in 0..60 * seconds {
-                    let frame = next_frame(&mut film, 60);
+                    let frame = film.next_frame(60);
                     judge.look(&film, &frame);
                 }
                 faults.extend(judge.finish(&format!("{preset:?} at {size:?}")));

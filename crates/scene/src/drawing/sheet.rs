@@ -3,7 +3,7 @@
 use super::captions::Caption;
 use super::edge::Stream;
 use super::{Drawing, DrawingRequest, ViewState};
-use crate::drawing::{Click, Hotspot, StoredRecord, WallClock};
+use crate::drawing::{Click, Hotspot, StoredRecord};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::style::Style;
@@ -41,10 +41,6 @@ pub(crate) struct Sheet<'r> {
     pub(crate) min_font: f64,
     /// Whether the records are few enough for each to travel as a tile. Otherwise a sample is shown as dots.
     pub(crate) follows_each_record: bool,
-    /// What has set off up to this virtual time is drawn at rest, because an earlier drawing had it so.
-    pub(super) travels_since_us: Micros,
-    /// Like `travels_since_us`, for the records that travel only because [`Sheet::follows_each_record`] is set.
-    pub(crate) followed_since_us: Micros,
     /// The longest name among the frequent keys.
     pub(super) longest_key: &'r str,
     /// Whether the picture lists the names of the keys, so that an initial on a tile can be looked up.
@@ -73,6 +69,8 @@ pub(crate) struct Sheet<'r> {
     pub(crate) stored_records: Vec<(StoredRecord, Rect)>,
     pub(crate) drawing: Drawing,
     pub(super) streams: Vec<Stream>,
+    /// The tiles of the records that are on an edge, and are not followed.
+    pub(super) passing: Vec<Shape>,
     pub(crate) state: &'r mut ViewState,
 }
 
@@ -87,7 +85,7 @@ impl<'r> Sheet<'r> {
         } = request;
         let speed = style.speed;
         let texts = run.focus().world().dictionary();
-        let is_steady = state.begin(run.now(), speed) && !style.is_at_rest;
+        state.begin(run.now(), speed);
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
         let followed = request.choices.record.as_ref().filter(|_| !style.hides_results);
         let followed = followed.map(|name| (name, Some(name.label())));
@@ -131,8 +129,6 @@ impl<'r> Sheet<'r> {
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
             min_font: Tile::MIN_FONT,
             follows_each_record: false,
-            travels_since_us: state.holds_since("steady", is_steady),
-            followed_since_us: run.now(),
             longest_key: frequent
                 .max_by_key(|name| Tile::width_for(name, 100.0) as u32)
                 .unwrap_or_default(),
@@ -154,6 +150,7 @@ impl<'r> Sheet<'r> {
                 ..Drawing::default()
             },
             streams: Vec::new(),
+            passing: Vec::new(),
             state,
         };
         if style.has_large_text {
@@ -197,10 +194,8 @@ impl<'r> Sheet<'r> {
             .iter()
             .map(|partition| partition.in_per_s)
             .sum();
-        let rate = self.world.rate();
+        let rate = self.world.rate().max(self.run.coming_rate());
         self.follows_each_record = !self.is_too_fast(rate.max(measured / 2));
-        let since_us = self.state.holds_since("follows each record", self.follows_each_record);
-        self.followed_since_us = self.travels_since_us.max(since_us);
     }
 
     /// The font size of a detail. It is below the usual one, unless that is the smallest.
@@ -223,17 +218,16 @@ impl<'r> Sheet<'r> {
         Badge::new(text, ink).sized(self.badge_font())
     }
 
-    pub(crate) fn clock(&self) -> WallClock {
-        WallClock {
-            now: self.now,
-            speed: self.speed,
-            travels_since_us: self.travels_since_us,
-        }
+    /// Returns the time since `at_us`, in milliseconds on the screen at the present speed.
+    pub(crate) fn age_ms(&self, at_us: Micros) -> f64 {
+        self.now.saturating_sub(at_us) as f64 / self.speed / 1_000.0
     }
 
-    /// Returns the time since `at_us`, in wall-clock milliseconds.
-    pub(crate) fn age_ms(&self, at_us: Micros) -> f64 {
-        self.clock().age_ms(at_us)
+    /// Returns how far a slow change of `part` has come, from 0 to 1. It begins when the time `changed_us` of its last
+    /// event changes, and takes `ms` on the screen.
+    pub(crate) fn progress(&mut self, part: impl Hash, changed_us: Micros, ms: f64) -> f64 {
+        let share = self.state.ms_since_change(part, changed_us as f64) / ms;
+        if self.style.is_at_rest { 1.0 } else { share.min(1.0) }
     }
 
     /// Whether the record is highlighted or followed.

@@ -26,9 +26,8 @@ pub struct ViewState {
 }
 
 impl ViewState {
-    /// Begins a drawing of the virtual time `now_us`. `speed` is virtual time per unit of time on the screen. Returns
-    /// whether the run has gone on from the last drawing at the same speed.
-    pub(super) fn begin(&mut self, now_us: Micros, speed: f64) -> bool {
+    /// Begins a drawing of the virtual time `now_us`. `speed` is virtual time per unit of time on the screen.
+    pub(super) fn begin(&mut self, now_us: Micros, speed: f64) {
         let last = self.last.replace((now_us, speed));
         // If the speed has changed, most of the virtual time has passed at the higher one.
         let step_ms = |(last_us, last_speed): (Micros, f64)| {
@@ -41,7 +40,6 @@ impl ViewState {
         }
         self.step_ms = step_ms;
         self.played_ms += step_ms.unwrap_or(0.0);
-        step_ms.is_some() && last.is_some_and(|(_, last_speed)| last_speed == speed)
     }
 
     /// Ends a drawing, and drops the values that it did not use.
@@ -61,14 +59,21 @@ impl ViewState {
         self.values.get(&(part, name)).is_some_and(|(_, is_used)| *is_used)
     }
 
-    /// Returns the virtual time of the last drawing in which a condition of `part` did not hold, or else of the first.
-    pub(crate) fn holds_since(&mut self, part: impl Hash, holds: bool) -> Micros {
-        let now_us = self.last.map_or(0, |(now_us, _)| now_us) as f64;
-        let since_us = self.value(id_of(part), "holds since", now_us);
-        if !holds {
-            *since_us = now_us;
+    /// Returns the `value` that the first of the drawings with `part` has had.
+    pub(crate) fn first(&mut self, part: impl Hash, value: f64) -> f64 {
+        *self.value(id_of(part), "first", value)
+    }
+
+    /// Returns the milliseconds on the screen since a drawing has had another `value` for `part`; infinity if none has.
+    pub(super) fn ms_since_change(&mut self, part: impl Hash, value: f64) -> f64 {
+        let part = id_of(part);
+        let has_changed = std::mem::replace(self.value(part, "last", value), value) != value;
+        let played_ms = self.played_ms;
+        let changed_ms = self.value(part, "changed", f64::NEG_INFINITY);
+        if has_changed {
+            *changed_ms = played_ms;
         }
-        *since_us as Micros
+        played_ms - *changed_ms
     }
 
     /// Returns whether a condition of `part` holds, or has held within the last `ms` milliseconds on the screen.

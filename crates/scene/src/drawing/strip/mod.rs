@@ -15,7 +15,7 @@ pub(crate) use records::{LogPicture, StoredRecord};
 pub(crate) use row::RowBounds;
 pub(crate) use writer::{ProducerCard, StuckRecords, turn_into};
 
-use super::captions::CaptionStyle;
+use super::captions::{CaptionStyle, LABEL_MS};
 use super::sheet::Sheet;
 use partitura_draw::{Ink, Pitch, Rect, Strip, Tile, text_at};
 use partitura_engine::base::Offset;
@@ -36,9 +36,8 @@ const MIN_NAMED_CELLS: f64 = 5.5;
 /// The space around the text of a cell.
 const CELL_PADDING: f64 = 5.0;
 
-/// A backlog gets a label once it is this long, in pixels, and keeps it for this long, in milliseconds on the screen.
+/// A backlog gets a label once it is this long, in pixels.
 const MIN_LABELLED_LENGTH: f64 = 16.0;
-const LABEL_MS: f64 = 1_000.0;
 
 /// What a strip must show of a log.
 #[derive(Debug, Clone, Default)]

@@ -1,24 +1,19 @@
 //! A reader of a strip: a cursor with a line to its consumer, along which copies of the records travel.
 
 use crate::drawing::Sheet;
-use crate::palette::tile_id;
 use partitura_draw::symbols::{cross_symbol, cursor};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, Strip, TileId, Travel, around, path_along};
+use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, Strip, around, id_of, path_along};
 use partitura_engine::base::PartitionId;
 use partitura_run::legs::Stop;
 use partitura_run::projections::system::RecordFlow;
-use partitura_run::projections::traffic::RecordId;
+use std::rc::Rc;
 
 const MAX_TURN_RADIUS: f64 = 36.0;
 /// The length of a line that leads to no consumer.
 const LOOSE_LENGTH: f64 = 36.0;
-/// The wall-clock time for which a copy is part of the picture. It finishes its way in any case.
-const COPY_MS: f64 = 1_000.0;
+/// The time on the screen that the tile of a copy takes, in milliseconds.
+const COPY_MS: f64 = 700.0;
 const MAX_COPY_SIDE: f64 = 30.0;
-/// Added to the instance of a log's tiles, for their copies.
-const COPIES: u16 = 1 << 15;
-/// Added for each further reader. It leaves the bit for a record's second tile free.
-const COPIES_OF_READER: u16 = TileId::REPEATED << 1;
 
 /// A cursor on a strip, and the line from it to a consumer.
 #[derive(Debug, Clone, PartialEq)]
@@ -87,11 +82,6 @@ impl ReaderLine {
 }
 
 impl Sheet<'_> {
-    /// Returns the id of the copy that the group `reader` gets of a record, from the log whose tiles have `instance`.
-    pub(crate) fn copy_id(record: RecordId, instance: u16, reader: u16) -> TileId {
-        tile_id(record, COPIES | (reader * COPIES_OF_READER) | instance)
-    }
-
     /// Draws the followed records that leave the log `partition` along `line`, from their cells in `strip`.
     pub(crate) fn follow_to_consumer(
         &mut self,
@@ -108,43 +98,38 @@ impl Sheet<'_> {
             let cell = strip.cell(leg.offset);
             // The line begins at the cursor, which is beside the cell.
             let route = [cell.centre()].into_iter().chain(line.points().skip(1)).collect();
-            self.follow(leg, route, around(line.end(), cell.w, cell.h), strip.rect, shows_key);
+            self.follow(leg, route, around(line.end(), cell.w, cell.h), 0, shows_key);
         }
     }
 
     /// Sends a copy of each record that was just read along `line`, which is `width` pixels wide: as a tile if the eye
     /// can follow it, and otherwise as a dot. `instance` is that of the log's tiles, and `reader` tells its groups apart.
     pub(crate) fn copies(&mut self, line: &ReaderLine, width: f64, read: &RecordFlow, instance: u16, reader: u16) {
+        let part = id_of(("reader", instance, reader));
         let from_us = self.now.saturating_sub(self.crossing_us(&line.courses));
         if !self.follows_each_record {
-            self.stream(("reader", instance, reader), &line.courses, width, read.since(from_us));
+            return self.stream(part, &line.courses, width, read.since(from_us));
         }
 
+        // A clip begins and ends with all its tiles at rest.
         let side = (0.6 * line.lane.h).min(MAX_COPY_SIDE);
         let origin = Point::new(line.x - 0.5 * side, line.lane.centre().y);
+        let route = Rc::new(Route::new([origin].into_iter().chain(line.points())));
         for (at_us, id) in read.since(from_us) {
-            let age_ms = self.age_ms(at_us);
-            if age_ms > COPY_MS {
+            let share = self.age_ms(at_us) / COPY_MS;
+            if share >= 1.0 || Some(at_us) <= self.style.clip_start_us || self.style.is_at_rest {
                 break;
             }
-            if !self.follows_each_record && !self.is_named(id) || reader == 0 && self.is_followed(id) {
-                continue;
+            if reader > 0 || !self.is_followed(id) {
+                self.pass(
+                    part,
+                    id,
+                    &route,
+                    share * route.length(),
+                    around(origin, side, side),
+                    true,
+                );
             }
-
-            let mut tile = self.keyed_tile(
-                id,
-                Self::copy_id(id, instance, reader).instance,
-                around(line.end(), side, side),
-                true,
-            );
-            (tile.title, tile.merges) = (None, true);
-            tile.travel = Some(Travel {
-                route: [origin].into_iter().chain(line.points()).collect(),
-                age_ms,
-                after: Some(tile_id(id, instance)),
-                schedule: None,
-            });
-            self.record_once(tile);
         }
     }
 }

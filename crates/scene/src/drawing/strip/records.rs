@@ -79,8 +79,6 @@ pub(crate) struct LogPicture<'a> {
     pub(crate) named: Option<&'a [Offset]>,
     /// Returns the state of a record.
     pub(crate) look: &'a dyn Fn(&StoredRecord) -> RecordLook,
-    /// Returns the route on which a record has come, if the eye can follow it.
-    pub(crate) travel: &'a dyn Fn(&StoredRecord) -> Option<Travel>,
 }
 
 impl<'a> LogPicture<'a> {
@@ -99,7 +97,6 @@ impl<'a> LogPicture<'a> {
             shows_last: false,
             named: None,
             look: &|_| RecordLook::Plain,
-            travel: &|_| None,
         }
     }
 
@@ -172,7 +169,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// Draws a cell for each record. Those that are named or on their way get a tile that can travel.
+    /// Draws a cell for each record. Those that are named get a tile in front of the layers.
     fn cells(&mut self, picture: &LogPicture) -> Vec<Shape> {
         let mut shapes = Vec::new();
         for (offset, rect) in picture.strip.records(picture.end) {
@@ -185,11 +182,10 @@ impl Sheet<'_> {
             tile.travel = None;
             if picture.strip.shows(offset) && !(tile.is_named() && picture.strip.is_zoomed_out()) {
                 self.note_stored(&tile, record);
-                if tile.is_named() || self.travel_of(picture, &record).is_some() {
-                    self.add_traveller(picture, &record, tile);
+                if tile.is_named() {
+                    self.add_named(&record, tile);
                     continue;
                 }
-                self.drawing.at_rest.push(tile.id);
             }
             tile.title = None;
             shapes.push(Shape::group(offset, Placement::Layout, tile.shapes()));
@@ -220,7 +216,7 @@ impl Sheet<'_> {
             let tile = self.stored_tile(picture, &record, rect);
             if tile.is_named() {
                 self.note_stored(&tile, record);
-                self.add_traveller(picture, &record, tile);
+                self.add_named(&record, tile);
             }
         }
     }
@@ -239,17 +235,12 @@ impl Sheet<'_> {
         }
     }
 
-    fn travel_of(&self, picture: &LogPicture, record: &StoredRecord) -> Option<Travel> {
-        (picture.travel)(record).filter(|_| !self.is_followed(record.id))
-    }
-
-    fn add_traveller(&mut self, picture: &LogPicture, record: &StoredRecord, mut tile: Tile) {
+    fn add_named(&mut self, record: &StoredRecord, mut tile: Tile) {
         // Of a record's tiles in several logs, the youngest gets the name.
-        let in_place = || Travel {
+        tile.travel = Some(Travel {
             age_ms: self.age_ms(record.sent_us),
             ..Travel::default()
-        };
-        tile.travel = Some(self.travel_of(picture, record).unwrap_or_else(in_place));
+        });
         // A duplicate has the id of its original.
         while self.drawing.tiles.iter().any(|other| other.id == tile.id) {
             tile.id.instance = tile.id.instance.wrapping_add(TileId::REPEATED);

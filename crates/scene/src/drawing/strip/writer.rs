@@ -1,15 +1,11 @@
 //! The writers of a strip: their card, the ribbon to the end of the log, and the records that are stuck on it.
 
-use crate::drawing::{CaptionStyle, Sheet, StoredRecord};
+use crate::drawing::{CaptionStyle, Sheet};
 use crate::real_clients::producer_names;
 use partitura_draw::symbols::{self, no_entry_symbol, striped};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, Strip, text_at};
-use partitura_engine::base::Offset;
-use partitura_engine::log::Log;
 use partitura_format::grouped;
 
-/// The wall-clock time after which the tile of a sent record has reached its strip.
-const ARRIVAL_MS: f64 = 1_100.0;
 /// The most width of a stuck record, in pixels, and of all of them, as a share of the ribbon.
 const MAX_STUCK_PITCH: f64 = 5.0;
 const MAX_STUCK_SHARE: f64 = 0.45;
@@ -108,24 +104,6 @@ impl Sheet<'_> {
         let top = Point::new(slot.centre().x, slot.y);
         let corners = [(-1.0, 0.0), (1.0, 0.0), (0.0, 1.2)];
         path.add_lines(&corners.map(|(x, y)| (top.x + x * size, top.y + y * size)));
-    }
-
-    /// Returns the offset at which the strip of `log` ends. In a picture that follows each record, the newest records are
-    /// left out while their tiles travel, which takes `crossings` ways across the picture.
-    pub(crate) fn arrived_end(&self, log: &Log, crossings: u8) -> Offset {
-        const MAX_ON_THE_WAY: u64 = 6;
-        if !self.follows_each_record {
-            return log.end();
-        }
-        let is_on_the_way = |offset: &Offset| {
-            let record = StoredRecord::at(log, *offset).filter(|record| !self.is_followed(record.id));
-            let sent_us = record
-                .map(|record| record.sent_us)
-                .filter(|sent_us| *sent_us > self.followed_since_us);
-            sent_us.is_some_and(|sent_us| self.age_ms(sent_us) < f64::from(crossings) * ARRIVAL_MS)
-        };
-        let newest = (log.end().saturating_sub(MAX_ON_THE_WAY)..log.end()).rev();
-        newest.take_while(is_on_the_way).last().unwrap_or(log.end())
     }
 
     /// Draws the records that are stuck in the producers, as a pile on the ribbon that runs through `tier` and ends above

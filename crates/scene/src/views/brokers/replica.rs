@@ -183,8 +183,13 @@ impl<'v> Replica<'v> {
 
     /// Draws the records of a recent truncation as they fall out of the strip.
     fn draw_fallen(&self, sheet: &mut Sheet, strip: &Strip) {
-        let Some(cut) = self.truncation(sheet) else { return };
-        let gone = sheet.clock().progress(cut.at_us, FALL_MS);
+        let cut = self.view.truncated.as_ref();
+        let gone = sheet.progress(
+            (self.view.partition, self.broker.id),
+            cut.map_or(0, |cut| cut.at_us),
+            FALL_MS,
+        );
+        let Some(cut) = cut else { return };
         let slots =
             (0..cut.first.len()).map(|index| strip.slot(strip.border(cut.to) + strip.pitch.cell * index as f64));
         let tiles = slots

@@ -10,6 +10,8 @@ use crate::sessions::is_cut;
 use partitura_draw::{Colour, Course, KeyMark, Route, Shape, Tile, TileId, around, id_of, symbols};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::FlightKind;
+use partitura_run::legs::{Leg, Stop};
+use partitura_run::lookahead::Arrival;
 use partitura_run::projections::traffic::Samples;
 use std::rc::Rc;
 
@@ -40,6 +42,15 @@ impl TrafficRoute {
     /// Whether records have passed a moment ago.
     pub(super) fn is_live(&self, now: Micros) -> bool {
         self.passed_us.is_some_and(|at_us| now < at_us + LIVE_US)
+    }
+
+    fn carries(&self, leg: &Leg) -> bool {
+        let (kind, to) = match leg.stop {
+            Stop::Log(leader) => (FlightKind::Produce, leader),
+            Stop::Replica(follower) => (FlightKind::Replicate, follower),
+            Stop::Forwarded(_) | Stop::Consumer => return false,
+        };
+        (self.partition, self.kind, self.to) == (leg.partition.index, kind, to.into())
     }
 }
 
@@ -128,9 +139,29 @@ pub(super) fn draw_messages(sheet: &mut Sheet, routes: &[TrafficRoute], hearts: 
         routes.iter().for_each(|route| stream(sheet, route));
     }
     sheet.layer("messages", shapes);
+
+    let side = followed_side(sheet);
+    for leg in sheet.legs() {
+        let Some(route) = routes.iter().find(|route| route.carries(leg)) else {
+            continue;
+        };
+        let points = Vec::from_iter(route.courses.iter().flat_map(|course| course.points()));
+        let goal = around(points.last().copied().unwrap_or_default(), side, side);
+        sheet.follow(leg, points, goal, route.to.number().into(), false);
+    }
+}
+
+/// Returns the side of a followed record's tile, in pixels.
+pub(super) fn followed_side(sheet: &Sheet) -> f64 {
+    (0.06 * sheet.size.1).clamp(18.0, 36.0)
 }
 
 fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
+    if let (FlightKind::Produce, Some(arrivals)) = (route.kind, sheet.run.arrivals()) {
+        let is_own = |one: &&Arrival| (one.partition, one.leader.into()) == (route.partition, route.to);
+        let coming = Vec::from_iter(arrivals.iter().filter(is_own).copied());
+        return sheet.arrivals("arriving", &route.courses, 0.0, &coming, None);
+    }
     if !route.is_live(sheet.now) {
         return;
     }
@@ -171,6 +202,15 @@ fn batches(sheet: &Sheet, routes: &[TrafficRoute], side: f64) -> Vec<Shape> {
         else {
             continue;
         };
+        // The tile of a followed record stands for its batch.
+        if sheet
+            .run
+            .legs()
+            .iter()
+            .any(|leg| route.carries(leg) && leg.time.end == flight.arrives_us)
+        {
+            continue;
+        }
         let route = Rc::new(Route::along(&route.courses));
         let progress = sheet.now.saturating_sub(flight.sent_us) as f64
             / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;

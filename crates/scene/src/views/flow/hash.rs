@@ -56,7 +56,7 @@ pub(super) fn line_height(sheet: &Sheet) -> f64 {
 }
 
 /// Returns the chains to draw: one, or two to compare two salted records or two partitioners.
-pub(super) fn chains(sheet: &Sheet, flow: &Flow) -> Vec<HashChain> {
+pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     let choices = sheet.request.choices;
     let is_wanted = flow.has_keys && sheet.style.details.has(Detail::Hash);
     if !is_wanted || sheet.style.is_side_by_side || choices.is_preview {
@@ -116,10 +116,11 @@ pub(super) fn chains(sheet: &Sheet, flow: &Flow) -> Vec<HashChain> {
 
 /// Returns the keys whose hashing is shown: those of the named records, else of the first highlighted subject, else of
 /// the most frequent one.
-fn keys_to_explain(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
+fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     /// How long each key of a subject with several keys is shown, in wall-clock time.
     const EACH_MS: f64 = 2_500.0;
-    let routes = || flow.traffic.routes.all(sheet.now);
+    let now = sheet.now;
+    let routes = || flow.traffic.routes.all(now);
 
     // A record sent before the key rule changed has a key that no ribbon carries any more. It is left out once it has
     // been processed.
@@ -144,9 +145,14 @@ fn keys_to_explain(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
         keys.retain(|key| *key != subject);
     }
     keys.extend((own().count() == 0).then_some(subject));
-    // The measured routes lag behind a change of the key rule.
-    keys.extend(newest_key(flow).filter(|_| keys.is_empty()));
     let turn = (sheet.age_ms(0) / EACH_MS) as usize;
+    // A subject with very many keys has no route for each. The newest key of a turn then stays until the next.
+    if keys.is_empty()
+        && let Some(newest) = newest_key(flow)
+    {
+        let index = sheet.state.first(("explained key", turn), newest.index() as f64);
+        keys.extend(sheet.world.dictionary().key_at(index as usize));
+    }
     Vec::from_iter(keys.get(turn % keys.len().max(1)).copied())
 }
 

@@ -85,12 +85,15 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
             .take(((sheet.size.1 / HEIGHT_PER_RECENT) as usize).clamp(1, MAX_RECENT))
             .collect();
         names.extend(recent);
+    }
 
-        // A followed record sets off before the run knows its value.
-        let unknown = sheet.legs().into_iter().filter(|leg| value(flow, leg.record).is_none());
-        let unknown = unknown.filter(|leg| leg.time.end > sheet.now && names.iter().all(|(id, _)| *id != leg.record));
-        let unknown = Names::from_iter(unknown.map(|leg| (leg.record, leg.text.as_deref().map(str::to_owned))));
-        names.extend(unknown);
+    // A followed record sets off before the run knows its value, and a wrong answer has none of the step's labels.
+    for leg in sheet.legs() {
+        let is_pointed_at = !of_step.is_empty() && control_used_us.is_none();
+        if (leg.time.end > sheet.now || is_pointed_at) && names.iter().all(|(id, _)| *id != leg.record) {
+            let text = leg.text.as_deref().filter(|_| is_pointed_at || !flow.is_close_up);
+            names.push((leg.record, text.map(str::to_owned)));
+        }
     }
     names
 }

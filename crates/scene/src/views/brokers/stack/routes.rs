@@ -4,10 +4,11 @@ use super::Stack;
 use crate::drawing::{CaptionStyle, ReaderLine, Sheet, StuckRecords};
 use crate::process::ProcessStatus;
 use crate::views::brokers::traffic::{self, TrafficRoute};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, path_along};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, path_along};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::FlightKind;
 use partitura_lesson::Detail;
+use partitura_run::projections::traffic::NamedRecord;
 
 const TURN_RADIUS: f64 = 10.0;
 /// The width of the producer's ribbon, as a share of the gap in which it runs, and its limits.
@@ -80,6 +81,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
     sheet.layer(format!("ways-P{}", stack.row.partition.index), shapes);
     sheet.front.push(Ink::Edge.fill().path(arrows));
     draw_stuck(sheet, stack, crowned);
+    draw_unstored(sheet, stack);
     routes
 }
 
@@ -138,6 +140,25 @@ fn fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<Shape
     let label = sheet.text(stack.layout.fetch_x, y, Ink::Soft, "fetch").middle();
     sheet.caption(CaptionStyle::Patched, [label]);
     Some(Ink::Soft.stroke(0.13 * sheet.font).path(path))
+}
+
+/// Draws a named record that is still in the producers, where their ribbon begins.
+fn draw_unstored(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
+    let is_waiting = |record: &&NamedRecord| {
+        let has_left = sheet.legs().iter().any(|leg| leg.record == record.id);
+        record.partition == stack.row.partition.index
+            && record.offset.is_none()
+            && sheet.is_named(record.id)
+            && !has_left
+    };
+    let record = sheet.run.projections().traffic.named.all().iter().find(is_waiting)?;
+    let side = traffic::followed_side(sheet);
+    let centre = Point::new(
+        stack.layout.trunk_x.max(side / 2.0 + 3.0),
+        stack.layout.producers.rect.bottom() + side / 2.0,
+    );
+    sheet.record_once(sheet.keyed_tile(record.id, 0, around(centre, side, side), false));
+    Some(())
 }
 
 /// Draws the records that wait in the producers, on the ribbon to the leader.

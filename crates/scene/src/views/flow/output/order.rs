@@ -4,7 +4,7 @@ use crate::drawing::Sheet;
 use crate::views::flow::consumers::Card;
 use crate::views::flow::partitions::Row;
 use crate::views::flow::{Flow, names};
-use partitura_draw::{Course, Ink, Label, PathData, Point, RecordLook, Rect, Shape, Travel};
+use partitura_draw::{Course, Ink, Label, PathData, Point, RecordLook, Rect, Shape};
 use partitura_format::ordinal;
 use partitura_run::projections::traffic::{Handler, HandlingOutcome, NamedRecord, RecordId};
 use tiny_sort::stable::sort_by_key;
@@ -24,7 +24,6 @@ pub(in crate::views::flow) struct ReadRecord {
     /// The record's position in the order of sending, from 1.
     rank: usize,
     look: RecordLook,
-    age_ms: f64,
 }
 
 pub(super) fn read_records(sheet: &Sheet, flow: &Flow) -> Vec<ReadRecord> {
@@ -48,7 +47,6 @@ pub(super) fn read_records(sheet: &Sheet, flow: &Flow) -> Vec<ReadRecord> {
                 _ if read.iter().any(overtakes) => RecordLook::Late,
                 _ => RecordLook::Plain,
             },
-            age_ms: sheet.age_ms(handled.at_us),
         })
     };
     read.iter().filter_map(listed).collect()
@@ -98,17 +96,11 @@ pub(super) fn shapes(
 
         let (bounds, labels) = content(sheet, record, entry, records.len() > 1);
         shapes.extend(labels.into_iter().map(Shape::Text));
-        let mut tile = sheet
+        let tile = sheet
             .keyed_tile(record.id, LISTED, bounds, true)
             .with_look(record.look)
             .without_name();
-        tile.travel = Some(Travel {
-            route: line.into_iter().flat_map(Course::points).collect(),
-            age_ms: record.age_ms,
-            after: Some(Sheet::copy_id(record.id, Row::INSTANCE, 0)),
-            schedule: None,
-        });
-        sheet.record(tile);
+        sheet.record(tile.along(line.into_iter().flat_map(Course::points)));
     }
     shapes.push(Ink::Soft.stroke(1.5).path(arrows));
     shapes

@@ -2,7 +2,7 @@
 //! partition that falls behind.
 
 use super::Row;
-use crate::drawing::{CaptionStyle, Sheet, StoredRecord};
+use crate::drawing::{CaptionStyle, LABEL_MS, Sheet, StoredRecord};
 use crate::rates::rate_text;
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::Flow;
@@ -78,9 +78,9 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
 /// pass through.
 fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
     let first = StoredRecord::at(row.log?, cursor)?;
-    let has_waited = sheet.age_ms(first.sent_us) >= WAITED_MS && !row.strip.is_zoomed_out();
-    let is_complete = row.end == row.log?.end();
-    if row.waiting < 2 || !has_waited || !is_complete || row.bounds.margin_below() < EMS_FOR_BRACKET * sheet.font {
+    let has_waited = row.waiting >= 2 && sheet.age_ms(first.sent_us) >= WAITED_MS;
+    let is_shown = sheet.state.has_held((row.id, "bracket"), has_waited, LABEL_MS);
+    if !is_shown || row.strip.is_zoomed_out() || row.bounds.margin_below() < EMS_FOR_BRACKET * sheet.font {
         return None;
     }
 
@@ -95,7 +95,7 @@ fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
 
 /// Draws the committed offset, and frames the records between it and the cursor. A crash repeats or skips them.
 fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<Shape> {
-    let Some(committed) = row.committed.map(|offset| offset.min(row.end)) else {
+    let Some(committed) = row.committed.map(|offset| offset.min(row.strip.end_offset())) else {
         return Vec::new();
     };
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
@@ -134,7 +134,11 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
 fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<Shape> {
     // Workers finish records out of order, so no single offset shows which are redelivered.
     let is_in_order = sheet.world.group().application.workers <= 1 && row.shared.is_none();
-    let reached = flow.traffic.work.reached(row.partition.index).min(row.end);
+    let reached = flow
+        .traffic
+        .work
+        .reached(row.partition.index)
+        .min(row.strip.end_offset());
     if !is_in_order || reached <= cursor || row.partition.position.is_none() {
         return None;
     }
@@ -186,7 +190,7 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
         0
     };
     let is_overloaded = symptom.kind == SymptomKind::LagGrows && rate_in > rate_out;
-    if !is_overloaded {
+    if !sheet.state.has_held((row.id, "overloaded"), is_overloaded, LABEL_MS) {
         return above(sheet, row, row.strip.rect.x, ink, &[symptom.kind.label().to_owned()]);
     }
 

@@ -72,7 +72,6 @@ pub(super) fn draw(
         let index = row.partition.index;
         let id = format!("lane-{index}");
         let symptom = row.worst_symptom().map(|symptom| severity_ink(symptom.severity));
-        let ways = arrivals::Ways::new(sheet, row, ribbons, redrives);
         let group = sheet.world;
         if let Some(log) = row.log {
             sheet.log(&LogPicture {
@@ -81,11 +80,10 @@ pub(super) fn draw(
                 named: Some(&row.named),
                 shows_keys: flow.names_keys,
                 look: &|record| look(row, record, &|offset| group.has_handled(row.id, offset)),
-                travel: &|record| ways.of_stored(record),
                 ..LogPicture::new(&id, log, &row.strip)
             });
         }
-        arrivals::draw(sheet, flow, row, &ways);
+        arrivals::draw(sheet, flow, row, ribbons, redrives);
         marks::draw(sheet, flow, row, lines, number == 0);
 
         // The only log of a close-up is not introduced as a partition.

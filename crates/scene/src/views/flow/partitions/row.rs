@@ -21,8 +21,6 @@ pub(in crate::views::flow) struct Row<'f> {
     pub(super) content: StripContent,
     /// The offsets of the named records.
     pub(super) named: Vec<Offset>,
-    /// The offset at which the strip ends. Later records are still drawn on their way to it.
-    pub(super) end: Offset,
     pub(super) high_watermark: Offset,
     /// The next offset of each of the picture's groups; `None` for one that has no consumer and no committed offset.
     pub(in crate::views::flow) cursors: Vec<Option<Offset>>,
@@ -56,7 +54,7 @@ impl<'f> Row<'f> {
         let id = flow.topic.partition_at(index);
         let log = sheet.world.world().log_of(id);
         let start = log.map_or(0, Log::start);
-        let end = log.map_or(0, |log| sheet.arrived_end(log, 1));
+        let end = log.map_or(0, Log::end);
 
         let mut shares = flow.share_group.iter().flat_map(|group| &group.partitions);
         let shared = shares.find(|state| state.partition == index);
@@ -98,7 +96,6 @@ impl<'f> Row<'f> {
             strip: Strip::new(bounds.strip, cells, start..end),
             content,
             named: named.filter_map(|record| record.offset).collect(),
-            end,
             high_watermark: sheet.world.readable_end(id),
             cursors,
             committed,

@@ -13,11 +13,12 @@ use super::Flow;
 use super::consumers::{Card, Line};
 use super::layout::Layout;
 use super::partitions::Row;
-use crate::drawing::{CaptionStyle, LogPicture, ReaderLine, Sheet, StoredRecord};
-use crate::palette::tile_id;
+use crate::drawing::{CaptionStyle, LogPicture, ReaderLine, Sheet};
 use crate::rates::record_flow;
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Travel, path_along, symbols};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, path_along, symbols};
 use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::{Micros, RecordId};
+use partitura_engine::log::Log;
 use partitura_run::legs::Stop;
 use partitura_run::projections::system::Party;
 use row::SideRow;
@@ -28,8 +29,6 @@ const TURN_RADIUS: f64 = 10.0;
 struct Origin {
     /// The points at which they leave their consumers. Each way ends at the same x.
     exits: Vec<Vec<Point>>,
-    /// The instance of their tiles in the log that they were read from.
-    instance: u16,
     /// The line on which they were read, unless it depends on their partition.
     line: Option<ReaderLine>,
 }
@@ -61,18 +60,16 @@ pub(super) fn draw(
     let is_folded = side_rows.len() < sheet.world.group().side_roles().len();
     let mut origin = Origin {
         exits: if is_folded { Vec::new() } else { exits },
-        instance: Row::INSTANCE,
         line: None,
     };
 
     for row in &side_rows {
         let entrance = draw_failures(sheet, row, &origin);
-        draw_log(sheet, flow, row, &origin, lines, &entrance, &redrives);
+        draw_log(sheet, flow, row);
         follow(sheet, flow, row, &origin, lines, &entrance, &redrives);
         row.draw_labels_and_card(sheet, layout);
         origin = Origin {
             exits: vec![vec![Point::new(row.card.centre().x, row.card.bottom())]],
-            instance: row.topic.instance(),
             line: row.line.clone(),
         };
     }
@@ -118,6 +115,10 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
         let courses = Course::through(&[&exit[..], &onward].concat(), TURN_RADIUS);
         shapes.push(ink.stroke(width).dashed_if(!is_used).path(path_along(&courses)));
     }
+    if let Some(side) = row.topic.shown {
+        let courses = Course::through(&entrance, TURN_RADIUS);
+        sheet.stream(row.topic.id(), &courses, 0.0, forwarded(side.log, false));
+    }
     let mut arrow = PathData::default();
     sheet.add_arrowhead(&mut arrow, slot);
     sheet.front.push(ink.fill().path(arrow));
@@ -136,6 +137,17 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
         sheet.caption(CaptionStyle::Patched, [label]);
     }
     entrance
+}
+
+/// Returns the last records that consumers have written to `log`, each with the time at which it was sent, the newest
+/// first: those of a redrive, or the others.
+fn forwarded(log: &Log, is_redrive: bool) -> impl Iterator<Item = (Micros, RecordId)> {
+    const SEARCHED_BATCHES: usize = 200;
+    log.entries_backwards().take(SEARCHED_BATCHES).filter_map(move |entry| {
+        let (headers, record) = (entry.batch.headers().first()?, entry.batch.records().first()?);
+        let was_redriven = headers.attempt == 0 && headers.redrives > 0;
+        (was_redriven == is_redrive).then(|| (entry.batch.sent_us(0), record.id()))
+    })
 }
 
 /// Draws the followed records that come to the row's strip, or leave it.
@@ -158,70 +170,24 @@ fn follow(
             .as_ref()
             .or(of_partition.map(|line| &line.line))
             .map(ReaderLine::end);
-        let mut route = redrives.travel(leg.partition.index, 0.0).route;
+        let mut route = redrives.route(leg.partition.index);
         if route.is_empty() || sheet.world.group().application.redrives_to() != leg.role {
             let to_rail = card
                 .zip(entrance.first())
                 .map(|(card, rail)| [card, Point::new(rail.x, card.y)]);
             route = to_rail.into_iter().flatten().chain(entrance.iter().copied()).collect();
         }
-        sheet.follow(leg, route, row.next_slot(), row.strip.rect, flow.names_keys);
+        sheet.follow(leg, route, row.next_slot(), row.topic.instance(), flow.names_keys);
     }
     if let Some((side, line)) = row.topic.shown.zip(row.line.as_ref()) {
         sheet.follow_to_consumer(side.id, &row.strip, line, flow.names_keys);
     }
 }
 
-fn draw_log(
-    sheet: &mut Sheet,
-    flow: &Flow,
-    row: &SideRow,
-    origin: &Origin,
-    lines: &[Line],
-    entrance: &[Point],
-    redrives: &Redrives,
-) {
+fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
     let (topic, id) = (row.topic, row.topic.id());
     let Some(side) = topic.shown else {
         return sheet.layer(id, symbols::open_lane(row.strip.rect, row.next_slot(), None));
-    };
-
-    // A failed record is read once more on its way here: from its cursor, through its consumer, and down.
-    let (clock, named) = (sheet.clock(), sheet.named.clone());
-    let is_followed = sheet.follows_each_record || !sheet.is_too_fast(row.per_s.ceil() as u32);
-    // When the rate falls, the records that were drawn at rest must not set off.
-    let followed_since_us = sheet.state.holds_since(&id, is_followed);
-    let travel = |record: &StoredRecord| {
-        let is_named = named.iter().any(|(id, _)| *id == record.id);
-        let is_on_its_way = record.sent_us > followed_since_us && clock.is_recent(record.sent_us);
-        if !is_named && !is_on_its_way {
-            return None;
-        }
-        let entry = side.log.entries_from(record.offset).next()?;
-        let headers = entry.batch.headers().get(entry.index_of(record.offset))?;
-        let age_ms = clock.age_ms(record.sent_us);
-        if headers.attempt == 0 && headers.redrives > 0 {
-            return Some(redrives.travel(side.id.index, age_ms));
-        }
-
-        let of_partition = lines
-            .iter()
-            .find(|line| (line.partition, line.group) == (headers.original_partition.index, 0));
-        let line = origin.line.as_ref().or(of_partition.map(|line| &line.line));
-        let mut route = Vec::from_iter(line.into_iter().flat_map(ReaderLine::points));
-        route.extend(
-            route
-                .last()
-                .zip(entrance.first())
-                .map(|(card, rail)| Point::new(rail.x, card.y)),
-        );
-        route.extend(entrance);
-        Some(Travel {
-            route,
-            age_ms,
-            after: Some(tile_id(record.id, origin.instance)),
-            schedule: None,
-        })
     };
 
     let logs = sheet.world.retry_logs();
@@ -231,15 +197,9 @@ fn draw_log(
         symptom: is_alarming.then_some(Ink::Bad),
         shows_keys: flow.names_keys,
         look: &|record| RecordLook::read_if(!logs.waits(side.id, record.offset)),
-        travel: &travel,
         shows_last: topic.role == ConsumerRole::DeadLetter,
         ..LogPicture::new(&id, side.log, &row.strip)
     });
-    for record in (row.end..side.log.end()).filter_map(|offset| StoredRecord::at(side.log, offset)) {
-        let mut tile = sheet.keyed_tile(record.id, topic.instance(), row.next_slot(), flow.names_keys);
-        tile.travel = travel(&record);
-        sheet.record_once(tile);
-    }
 
     sheet.count_backlog(
         &id,

@@ -1,13 +1,15 @@
 //! The lines on which a redrive writes dead letters back: to the end of their partition, or of the first retry topic.
 
+use super::forwarded;
 use super::row::SideRow;
 use crate::drawing::{ReaderLine, RowBounds, Sheet};
 use crate::rates::record_flow;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
 use crate::views::flow::partitions::Row;
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Travel, path_along};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, path_along};
 use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::log::Log;
 use partitura_run::legs::Stop;
 use partitura_run::projections::system::Party;
 
@@ -31,28 +33,35 @@ impl Redrives {
         };
 
         let role = sheet.world.group().application.redrives_to();
-        let goals: Vec<(Option<u16>, RowBounds, Rect)> = match side_rows.iter().find(|row| row.topic.role == role) {
-            Some(retry) => vec![(None, retry.bounds, retry.next_slot())],
-            None => {
-                let legs = sheet.legs();
-                let is_awaited = |row: &Row| {
-                    legs.iter()
-                        .any(|leg| leg.partition == row.id && matches!(leg.stop, Stop::Forwarded(_)))
-                };
-                let has_got_one = |row: &&Row| {
-                    is_awaited(row)
-                        || record_flow(sheet.run, Party::Output(flow.groups[0].focus.group), row.id).is_some()
-                };
-                let goal = |row: &Row| (Some(row.partition.index), row.bounds, row.next_slot());
-                rows.iter().filter(has_got_one).map(goal).collect()
-            }
-        };
+        let goals: Vec<(Option<u16>, RowBounds, Rect, Option<&Log>)> =
+            match side_rows.iter().find(|row| row.topic.role == role) {
+                Some(retry) => vec![(
+                    None,
+                    retry.bounds,
+                    retry.next_slot(),
+                    retry.topic.shown.map(|side| side.log),
+                )],
+                None => {
+                    let legs = sheet.legs();
+                    let is_awaited = |row: &Row| {
+                        legs.iter()
+                            .any(|leg| leg.partition == row.id && matches!(leg.stop, Stop::Forwarded(_)))
+                    };
+                    let has_got_one = |row: &&Row| {
+                        is_awaited(row)
+                            || record_flow(sheet.run, Party::Output(flow.groups[0].focus.group), row.id).is_some()
+                    };
+                    let rows = rows.iter().filter(has_got_one);
+                    rows.map(|row| (Some(row.partition.index), row.bounds, row.next_slot(), row.log))
+                        .collect()
+                }
+            };
 
         let x = layout.strips.right().midpoint(layout.cards.x);
         let start = Point::new(dead.card.x, dead.card.y + 0.25 * dead.card.h);
         let mut redrives = Self::default();
         let (mut shapes, mut arrows) = (Vec::new(), PathData::default());
-        for (partition, bounds, slot) in goals {
+        for (partition, bounds, slot, log) in goals {
             let above = Point::new(slot.centre().x, bounds.ribbon_y(0.0));
             let corners = [
                 start,
@@ -61,10 +70,13 @@ impl Redrives {
                 above,
                 Point::new(above.x, slot.y),
             ];
-            shapes.push(
-                Ink::Ok
-                    .stroke(2.5)
-                    .path(path_along(&Course::through(&corners, TURN_RADIUS))),
+            let courses = Course::through(&corners, TURN_RADIUS);
+            shapes.push(Ink::Ok.stroke(2.5).path(path_along(&courses)));
+            sheet.stream(
+                "redrive",
+                &courses,
+                0.0,
+                log.into_iter().flat_map(|log| forwarded(log, true)),
             );
             sheet.add_arrowhead(&mut arrows, slot);
             redrives
@@ -76,16 +88,10 @@ impl Redrives {
         redrives
     }
 
-    /// Returns the route of a record that was redriven to `partition`, `age_ms` ago.
-    pub(in crate::views::flow) fn travel(&self, partition: u16, age_ms: f64) -> Travel {
-        let route = self
-            .routes
-            .iter()
-            .find(|(goal, _)| goal.is_none_or(|goal| goal == partition));
-        Travel {
-            route: route.map_or_else(Vec::new, |(_, route)| route.clone()),
-            age_ms,
-            ..Travel::default()
-        }
+    /// Returns the route of a record that is redriven to `partition`.
+    pub(in crate::views::flow) fn route(&self, partition: u16) -> Vec<Point> {
+        let mut routes = self.routes.iter();
+        let route = routes.find(|(goal, _)| goal.is_none_or(|goal| goal == partition));
+        route.map_or_else(Vec::new, |(_, route)| route.clone())
     }
 }

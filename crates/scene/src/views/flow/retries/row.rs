@@ -8,7 +8,6 @@ use crate::views::flow::layout::Layout;
 use crate::views::flow::{Flow, consumers};
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Strip};
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::Offset;
 use partitura_format::{counted, grouped, time_exact};
 use partitura_run::legs::{Leg, Stop};
 use partitura_run::projections::system::Party;
@@ -18,18 +17,12 @@ const MAX_NAMES_SHARE: f64 = 0.3;
 const NAME_GAP: f64 = 8.0;
 /// The space between a card and the line of failed records above it.
 const CARD_GAP: f64 = 4.0;
-/// A failed record crosses the picture twice: to its partition, and from there to its retry topic.
-const CROSSINGS: u8 = 2;
 
 /// A retry topic or the DLQ with its position on screen.
 pub(super) struct SideRow<'t> {
     pub(super) topic: &'t SideTopic<'t>,
     pub(super) bounds: RowBounds,
     pub(super) strip: Strip,
-    /// The offset at which the strip ends. Later records are still drawn on their way to it.
-    pub(super) end: Offset,
-    /// The number of records that come to the drawn partition in a second.
-    pub(super) per_s: f64,
     pub(super) card: Rect,
     /// The cursor with its line to the card; `None` for a DLQ that no redrive has read.
     pub(super) line: Option<ReaderLine>,
@@ -46,7 +39,7 @@ pub(super) fn lay_out<'t>(
             .shown
             .and_then(|side| record_flow(sheet.run, Party::Output(sheet.world.group), side.id));
         let per_s = written.map_or(0.0, |written| written.per_s(sheet.now));
-        let end = topic.shown.map_or(0, |side| sheet.arrived_end(side.log, CROSSINGS));
+        let end = topic.shown.map_or(0, |side| side.log.end());
         let next = topic.shown.map_or(0, |side| side.next.min(end));
         let content = StripContent {
             offsets: topic.shown.map_or(0, |side| side.log.start())..end,
@@ -71,18 +64,17 @@ pub(super) fn lay_out<'t>(
             line: has_reader.then(|| ReaderLine::new(bounds.strip, strip.border(next), y, Some(inlet))),
             bounds,
             strip,
-            end,
-            per_s,
             card,
         }
     };
     topics.iter().zip(&layout.side_rows).map(row).collect()
 }
 
-/// Whether a followed record is on its way back to its topic, before the redrive has counted it.
+/// Whether a followed record has set off back to its topic. The redrive counts it only later.
 fn is_redriving(sheet: &Sheet) -> bool {
     let is_redrive = |leg: &&Leg| matches!(leg.stop, Stop::Forwarded(_)) && leg.role == ConsumerRole::Main;
-    sheet.legs().iter().any(is_redrive)
+    let mut redrives = sheet.run.legs().iter().filter(is_redrive);
+    redrives.any(|leg| leg.time.start <= sheet.now)
 }
 
 /// Returns the width that the names of the topics need, left of their strips.

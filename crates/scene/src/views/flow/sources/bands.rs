@@ -9,7 +9,6 @@ use crate::views::flow::layout::Layout;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_format::counted;
 use partitura_lesson::Target;
-use partitura_run::legs::Stop;
 use partitura_run::projections::traffic::{Route, RouteKey};
 use tiny_sort::stable::sort_by_key;
 
@@ -46,17 +45,7 @@ pub(super) struct Band {
 /// Returns the sources from top to bottom. Without keys, the producers are the only one.
 pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source> {
     let mut routes: Vec<Route> = flow.traffic.routes.all(sheet.now).collect();
-    // The first record of a key sets off before it is counted.
-    let first_legs = sheet
-        .legs()
-        .into_iter()
-        .filter(|leg| leg.stop == Stop::Log && leg.time.end > sheet.now);
-    routes.extend(first_legs.map(|leg| Route {
-        subject: Some(leg.record.0),
-        key: leg.key,
-        partition: leg.partition.index,
-        per_s: 0.0,
-    }));
+    add_coming_routes(sheet, flow, &mut routes);
     let (subjects, left_out) = match flow.has_keys {
         true => subjects(sheet, flow, &routes, layout),
         false => (Vec::new(), 0),
@@ -126,6 +115,24 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
     match &sources[..] {
         [only] if flow.has_keys => two_producers(sheet, flow, only, &row_of).unwrap_or(sources),
         _ => sources,
+    }
+}
+
+/// Adds a route for each key whose first record to a partition has set off, and is not counted yet.
+fn add_coming_routes(sheet: &Sheet, flow: &Flow, routes: &mut Vec<Route>) {
+    for arrival in sheet.run.arrivals().unwrap_or_default() {
+        let subject = arrival.record.0;
+        let is_named = sheet.is_followed(arrival.record);
+        let subject = Some(subject).filter(|_| is_named || flow.traffic.routes.index_of(subject).is_some());
+        let has_route = |route: &Route| (route.subject, route.partition) == (subject, arrival.partition);
+        if sheet.knows(arrival.record, arrival.key) && !routes.iter().any(has_route) {
+            routes.push(Route {
+                subject,
+                key: arrival.key,
+                partition: arrival.partition,
+                per_s: 0.0,
+            });
+        }
     }
 }
 

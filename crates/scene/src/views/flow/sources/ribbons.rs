@@ -9,6 +9,7 @@ use crate::views::flow::layout::Layout;
 use crate::views::flow::partitions::Row;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, around, path_along};
 use partitura_engine::base::KeyId;
+use partitura_run::lookahead::Arrival;
 use partitura_run::projections::traffic::{RouteKey, Samples};
 
 /// The ribbons keep their scale until the rate exceeds the usual one by this factor.
@@ -32,7 +33,7 @@ const SPLIT_MS: f64 = 2_000.0;
 /// Salted ribbons have moved apart after this share of the way to the hash.
 const SPLIT_SHARE: f64 = 0.4;
 /// The wall-clock seconds that a dot takes to cross the picture.
-const CROSSING_S: f64 = 3.2;
+const CROSSING_S: f64 = 2.4;
 
 // The opacity of a ribbon in each state.
 const HIGHLIGHTED_OPACITY: f64 = 0.68;
@@ -172,11 +173,11 @@ impl Ribbons {
     }
 
     /// Leads the ribbons from their keys straight through the hash, which scatters them.
-    pub(super) fn pass_the_hash(&mut self, sheet: &Sheet, layout: &Layout, sources: &[Source], keys: &KeyRows) {
+    pub(super) fn pass_the_hash(&mut self, sheet: &mut Sheet, layout: &Layout, sources: &[Source], keys: &KeyRows) {
         let start_x = layout.keys.right();
         let split_x = start_x + SPLIT_SHARE * (layout.gate.x - start_x);
         let changed_us = sheet.run.projections().traffic.routes.rule_changed_us;
-        let split = sheet.clock().progress(changed_us, SPLIT_MS);
+        let split = sheet.progress("split", changed_us, SPLIT_MS);
         for own in self.all.chunk_by_mut(|a, b| a.source == b.source) {
             // A key's ribbons leave it as one, and salted ones have moved apart before the hash.
             let index = own[0].source;
@@ -237,7 +238,11 @@ impl Ribbons {
             sheet.layer(format!("ribbons-{}", own[0].source), own.iter().map(shape).collect());
         }
         self.draw_arrowheads(sheet);
-        self.draw_dots(sheet, flow);
+        sheet.dot_speed = sheet.size.0 / CROSSING_S;
+        match sheet.run.arrivals() {
+            Some(arrivals) => self.draw_arrivals(sheet, flow, arrivals),
+            None => self.draw_sent(sheet, flow),
+        }
     }
 
     /// Draws an arrowhead into each free slot that a ribbon leads to.
@@ -253,14 +258,28 @@ impl Ribbons {
         sheet.front.push(Ink::Edge.fill().path(arrows));
     }
 
-    /// Draws a sample of the sent records as dots, if they are too many to follow.
-    fn draw_dots(&self, sheet: &mut Sheet, flow: &Flow) {
-        if sheet.follows_each_record {
+    /// Draws the records that are about to be stored: as tiles if the eye can follow them, and otherwise as dots.
+    fn draw_arrivals(&self, sheet: &mut Sheet, flow: &Flow, arrivals: &[Arrival]) {
+        let mut coming = vec![Vec::new(); self.all.len()];
+        for arrival in arrivals {
+            if let Some(index) = self.find(arrival.record.0, arrival.key, arrival.partition) {
+                coming[index].push(*arrival);
+            }
+        }
+        for (ribbon, coming) in self.all.iter().zip(coming) {
+            let slot = sheet.follows_each_record.then_some((ribbon.slot, flow.names_keys));
+            sheet.arrivals("arriving", &ribbon.courses, ribbon.width, &coming, slot);
+        }
+    }
+
+    /// Draws a sample of the records that were sent as dots, for a run that is not played ahead.
+    fn draw_sent(&self, sheet: &mut Sheet, flow: &Flow) {
+        // A single dot would suggest that its record is not stored yet.
+        if sheet.follows_each_record && sheet.style.clip_start_us.is_some() {
             return;
         }
 
         // Each level halves the samples, so that they reach back far enough at any rate.
-        sheet.dot_speed = sheet.size.0 / CROSSING_S;
         let on_the_way = self.full_rate * sheet.speed * CROSSING_S;
         let level = (2.0 * on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
         let mut passed = vec![Vec::new(); self.all.len()];

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::drawing::film::Film;
-use crate::palette::{record_of, tile_id};
-use partitura_draw::{Tile, around};
+use crate::palette::record_of;
+use partitura_draw::around;
 use partitura_lesson::{Scenario, Speed};
 use partitura_run::intent::Intent;
 
@@ -65,43 +65,49 @@ fn a_redriven_record_comes_from_the_dlq() {
     assert_eq!(comes_from_the_dlq.first(), Some(&true));
 }
 
-#[test]
-fn a_stored_record_does_not_set_off_again_when_the_clip_slows_down() {
-    let playback = open_step("retry-topics", 5, 61_850_000);
-    let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
-    let picture = picture(&playback);
-    let stored = picture.tiles.iter().find(|tile| tile.id == tile_id(id, 0)).unwrap();
-    let travel = stored.travel.as_ref().unwrap();
-    assert!(travel.route.is_empty() && travel.age_ms > 0.0);
-}
-
 /// Plays the clip of a step, and calls `look` with each picture, ten times a second.
 fn watch_clip(lesson: &str, step: usize, mut look: impl FnMut(&Drawing)) {
     Film::of_step(lesson, step, WIDE).play_clip(|film| look(&film.drawing));
 }
 
 #[test]
-fn a_stored_retry_does_not_set_off_when_the_failures_become_rare() {
-    let (mut stored, mut travelled) = (Vec::new(), 0);
-    watch_clip("retry-topics", 3, |picture| {
-        let has_route = |tile: &&Tile| tile.travel.as_ref().is_some_and(|travel| !travel.route.is_empty());
-        let travellers = Vec::from_iter(picture.tiles.iter().filter(has_route).map(|tile| tile.id));
-        assert!(!travellers.iter().any(|id| stored.contains(id)), "{travellers:?}");
-        travelled += travellers.len();
-        stored.extend(picture.at_rest.iter().copied());
-    });
-    assert!(travelled > 0);
+fn a_few_records_in_a_row_still_travel_as_tiles() {
+    let mut has_tiles = false;
+    for (lesson, step) in [("kafka-in-one-picture", 5), ("keys-and-partitions", 3)] {
+        watch_clip(lesson, step, |picture| {
+            assert_eq!(picture.dots(), []);
+            has_tiles |= !picture.shapes_of("dots").is_empty();
+        });
+    }
+    assert!(has_tiles);
 }
 
 #[test]
-fn a_few_records_in_a_row_still_travel_as_tiles() {
-    let mut has_tiles = Vec::new();
-    watch_clip("kafka-in-one-picture", 5, |picture| {
-        has_tiles.push(picture.tiles.iter().any(|tile| tile.travel.is_some()));
+fn the_first_dots_reach_the_hot_partition_before_it_has_a_record() {
+    let mut nearest = f64::INFINITY;
+    watch_clip("hot-partition", 1, |picture| {
+        let strip = &picture.log("lane-2").strip;
+        if strip.end_offset() == 0 {
+            let slot = strip.slot(strip.end());
+            let distances = picture
+                .dots()
+                .into_iter()
+                .map(|dot| dot.distance(slot.centre()) / slot.h);
+            nearest = distances.fold(nearest, f64::min);
+        }
     });
-    has_tiles.dedup();
-    let pauses = has_tiles.windows(3).filter(|frames| *frames == [true, false, true]);
-    assert!(has_tiles.contains(&true) && pauses.count() == 0, "{has_tiles:?}");
+    assert!(nearest < 1.5, "{nearest}");
+}
+
+#[test]
+fn the_explained_key_stays_long_enough_to_be_read() {
+    let playback = open("empty-cluster;rate=50;key=salt:100", 8 * SECOND);
+    let mut explained = Vec::new();
+    watch(playback, 12 * SECOND, 100_000, |picture| {
+        explained.push(picture.hotspot("flow-hash").description.clone());
+    });
+    explained.dedup();
+    assert!((2..=3).contains(&explained.len()), "{explained:?}");
 }
 
 #[test]

@@ -99,14 +99,12 @@ fn write_edge(sheet: &mut Sheet, column: &Column, port: Point) -> Vec<Shape> {
     let x = strip.slot(strip.end()).centre().x;
     let course = [Course::Vertical(port, outer_edge(column.source_lane, source.region, x))];
     let width = (2.0 * f64::from(source.topic.rate()).ln_1p()).min(16.0);
-    if sheet.is_too_fast(source.topic.rate()) {
-        sheet.stream(
-            ("producer", source.region as u8),
-            &course,
-            width,
-            last_batches(source.log),
-        );
-    }
+    sheet.stream(
+        ("producer", source.region as u8),
+        &course,
+        width,
+        last_batches(source.log),
+    );
     sheet.edge(&course, width)
 }
 

@@ -1,12 +1,11 @@
 //! Draws the records of a source log and of its remote log, and the tail that is not replicated yet.
 
-use super::layout::{Layout, inner_edge, outer_edge};
+use super::layout::Layout;
 use super::model::RegionLog;
 use super::{Column, part_name};
 use crate::drawing::{Click, LogPicture, Sheet, StoredRecord};
-use crate::views::regions::symbols::Client;
 use partitura_draw::symbols::{cross_symbol, empty_slots};
-use partitura_draw::{Ink, Point, RecordLook, Rect, Strip, Travel, around, between, text_at};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Strip, around, between, text_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::command::Region;
 use partitura_format::counted;
@@ -17,7 +16,7 @@ const WRITING_US: Micros = 30_000;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     for (log, rect) in column.logs() {
-        draw_log(sheet, layout, column, log);
+        draw_log(sheet, column, log);
         let name = &log.topic.topic().name;
         let text = match log.topic.partition_count() {
             1 => name.clone(),
@@ -31,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
 }
 
 /// Draws the source log or the remote log. A record is pale once the group of its region has read it there.
-fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog) {
+fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
     let (pair, origin) = (&column.pair, column.origin());
     let is_remote = log.region != origin;
     let strip = if is_remote {
@@ -47,24 +46,6 @@ fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog
             false if log.is_down && has(&pair.tail()) => RecordLook::Plain,
             _ => RecordLook::read_if(log.processed.iter().any(has)),
         }
-    };
-    let producer = layout.client(origin, Client::Producer);
-    let (clock, is_slow) = (sheet.clock(), !sheet.is_too_fast(pair.source.topic.rate()));
-    let travel = |record: &StoredRecord| {
-        let x = strip.cell(record.strip_offset).centre().x;
-        let route = match is_remote {
-            true => vec![Point::new(x, column.source_lane.centre().y)],
-            false => vec![
-                inner_edge(producer, origin, producer.centre().x),
-                outer_edge(strip.rect, origin, x),
-            ],
-        };
-        let age_ms = clock.age_ms(record.sent_us);
-        (is_slow && clock.is_recent(record.sent_us)).then_some(Travel {
-            route,
-            age_ms,
-            ..Travel::default()
-        })
     };
 
     let (topic, region) = (&log.topic.topic().name, log.region.name());
@@ -82,7 +63,6 @@ fn draw_log(sheet: &mut Sheet, layout: &Layout, column: &Column, log: &RegionLog
             }
         },
         look: &look,
-        travel: &travel,
         ..LogPicture::new(&format!("log-{region}-{topic}"), log.log, strip)
     });
     let offsets = counted(log.log.end().saturating_sub(log.log.start()), "offset");

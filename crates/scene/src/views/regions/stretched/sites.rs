@@ -5,7 +5,7 @@ use super::model::{Site, Stretched};
 use crate::drawing::{Click, LogPicture, Sheet, StoredRecord, StripContent};
 use crate::target::Target;
 use partitura_draw::symbols::{CrownState, card, crown, machines, ring};
-use partitura_draw::{Ink, Point, Rect, Shape, Travel, around, between, text_at};
+use partitura_draw::{Ink, Point, Rect, Shape, around, between, text_at};
 
 /// Draws the background of each site. The backgrounds of sites that are close together merge.
 pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
@@ -91,16 +91,10 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
     let instance = u16::from(site.broker.0);
     let leads = model.leader == Some(index);
     let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, index));
-    let travel = Travel {
-        route: vec![link.map_or(layout.producer.centre(), |(from, _)| from)],
-        ..Travel::default()
-    };
-    let (clock, is_slow) = (sheet.clock(), !sheet.is_too_fast(sheet.world.rate()));
     sheet.log(&LogPicture {
         instance,
         symptom: (site.is_in_sync && !site.is_down).then_some(Ink::Ok),
         shows_names: leads,
-        travel: &|record| (is_slow && clock.is_recent(record.sent_us)).then(|| travel.clone()),
         ..LogPicture::new(&format!("replica-{index}"), site.log, &strip)
     });
 
@@ -111,8 +105,7 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
     let rect = around(between(from, to, share), slot.w, slot.h);
     // The first record stands for its batch.
     if let Some(record) = StoredRecord::at(model.sites[leader].log, site.log.end()).filter(|_| records > 0) {
-        let mut tile = sheet.keyed_tile(record.id, instance, rect, true).without_name();
-        tile.travel = Some(travel);
-        sheet.record_once(tile);
+        let tile = sheet.keyed_tile(record.id, instance, rect, true).without_name();
+        sheet.record_once(tile.along([from]));
     }
 }

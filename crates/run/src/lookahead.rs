@@ -1,0 +1,200 @@
+//! Plays a clone of the run a little ahead, so that a picture can send a record off before it is stored.
+//!
+//! **Invariant:** the clone changes nothing in the run.
+
+use crate::Run;
+use crate::legs::{Leg, Legs, entry_at};
+use crate::projections::traffic::{RecordId, RouteKey};
+use partitura_engine::base::{BrokerId, EventId, Micros, NodeId};
+use partitura_engine::trace::{Event, Fact};
+
+/// The time on the screen for which the clone is ahead, in milliseconds. It is more than any way takes.
+const LEAD_MS: u64 = Arrival::TRAVEL_MS + 100;
+/// The number of events after which a new clone is made. The two share only the records from before that.
+const EVENTS_OF_CLONE: EventId = 100_000;
+
+/// A record from a producer that a leader of the shown topic is about to store.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub struct Arrival {
+    pub at_us: Micros,
+    pub record: RecordId,
+    /// The key that the record was partitioned by.
+    pub key: RouteKey,
+    pub partition: u16,
+    pub leader: BrokerId,
+    /// Whether the run pauses before it gets there.
+    pub is_after_pause: bool,
+}
+
+impl Arrival {
+    /// The time on the screen for which the record is on its way, in milliseconds.
+    pub const TRAVEL_MS: u64 = 1_200;
+}
+
+/// How a run will go on playing.
+pub(crate) struct Pace {
+    /// The speed, in thousandths of real time.
+    pub(crate) permille: u32,
+    /// The moment up to which the speed stays the same, and nothing is skipped.
+    pub(crate) steady_until_us: Micros,
+    pub(crate) pause_us: Micros,
+}
+
+struct Ahead {
+    run: Box<Run>,
+    /// The number of events when the clone was made, and the last one that was looked at.
+    forked: EventId,
+    seen: EventId,
+}
+
+/// What is about to happen in a run.
+#[derive(Default)]
+pub(crate) struct Lookahead {
+    pub(crate) legs: Legs,
+    /// In the order of their times; `None` if the run is not played ahead.
+    arrivals: Option<Vec<Arrival>>,
+    /// The configured rate of the shown topic in the clone, in records per second.
+    rate: u32,
+    ahead: Option<Ahead>,
+}
+
+impl Lookahead {
+    /// Drops the clone, because the future may have changed. What it has found stays until the run plays on.
+    pub(crate) fn forget_future(&mut self) {
+        self.ahead = None;
+    }
+}
+
+impl Run {
+    /// The legs of the followed records, the next ones included.
+    pub fn legs(&self) -> &[Leg] {
+        self.lookahead.legs.all()
+    }
+
+    /// The records that are about to be stored, the next one first. `None` if the run has not been played ahead, as one
+    /// with real clients or very many records.
+    pub fn arrivals(&self) -> Option<&[Arrival]> {
+        self.lookahead.arrivals.as_deref()
+    }
+
+    /// The configured rate of the shown topic when the last of the arrivals is sent, in records per second; 0 if the run has
+    /// not been played ahead.
+    pub fn coming_rate(&self) -> u32 {
+        self.lookahead.rate
+    }
+
+    /// Moves the clone on, as far as `may_go_on` allows. `is_followed` gets the clone and a leg that it has found.
+    pub(crate) fn play_ahead(
+        &mut self,
+        pace: &Pace,
+        is_followed: &dyn Fn(&Run, &Leg) -> bool,
+        may_go_on: &mut dyn FnMut() -> bool,
+    ) {
+        let (now, events) = (self.now(), self.world().trace().count());
+        let ahead = self.lookahead.ahead.take();
+        let mut ahead = match ahead {
+            Some(ahead) if events < ahead.forked + EVENTS_OF_CLONE && ahead.run.now() >= now => ahead,
+            _ => {
+                self.lookahead.legs.forget_future(now);
+                self.lookahead.arrivals = None;
+                Ahead {
+                    run: Box::new(self.fork()),
+                    forked: events,
+                    seen: events,
+                }
+            }
+        };
+        let target = now + LEAD_MS * u64::from(pace.permille);
+        if target > ahead.run.now() {
+            ahead.run.advance_to(target, may_go_on);
+        }
+
+        let Lookahead { legs, arrivals, .. } = &mut self.lookahead;
+        let arrivals = arrivals.get_or_insert_default();
+        arrivals.retain(|arrival| arrival.at_us > now);
+        for event in ahead.run.world().trace().since(ahead.seen) {
+            ahead.seen = event.id;
+            legs.find(event, &ahead.run, is_followed);
+            add_arrivals(arrivals, event, &ahead.run, pace.pause_us);
+        }
+        legs.schedule(now, pace.permille, pace.steady_until_us.min(pace.pause_us));
+        self.lookahead.rate = ahead.run.focus().rate();
+        self.lookahead.ahead = Some(ahead);
+    }
+}
+
+/// Adds the records that a producer has sent, if `event` stores any in the shown topic.
+fn add_arrivals(arrivals: &mut Vec<Arrival>, event: &Event, run: &Run, pause_us: Micros) {
+    if let NodeId::Broker(broker) = event.node
+        && let Fact::Appended {
+            partition,
+            base_offset,
+            as_leader: true,
+            ..
+        } = event.fact
+        && Some(partition.topic) == run.focus().topic_id()
+        && let Some(entry) = entry_at(run.focus(), BrokerId(broker), partition, base_offset)
+        && entry.batch.headers().is_empty()
+    {
+        arrivals.extend(entry.records().map(|(_, record)| Arrival {
+            at_us: event.at,
+            record: record.id(),
+            key: RouteKey::new(record.subject, record.key),
+            partition: partition.index,
+            leader: BrokerId(broker),
+            is_after_pause: event.at > pause_us,
+        }));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::intent::Intent;
+    use crate::link::Link;
+    use crate::playback::Playback;
+    use partitura_engine::log::LogEntry;
+    use partitura_lesson::Speed;
+
+    const SECOND_US: Micros = 1_000_000;
+
+    fn open(link: &str) -> Run {
+        let (link, problems) = Link::parse(&format!("#v1;scenario={link}"));
+        assert!(problems.is_empty(), "{problems:?}");
+        Run::open(link.plan(link.lesson())).unwrap()
+    }
+
+    #[test]
+    fn each_arrival_comes_true_and_the_run_stays_the_same() {
+        let link =
+            "empty-cluster;rate=40;more.topics=other;@5=crash:b1;@20=start:b1;@30=redeploy-consumers:processing.ms=5";
+        let mut playback = Playback::at(open(link), None, Some(0)).without_scouts();
+        playback.enter_stage();
+        playback.execute(Intent::Speed(Speed::Permille(10_000)));
+        playback.execute(Intent::TogglePlay);
+
+        let (mut expected, mut checked) = (Vec::<Arrival>::new(), 0);
+        for wall_us in (0..).step_by(100_000) {
+            playback.frame(wall_us, || true);
+            let run = playback.run();
+            for arrival in expected.iter().filter(|arrival| arrival.at_us <= run.now()) {
+                let partition = run.focus().topic_id().unwrap().partition_at(arrival.partition);
+                let log = run.world().replica_at(arrival.leader, partition).unwrap().log();
+                let mut records = log.entries_backwards().flat_map(LogEntry::records);
+                assert!(records.any(|(_, record)| record.id() == arrival.record), "{arrival:?}");
+                checked += 1;
+            }
+            expected = run.arrivals().unwrap_or_default().to_vec();
+            if run.world().trace().count() > EVENTS_OF_CLONE + 20_000 {
+                break;
+            }
+        }
+        let run = playback.run();
+        assert!(checked > 35 * run.now() / SECOND_US, "{checked}");
+
+        let mut plain = open(link);
+        plain.advance_to(run.now(), || true);
+        assert_eq!(plain.world().trace().digest(), run.world().trace().digest());
+    }
+}
