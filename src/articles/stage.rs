@@ -1,5 +1,6 @@
 //! The picture of a step in an article, with the line above it.
 
+use crate::components::status_line::status_line;
 use crate::components::svg::px;
 use crate::components::topics;
 use crate::context::PageState;
@@ -59,7 +60,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     Ok(html! {
         <figure {class}>
             if has_topics { <fieldset disabled=true>{ topics::bar(run, &shown, &Callback::noop()) }</fieldset> }
-            <div class="caption">{ caption::line(playback, &shown.symptoms) }{ caption::metric(playback) }</div>
+            <div class="caption">{ status_line(&caption::line(playback, &shown.symptoms), true) }{ caption::metric(playback) }</div>
             <div class="stage-frame">{ picture }</div>
         </figure>
     })

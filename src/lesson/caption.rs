@@ -35,9 +35,18 @@ pub fn time_symbol(playback: &Playback) -> Html {
 fn LineAndMetric() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
     let playback = &context.read().playback;
-    let draw = || html! { <>{ line(playback, &context.shown(Side::Left).symptoms) }{ metric(playback) }</> };
-    let html = use_unless_seeking(playback, draw);
-    use_with_picture(&context, html)
+    let mut text = String::new();
+    let line = use_unless_seeking(playback, || {
+        let line = line(playback, &context.shown(Side::Left).symptoms);
+        text.clone_from(&line.text);
+        status_line(&line, true)
+    });
+    let metric = use_unless_seeking(playback, || metric(playback));
+    let (line, metric) = (
+        use_with_picture(&context, &text, line),
+        use_with_picture(&context, "", metric),
+    );
+    html! { <>{ line }{ metric }</> }
 }
 
 pub fn metric(playback: &Playback) -> Html {
@@ -59,17 +68,16 @@ pub fn question_kind(playback: &Playback) -> Option<&'static str> {
     Some(if step.metric.is_some() { "with-metric" } else { "plain" })
 }
 
-/// Renders the status line of the left run, or a default text if there is nothing to report.
-pub fn line(playback: &Playback, symptoms: &Symptoms) -> Html {
-    let line = match StatusLine::from_playback(playback, Side::Left, symptoms) {
+/// Returns the status line of the left run, or a default text if there is nothing to report.
+pub fn line(playback: &Playback, symptoms: &Symptoms) -> StatusLine {
+    match StatusLine::from_playback(playback, Side::Left, symptoms) {
         Some(line) => line,
         None if playback.is_asking() && playback.action_question().is_some() => StatusLine::plain("What do you do?"),
         None if playback.is_asking() => StatusLine::plain("What happens next?"),
         // A title such as "A broker dies" would read as an event that has happened.
         None if playback.is_lesson() => StatusLine::plain(""),
         None => StatusLine::plain("Producers write, consumers read"),
-    };
-    status_line(&line, true)
+    }
 }
 
 pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {

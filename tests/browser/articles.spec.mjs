@@ -83,7 +83,7 @@ for (const [size, guess] of [[phone, "Add a random number"], [{ width: 1280, hei
     await expectNothingSticksOut(page);
     const parts = seen(
       page,
-      ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture, canvas",
+      ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture, .drawing-canvas",
     );
     const positions = () =>
       parts.evaluateAll((all) =>

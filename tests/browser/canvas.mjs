@@ -17,10 +17,6 @@ export function watchCanvases() {
   after("fillText", ({ canvas, font, textAlign }, text, x, y) =>
     canvas.frame?.texts.push({ text, x, y, font, textAlign }),
   );
-  // The still shapes are copied from a second canvas.
-  after("drawImage", ({ canvas }, { frame }) => {
-    if (canvas.frame && frame) canvas.frame = { texts: [...frame.texts], dots: frame.dots };
-  });
   after("arc", ({ canvas }, _x, _y, radius) => {
     if (canvas.frame && radius >= 2.8 && radius <= 3.4) canvas.frame.dots++;
   });
@@ -29,19 +25,25 @@ export function watchCanvases() {
   const textsOf = (canvas) => {
     const { x: left, y: top, width: shown } = canvas.getBoundingClientRect();
     const scale = shown / canvas.offsetWidth;
-    const inReadingOrder = canvas.frame.texts.toSorted((a, b) => Math.round(a.y - b.y) || a.x - b.x);
-    return inReadingOrder.map(({ text, x, y, font, textAlign }) => {
+    return canvas.frame.texts.map(({ text, x, y, font, textAlign }) => {
       ruler.font = font;
       const [size, width] = [Number(/([\d.]+)px/.exec(font)[1]), ruler.measureText(text).width];
       const start = x - { start: 0, center: width / 2, end: width }[textAlign];
       const box = new DOMRect(left + scale * start, top + scale * (y - 0.75 * size), scale * width, scale * size);
-      return { text: text.replace(/\s/g, " "), size: scale * size, box, canvas };
+      return { text: text.replace(/\s/g, " "), size: scale * size, box, x, y, canvas };
     });
   };
   const isShown = (canvas) => canvas.frame && canvas.offsetWidth > 0;
   globalThis.painted = (selector = "#app") => {
-    const canvases = [...document.querySelectorAll(`${selector} .drawing-canvas`)].filter(isShown);
-    return { texts: canvases.flatMap(textsOf), dots: canvases.reduce((sum, { frame }) => sum + frame.dots, 0) };
+    const canvases = [...document.querySelectorAll(`${selector} .drawing-sheet > canvas`)].filter(isShown);
+    // A picture has its still shapes on one canvas, and the others on a second one.
+    const inReadingOrder = (sheet) =>
+      canvases
+        .filter((canvas) => canvas.parentNode === sheet)
+        .flatMap(textsOf)
+        .sort((a, b) => Math.round(a.y - b.y) || a.x - b.x);
+    const sheets = [...new Set(canvases.map((canvas) => canvas.parentNode))];
+    return { texts: sheets.flatMap(inReadingOrder), dots: canvases.reduce((sum, { frame }) => sum + frame.dots, 0) };
   };
 }
 

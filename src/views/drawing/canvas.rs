@@ -3,13 +3,11 @@
 use super::pen::CanvasPen;
 use crate::browser::now_ms;
 use crate::context::RunContext;
-use partitura_draw::{Animation, Backdrop, FrameShape};
+use partitura_draw::{Backdrop, FrameShape};
 use partitura_run::Side;
-use partitura_scene::drawing::Animator;
+use partitura_scene::drawing::{Animator, Delayed};
 use std::cell::{Cell, RefCell};
-use std::collections::VecDeque;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 use yewdux::Store;
@@ -24,7 +22,7 @@ pub(super) struct Canvas {
     is_finished: bool,
 }
 
-/// Paints a canvas, and keeps its still shapes on a second one, which is not on the page.
+/// Paints the moving shapes on one canvas, and the still ones on another behind it.
 struct Painter {
     pen: CanvasPen,
     backdrop_pen: CanvasPen,
@@ -32,11 +30,10 @@ struct Painter {
 }
 
 impl Painter {
-    fn new(element: &HtmlCanvasElement, size: (f64, f64)) -> Option<Self> {
-        let hidden = gloo::utils::document().create_element("canvas").ok()?;
+    fn new([back, front]: &[HtmlCanvasElement; 2], size: (f64, f64)) -> Option<Self> {
         Some(Self {
-            pen: CanvasPen::new(element, size)?,
-            backdrop_pen: CanvasPen::new(hidden.unchecked_ref(), size)?,
+            pen: CanvasPen::new(front, size)?,
+            backdrop_pen: CanvasPen::new(back, size)?,
             backdrop: Backdrop::default(),
         })
     }
@@ -44,21 +41,22 @@ impl Painter {
     fn paint(&mut self, frame: &[FrameShape], at_us: u64) {
         let repaint = self.backdrop.split(frame, at_us);
         if let Some(shapes) = repaint.backdrop {
-            self.backdrop_pen.paint(None, &shapes);
+            self.backdrop_pen.paint(&shapes);
         }
-        self.pen.paint(Some(&self.backdrop_pen), &repaint.foreground);
+        self.pen.paint(&repaint.foreground);
     }
 }
 
 impl Canvas {
-    /// Prepares the canvas for a new drawing of that size. An empty canvas is painted at once.
-    pub(super) fn show(&mut self, element: &HtmlCanvasElement, size: (f64, f64), at_us: u64) {
+    /// Prepares the canvas for a new drawing of that size. Its `elements` go from back to front. An empty canvas is
+    /// painted at once.
+    pub(super) fn show(&mut self, elements: &[HtmlCanvasElement; 2], size: (f64, f64), at_us: u64) {
         let is_new = self
             .painter
             .as_ref()
-            .is_none_or(|painter| painter.pen.is_stale(element, size));
+            .is_none_or(|painter| painter.pen.is_stale(&elements[1], size));
         if is_new {
-            self.painter = Painter::new(element, size);
+            self.painter = Painter::new(elements, size);
         }
         self.is_finished &= !is_new && self.animator.is_at_rest(at_us) && !self.animator.is_motion_reduced;
         if is_new {
@@ -131,24 +129,15 @@ impl Canvases {
     }
 }
 
-/// Returns the `html` of the moment that the picture shows. While the run plays, that is an earlier one, because a text in
-/// the picture changes halfway through a blend.
+/// Returns the `html` of the moment that the picture shows, which has `text`. While the run plays, that is an earlier one.
 #[hook]
-pub fn use_with_picture(context: &RunContext, html: Html) -> Html {
-    let recent = use_mut_ref(VecDeque::new);
-    let mut recent = recent.borrow_mut();
-    let step_us = context.dispatch::<Canvases>().get().step_us.get();
-    let Some(step_us) = step_us.filter(|_| context.read().playback.is_playing()) else {
-        // The reader's own change shows at once, and so does the end of a clip, after which nothing is drawn again.
-        *recent = VecDeque::from([(0, html.clone())]);
-        return html;
-    };
-    recent.push_back((step_us, html));
-    while recent
-        .get(1)
-        .is_some_and(|(at_us, _)| at_us + Animation::BLEND_US / 2 <= step_us)
-    {
-        recent.pop_front();
-    }
-    recent[0].1.clone()
+pub fn use_with_picture(context: &RunContext, text: &str, html: Html) -> Html {
+    let delayed = use_mut_ref(Delayed::<Html>::default);
+    let canvases = context.dispatch::<Canvases>().get();
+    // The reader's own change shows at once.
+    let is_playing = canvases.step_us.get().is_some() && context.read().playback.is_playing();
+    let mut delayed = delayed.borrow_mut();
+    delayed
+        .update(canvases.drawing_time_us(), is_playing, text, html)
+        .clone()
 }

@@ -83,18 +83,10 @@ impl CanvasPen {
         self.context.canvas().as_ref() != Some(canvas) || self.surroundings != Surroundings::now(size)
     }
 
-    /// Replaces what the canvas shows with `frame`, on top of what the canvas of `backdrop` shows.
-    pub(super) fn paint(&mut self, backdrop: Option<&Self>, frame: &[&FrameShape]) {
+    /// Replaces what the canvas shows with `frame`.
+    pub(super) fn paint(&mut self, frame: &[&FrameShape]) {
         let (width, height) = self.surroundings.size;
         self.context.clear_rect(0.0, 0.0, width + 1.0, height + 1.0);
-        if let Some(image) = backdrop.and_then(|pen| pen.context.canvas()) {
-            self.set_alpha(1.0);
-            // Both canvases have the same pixels.
-            self.context.save();
-            let _ = self.context.reset_transform();
-            let _ = self.context.draw_image_with_html_canvas_element(&image, 0.0, 0.0);
-            self.context.restore();
-        }
         for shapes in frame.chunk_by(|a, b| a.clip == b.clip) {
             let Some(clip) = shapes[0].clip else {
                 shapes.iter().for_each(|one| self.shape(one, 0.0));

@@ -41,7 +41,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let choices = use_choices(props.is_preview);
     let canvases = context.dispatch::<Canvases>().get();
     let canvas = use_memo((), |()| canvases.add((!props.is_preview).then_some(side)));
-    let element = use_node_ref();
+    let (back, front) = (use_node_ref(), use_node_ref());
     let size = use_mut_ref(|| props.size);
     let is_printing = use_store_value::<Printing>().0;
     let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
@@ -50,10 +50,10 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     });
     let at_us = canvases.drawing_time_us();
     use_effect({
-        let (canvas, element, size) = (canvas.clone(), element.clone(), size.clone());
+        let (canvas, back, front, size) = (canvas.clone(), back.clone(), front.clone(), size.clone());
         move || {
-            if let Some(element) = element.cast() {
-                canvas.borrow_mut().show(&element, *size.borrow(), at_us);
+            if let (Some(back), Some(front)) = (back.cast(), front.cast()) {
+                canvas.borrow_mut().show(&[back, front], *size.borrow(), at_us);
                 wake_frames();
             }
         }
@@ -92,7 +92,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         html! {
             <div class="drawing-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
                 <p id={summary} class="visually-hidden" data-testid="stage-summary">{ described.1.clone() }</p>
-                <canvas ref={element} class="drawing-canvas" aria-hidden="true" data-testid="canvas" />
+                <canvas ref={back} class="drawing-backdrop" aria-hidden="true" />
+                <canvas ref={front} class="drawing-canvas" aria-hidden="true" data-testid="canvas" />
                 if is_printing { { svg(&drawing) } }
                 if !props.is_preview {
                     <HitAreas
