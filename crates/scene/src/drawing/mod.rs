@@ -23,6 +23,8 @@ mod state;
 mod strip;
 #[cfg(test)]
 pub(crate) mod tests;
+#[cfg(test)]
+mod timing_tests;
 
 pub use animator::Animator;
 pub(crate) use captions::{CaptionStyle, LABEL_MS};

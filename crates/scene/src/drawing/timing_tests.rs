@@ -1,0 +1,332 @@
+//! Causes come first in the story and on the stage: a followed record lands before anything reports it, a press moves
+//! something at once, and words stay long enough to be read.
+
+use super::film::{Film, SECOND_US, STAGE_ACTIONS, story_steps};
+use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
+use crate::palette::record_of;
+use partitura_draw::{Animation, FrameShape, Ink, Outline, Rect, Route, Shape, Tile, id_of, words};
+use partitura_run::intent::Intent;
+use partitura_run::legs::{Leg, Stop};
+use partitura_run::preset::Preset;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+const LEG_US: RangeInclusive<u64> = 600_000..=1_200_000;
+/// The time from a landing to the texts that report it, and from a press to the first motion.
+const REPORT_US: RangeInclusive<u64> = 0..=200_000;
+const REACTION_US: u64 = 200_000;
+/// The least time between two landings of a record.
+const SPACING_US: u64 = 700_000;
+
+/// A frame eases into a stop, so a tile counts as landed once this share of its way is left.
+const LANDED_SHARE: f64 = 0.06;
+
+/// A leg as the frames show it. All times are display times.
+#[derive(Debug)]
+struct Seen {
+    leg: Leg,
+    left_us: u64,
+    /// The first frame in which the tile is at its goal.
+    landed_us: Option<u64>,
+    /// The time from which the texts show the moment of the event.
+    reported_us: Option<u64>,
+    goal: Rect,
+    length: f64,
+    /// The id of the tile's group, and those that its box has had in the frames.
+    group: u64,
+    boxes: BTreeSet<u64>,
+}
+
+/// What a viewer has seen since a press.
+#[derive(Default)]
+struct Viewing {
+    legs: Vec<Seen>,
+    /// The texts that are shown, each since when. A number does not make a text new.
+    shown: BTreeMap<String, u64>,
+    /// When each text has first appeared.
+    appeared: BTreeMap<String, u64>,
+    /// The words that were shown for less than a second.
+    brief: Vec<String>,
+    faults: Vec<String>,
+}
+
+/// Returns the bounds of a shape that is the coloured box of a tile.
+fn tile_box(one: &FrameShape) -> Option<Rect> {
+    match &*one.shape {
+        Shape::Painted(Outline::Rect(rect, _), _)
+            if one.shape.inks().iter().any(|ink| matches!(ink, Some(Ink::Key(_)))) =>
+        {
+            Some(*rect)
+        }
+        _ => None,
+    }
+}
+
+impl Viewing {
+    /// Makes a `press`, and watches until the picture is at rest, or for `seconds`.
+    fn of(film: &mut Film, press: impl FnOnce(&mut Film), seconds: u64) -> Self {
+        let mut viewing = Self::default();
+        let (pressed_us, size) = (film.now_us, film.drawing.size);
+        let look = |frame: &[FrameShape]| Vec::from_iter(frame.iter().map(|one| (one.shape.clone(), one.opacity)));
+        let before = look(&film.frame());
+        viewing.read(&film.frame(), &film.caption, 0);
+
+        press(film);
+        let mut has_moved = false;
+        while film.now_us < pressed_us + seconds * SECOND_US
+            && (film.playback.is_playing() || !film.animator.is_at_rest(film.now_us))
+        {
+            let frame = film.next_frame(60);
+            has_moved |= film.now_us <= pressed_us + REACTION_US && look(&frame) != before;
+            viewing.read(&frame, &film.caption, film.now_us);
+            viewing.follow(film, &frame);
+            if film.drawing.size != size && film.playback.is_lesson() {
+                viewing
+                    .faults
+                    .push(format!("the picture grows to {:?}", film.drawing.size));
+            }
+        }
+        if !has_moved {
+            viewing.faults.push("nothing moves after the press".to_owned());
+        }
+        viewing.judge_legs();
+        viewing.faults.dedup();
+        viewing
+    }
+
+    fn of_clip(lesson: &str, step: usize, size: (f64, f64)) -> Self {
+        Self::of(&mut Film::of_step(lesson, step, size), Film::start_clip, 60)
+    }
+
+    /// Notes the texts of a frame. The letters on a record come and go with it, unlike its name.
+    fn read(&mut self, frame: &[FrameShape], caption: &str, now_us: u64) {
+        let tiles = BTreeSet::from_iter(frame.iter().filter(|one| tile_box(one).is_some()).map(|one| one.group));
+        let mut texts = vec![caption];
+        for one in frame.iter().filter(|one| one.clip.is_none() && one.opacity > 0.0) {
+            if let Shape::Text(label) = &*one.shape
+                && !tiles.contains(&one.group)
+            {
+                texts.push(&label.text);
+            }
+        }
+        for text in &texts {
+            self.appeared.entry(text.replace('\u{a0}', " ")).or_insert(now_us);
+            self.shown.entry(words(text)).or_insert(now_us);
+        }
+        let current = BTreeSet::from_iter(texts.into_iter().map(words));
+        for (gone, since_us) in self.shown.extract_if(.., |words, _| !current.contains(words)) {
+            if since_us > 0 && now_us - since_us < SECOND_US && !gone.is_empty() {
+                self.brief
+                    .push(format!("{gone} for {} ms", (now_us - since_us) / 1_000));
+            }
+        }
+    }
+
+    /// Notes where the followed records are.
+    fn follow(&mut self, film: &Film, frame: &[FrameShape]) {
+        let run = film.playback.run();
+        for leg in run
+            .legs()
+            .iter()
+            .filter(|leg| leg.time.start < film.drawn_moment && film.drawn_moment < leg.time.end)
+        {
+            let tiles = film
+                .drawing
+                .tiles
+                .iter()
+                .filter(|tile| record_of(tile) == Some(leg.record));
+            let moving = Vec::from_iter(tiles.clone().filter(|tile| film.animator.is_under_way(tile)));
+            let is_followed = |tile: &&Tile| tile.travel.as_ref().is_some_and(|travel| travel.schedule.is_some());
+            let Some(tile) = tiles.clone().find(is_followed) else {
+                self.faults.push(format!("no tile on the way to {:?}", leg.stop));
+                continue;
+            };
+            if moving.iter().any(|other| other.id != tile.id) || !tile.is_named() {
+                self.faults
+                    .push(format!("not one named tile on the way to {:?}", leg.stop));
+            }
+            match self
+                .legs
+                .iter_mut()
+                .find(|seen| (seen.leg.record, seen.leg.time.end) == (leg.record, leg.time.end))
+            {
+                Some(seen) => seen.goal = tile.rect,
+                None => self.legs.push(Seen {
+                    leg: leg.clone(),
+                    left_us: film.drawn_us,
+                    landed_us: None,
+                    reported_us: None,
+                    goal: tile.rect,
+                    length: Route::new(tile.travel.iter().flat_map(|travel| travel.route.clone())).length(),
+                    group: id_of(tile.id),
+                    boxes: BTreeSet::new(),
+                }),
+            }
+        }
+
+        for seen in &mut self.legs {
+            if film.drawn_moment >= seen.leg.time.end {
+                seen.reported_us.get_or_insert(film.drawn_us + Animation::TEXT_DELAY_US);
+            }
+            for one in frame.iter().filter(|one| one.group == seen.group && one.opacity > 0.5) {
+                let Some(rect) = tile_box(one).filter(|_| seen.landed_us.is_none()) else {
+                    continue;
+                };
+                seen.boxes.insert(one.id);
+                if rect.centre().distance(seen.goal.centre())
+                    <= LANDED_SHARE * seen.length.min(0.6 * film.drawing.size.0)
+                {
+                    seen.landed_us = Some(film.now_us);
+                }
+            }
+        }
+    }
+
+    fn judge_legs(&mut self) {
+        for (index, seen) in self.legs.iter().enumerate() {
+            let Some(reported_us) = seen.reported_us else { continue };
+            let mut fault = |text: String| self.faults.push(format!("leg {index} to {:?} {text}", seen.leg.stop));
+            let Some(landed_us) = seen.landed_us else {
+                fault("does not land".to_owned());
+                continue;
+            };
+            if !LEG_US.contains(&(landed_us - seen.left_us)) {
+                fault(format!("takes {} µs", landed_us - seen.left_us));
+            }
+            if !reported_us
+                .checked_sub(landed_us)
+                .is_some_and(|us| REPORT_US.contains(&us))
+            {
+                fault(format!("lands at {landed_us} µs, and is reported at {reported_us} µs"));
+            }
+            let last = self.legs[..index]
+                .iter()
+                .rfind(|last| last.leg.record == seen.leg.record);
+            if last.is_some_and(|last| last.leg.time.end == seen.leg.time.start) && seen.boxes.len() > 1 {
+                fault("does not begin where the last has ended".to_owned());
+            }
+            if last
+                .and_then(|last| last.landed_us)
+                .is_some_and(|last_us| landed_us < last_us + SPACING_US)
+            {
+                fault("lands too soon after the last".to_owned());
+            }
+        }
+    }
+
+    fn stops(&self) -> Vec<&'static str> {
+        let name = |seen: &Seen| match seen.leg.stop {
+            Stop::Log(_) => "log",
+            Stop::Replica(_) => "replica",
+            Stop::Forwarded(_) => "next log",
+            Stop::Consumer => "consumer",
+        };
+        self.legs.iter().map(name).collect()
+    }
+
+    /// The time from the last landing to the first frame that has `text`.
+    fn report_us(&self, text: &str) -> Option<u64> {
+        let appeared_us = self
+            .appeared
+            .get(text)
+            .unwrap_or_else(|| panic!("{:?}", self.appeared.keys()));
+        appeared_us.checked_sub(self.legs.last()?.landed_us?)
+    }
+}
+
+#[test]
+fn the_broken_order_is_one_tile_on_its_way_through_the_retry_topics() {
+    let viewing = Viewing::of_clip("retry-topics", 2, PHONE_SIZE);
+    assert_eq!(viewing.stops(), ["log", "consumer", "next log", "consumer", "next log"]);
+    assert_eq!(viewing.faults, [""; 0]);
+}
+
+#[test]
+fn an_order_can_be_followed_through_a_failover() {
+    for step in [1, 2] {
+        let viewing = Viewing::of_clip("broker-dies", step, PHONE_SIZE);
+        assert_eq!(viewing.stops(), ["log", "replica"]);
+        assert_eq!(viewing.faults, [""; 0]);
+    }
+}
+
+#[test]
+fn a_count_and_a_caption_change_when_the_record_has_landed() {
+    for (lesson, step, text) in [
+        ("kafka-in-one-picture", 1, "Billing has read it"),
+        ("retry-topics", 4, "1 dead letter"),
+        ("retry-topics", 5, "Sent to orders again: the fifth attempt succeeds"),
+    ] {
+        let report_us = Viewing::of_clip(lesson, step, PROJECTOR_SIZE).report_us(text);
+        assert!(
+            report_us.is_some_and(|us| REPORT_US.contains(&us)),
+            "{text}: {report_us:?}"
+        );
+    }
+}
+
+#[test]
+fn the_stage_follows_a_poison_pill() {
+    let press = |film: &mut Film| film.press(Intent::Try(Preset::PoisonPill));
+    let viewing = Viewing::of(&mut Film::of_stage(PROJECTOR_SIZE), press, 4);
+    assert_eq!((viewing.stops(), viewing.faults), (vec!["log", "consumer"], Vec::new()));
+}
+
+mod sweep {
+    use super::*;
+
+    /// The labels of states that can last less than a second. Any longer, and they would contradict the records that pass.
+    const STATES: [&str; 9] = [
+        "waits",
+        "leaving",
+        "closed",
+        "busy",
+        "blocked",
+        "failed",
+        "lag",
+        "behind",
+        "out of sync",
+    ];
+
+    fn faults(viewing: Viewing, name: String) -> impl Iterator<Item = String> {
+        let is_fault = |brief: &String| {
+            !STATES
+                .iter()
+                .any(|state| brief.starts_with(&format!("{} for", words(state))))
+        };
+        let all = viewing
+            .faults
+            .into_iter()
+            .chain(viewing.brief.into_iter().filter(is_fault));
+        all.map(move |fault| format!("{name}: {fault}"))
+    }
+
+    #[test]
+    fn each_clip_of_the_story_has_its_causes_first() {
+        let mut all = Vec::new();
+        for (lesson, step) in story_steps() {
+            for size in [PHONE_SIZE, PROJECTOR_SIZE] {
+                all.extend(faults(
+                    Viewing::of_clip(lesson, step, size),
+                    format!("{lesson} {step} at {size:?}"),
+                ));
+            }
+        }
+        assert!(all.is_empty(), "{}", all.join("\n"));
+    }
+
+    #[test]
+    fn each_action_of_the_stage_has_its_causes_first() {
+        let mut all = Vec::new();
+        for size in [PHONE_SIZE, PROJECTOR_SIZE] {
+            let mut film = Film::of_stage(size);
+            for (preset, seconds) in STAGE_ACTIONS {
+                let viewing = Viewing::of(&mut film, |film| film.press(Intent::Try(preset)), seconds);
+                let is_about_a_record = matches!(preset, Preset::PoisonPill | Preset::RetryTopics | Preset::Redrive);
+                assert_eq!(viewing.legs.len() >= 2, is_about_a_record, "{preset:?}");
+                all.extend(faults(viewing, format!("{preset:?} at {size:?}")));
+            }
+        }
+        assert!(all.is_empty(), "{}", all.join("\n"));
+    }
+}
