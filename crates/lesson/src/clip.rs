@@ -2,7 +2,7 @@
 
 use crate::file::error::FieldResult;
 use crate::file::reader::Value;
-use crate::{Ask, Speed, Step};
+use crate::{Speed, Step};
 use partitura_engine::base::Micros;
 use std::ops::Range;
 
@@ -61,14 +61,14 @@ impl Step {
         whole.saturating_sub(not_plain) * 1000 / u64::from(permille) + self.fast.iter().map(fast).sum::<u64>()
     }
 
-    /// Returns whether an event at that time is visible in the clip, with enough viewing time before and after it. An
-    /// action that the reader has just chosen needs none before it.
+    /// Returns whether an event at that time is visible in the clip, with enough viewing time before and after it. A clip
+    /// that waits for the reader needs none before it, because its first picture has been on the screen.
     #[must_use]
     pub fn is_seen(&self, at: Micros) -> bool {
-        let is_chosen = self.ask.as_ref().is_some_and(Ask::has_actions);
+        let has_waited = self.button.is_some() || self.ask.is_some();
         (self.at_us..=self.until_us()).contains(&at)
             && self.skip_at(at).is_none()
-            && (is_chosen || self.viewing_us(&(self.at_us..at)) >= MIN_VIEWING_US)
+            && (has_waited || self.viewing_us(&(self.at_us..at)) >= MIN_VIEWING_US)
             && self.viewing_us(&(at..self.until_us())) >= MIN_VIEWING_US
     }
 }
