@@ -43,7 +43,9 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
                 return;
             };
             // Scroll only after a change, so that the user can scroll away.
-            if last.replace(Some((step, position))) != Some((step, position)) {
+            let has_changed = last.replace(Some((step, position))) != Some((step, position));
+            // A picture that fits can be a fraction of a pixel too high, and would twitch.
+            if has_changed && viewport.scroll_height() > viewport.client_height() {
                 viewport.set_scroll_top(position.nearest_scroll_top(viewport.scroll_top()));
             }
         }

@@ -52,7 +52,8 @@ test("a mark is found missing if its thing or its label cannot be seen", async (
   await page.route("**/broker-dies.toml", (route) => route.fulfill({ body: file.join("\n") }));
   await visit(page, "./#v1;scenario=broker-dies");
   expect(await page.evaluate(unseenMarks)).toEqual(["broker 1 is not drawn"]);
-  await page.addStyleTag({ content: ".drawing-sheet > canvas { translate: 2000px }" });
+  const canvases = page.locator(".drawing-sheet > canvas");
+  await canvases.evaluateAll((all) => all.map((canvas) => canvas.style.setProperty("translate", "2000px")));
   expect(await page.evaluate(unseenMarks)).toContain('partition 1 has its label "here" out of view');
   await page.locator(".drawing-sheet").evaluate((sheet) => sheet.style.setProperty("top", "2000px"));
   expect(await page.evaluate(unseenMarks)).toContain("partition 1 is out of view");

@@ -12,6 +12,9 @@ use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 use yewdux::Store;
 
+/// How long the drawings of a picture that is gone are kept, in microseconds. The next view knows its size only a frame later.
+const KEPT_US: u64 = 200_000;
+
 /// The canvas of one picture, with the drawings that it blends.
 pub(super) struct Canvas {
     /// `None` for a preview.
@@ -20,6 +23,8 @@ pub(super) struct Canvas {
     painter: Option<Painter>,
     /// Whether the canvas shows the frame at which the picture has come to rest.
     is_finished: bool,
+    /// The time of the first frame in which no component had the canvas.
+    dropped_us: Option<u64>,
 }
 
 /// Paints the moving shapes on one canvas, and the still ones on another behind it.
@@ -92,7 +97,7 @@ impl Store for Canvases {
 
 impl Canvases {
     /// Adds the canvas of a new picture, which stays until its component drops it. It fades in from the picture that its
-    /// side has had in the last frame.
+    /// side has had a moment ago.
     pub(super) fn add(&self, side: Option<Side>) -> Rc<RefCell<Canvas>> {
         let mut all = self.all.borrow_mut();
         let before = all
@@ -105,6 +110,7 @@ impl Canvases {
                 .unwrap_or_default(),
             painter: None,
             is_finished: false,
+            dropped_us: None,
         }));
         all.push(canvas.clone());
         canvas
@@ -124,8 +130,14 @@ impl Canvases {
     pub fn paint(&self, at_us: u64) {
         self.step_us.set(None);
         let mut all = self.all.borrow_mut();
-        all.retain(|canvas| Rc::strong_count(canvas) > 1);
-        all.iter().for_each(|canvas| canvas.borrow_mut().paint(at_us));
+        all.retain(|shared| {
+            let mut canvas = shared.borrow_mut();
+            if Rc::strong_count(shared) > 1 {
+                canvas.paint(at_us);
+                return true;
+            }
+            at_us < *canvas.dropped_us.get_or_insert(at_us) + KEPT_US
+        });
     }
 }
 
