@@ -90,7 +90,8 @@ impl Flights {
             .any(|flight| flight.tile.id == id && flight.distance.is_some())
     }
 
-    /// Draws the tiles where they are now, in a picture of that `size`. Returns the records, and then their names.
+    /// Draws the tiles where they are now, in a picture of that `size`. Returns what lies behind a step's labels, and then the
+    /// names and followed records in front of them.
     pub fn shapes(&self, size: (f64, f64)) -> [Vec<Shape>; 2] {
         let (mut records, mut names) = (Vec::new(), Vec::new());
         for flight in self.all.iter().filter(|flight| flight.is_visible()) {
@@ -110,11 +111,17 @@ impl Flights {
                     tile.look
                 };
             }
+            // A followed record passes in front of the labels.
+            let is_followed = tile.travel.as_ref().is_some_and(|travel| travel.schedule.is_some());
+            let layer = if is_followed { &mut names } else { &mut records };
+            layer.push(Shape::group(tile.id, Placement::Route(transit.clone()), tile.shapes()));
+
             // A record's name is one thing, which moves from a stored tile to one that travels.
             if tile.callout.is_some() {
-                let placement = match transit.route.length() > 0.0 {
-                    true => Placement::Route(transit.clone()),
-                    false => Placement::Layout,
+                let placement = if transit.route.length() > 0.0 {
+                    Placement::Route(transit)
+                } else {
+                    Placement::Layout
                 };
                 names.push(Shape::group(
                     (tile.id.subject, tile.id.sequence),
@@ -122,7 +129,6 @@ impl Flights {
                     tile.name_shapes(),
                 ));
             }
-            records.push(Shape::group(tile.id, Placement::Route(transit), tile.shapes()));
         }
         [records, names]
     }
