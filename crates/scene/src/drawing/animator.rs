@@ -9,12 +9,20 @@ use partitura_run::playback::Playback;
 /// The recent drawings of one picture. All times are display times, in microseconds.
 #[derive(Debug, Clone, Default)]
 pub struct Animator {
-    state: ViewState,
-    flights: Flights,
+    memory: Memory,
+    /// The time of the last drawing, and the memory before it.
+    before: Option<(u64, Memory)>,
     animation: Animation,
-    last: Option<LastDrawing>,
     /// Whether the reader has asked for reduced motion. A frame is then just the last drawing, without travellers.
     pub is_motion_reduced: bool,
+}
+
+/// What a drawing passes on to the next.
+#[derive(Debug, Clone, Default)]
+struct Memory {
+    state: ViewState,
+    flights: Flights,
+    last: Option<LastDrawing>,
 }
 
 /// What the last drawing showed.
@@ -30,6 +38,12 @@ struct LastDrawing {
 impl Animator {
     /// Draws `view` for the display time `at_us`. `playback` has the run of the request.
     pub fn draw(&mut self, at_us: u64, view: &DrawnView, playback: &Playback, mut request: DrawingRequest) -> Drawing {
+        // A drawing for the same time replaces the last, which is then never seen, and must leave no trace.
+        match &self.before {
+            Some((last_us, before)) if at_us <= *last_us => self.memory.clone_from(before),
+            _ => self.before = Some((at_us, self.memory.clone())),
+        }
+
         let now = LastDrawing {
             view: view.id,
             run_number: playback.run_number(),
@@ -38,16 +52,17 @@ impl Animator {
             is_playing: playback.is_playing(),
         };
         let mut transition = self
+            .memory
             .last
             .replace(now)
             .map_or(Transition::Jump, |last| last.transition_to(now));
         if transition != Transition::Step {
-            self.state = ViewState::default();
+            self.memory.state = ViewState::default();
         }
 
         request.style.is_at_rest |= self.is_motion_reduced;
-        let drawing = view.draw(request, &mut self.state);
-        let motion = match self.state.step_ms {
+        let drawing = view.draw(request, &mut self.memory.state);
+        let motion = match self.memory.state.step_ms {
             None => TileMotion::Appear,
             Some(_) if request.style.is_at_rest => TileMotion::Finish,
             Some(ms) => TileMotion::Travel(ms),
@@ -55,9 +70,9 @@ impl Animator {
         if motion == TileMotion::Appear && transition == Transition::Step {
             transition = Transition::Jump;
         }
-        self.flights.follow(drawing.size.0, &drawing.tiles, motion);
+        self.memory.flights.follow(drawing.size.0, &drawing.tiles, motion);
 
-        let mut layers = drawing.with_tiles(self.flights.shapes(drawing.size));
+        let mut layers = drawing.with_tiles(self.memory.flights.shapes(drawing.size));
         layers.push(Layer {
             id: "hints".to_owned(),
             shapes: drawing.hints.clone(),
@@ -85,7 +100,7 @@ impl Animator {
     /// Whether a tile of the last drawing has yet to arrive.
     #[cfg(test)]
     pub(crate) fn is_under_way(&self, tile: &partitura_draw::Tile) -> bool {
-        self.flights.is_under_way(tile.id)
+        self.memory.flights.is_under_way(tile.id)
     }
 }
 
