@@ -58,6 +58,9 @@ struct Judge {
     before: BTreeMap<u64, FrameShape>,
     /// How far each strip has scrolled in all, by its y.
     scrolled: BTreeMap<i32, f64>,
+    /// The pitch of each strip in the last drawing, and the time of that drawing.
+    pitches: BTreeMap<String, f64>,
+    drawn_us: u64,
     frames: u32,
     faults: Vec<String>,
 }
@@ -108,6 +111,7 @@ impl Judge {
             .into_iter()
             .for_each(|(y, pixels)| *self.scrolled.entry(y).or_default() += pixels);
         faults.extend(uneven_cells(frame));
+        faults.extend(self.short_backlog(film));
 
         let at_us = film.playback.run().now();
         self.faults.extend(
@@ -117,6 +121,23 @@ impl Judge {
                 .map(|fault| format!("at {at_us} µs: {fault}")),
         );
         (self.before, self.frames) = (now, self.frames + 1);
+    }
+
+    /// Describes a partition whose backlog is not as long as its lag, unless its strip is zooming.
+    fn short_backlog(&mut self, film: &Film) -> Option<String> {
+        if std::mem::replace(&mut self.drawn_us, film.drawn_us) == film.drawn_us {
+            return None;
+        }
+        let mut fault = None;
+        for log in film.drawing.logs.iter().filter(|log| log.id.starts_with("lane-")) {
+            let (strip, lag) = (&log.strip, film.drawing.hotspot(&log.id).value?);
+            let is_steady = self.pitches.insert(log.id.clone(), strip.pitch.record) == Some(strip.pitch.record);
+            let length = strip.end() - strip.border(strip.end_offset().saturating_sub(lag));
+            if is_steady && length < 0.9 * lag as f64 * strip.pitch.record {
+                fault = Some(format!("a lag of {lag} in {} is {length:.0} px long", log.id));
+            }
+        }
+        fault
     }
 
     fn finish(mut self, name: &str) -> Option<String> {
