@@ -342,6 +342,13 @@ impl<'r> Sheet<'r> {
         self.state.settle(part, value, min_change)
     }
 
+    /// Returns a recent `value` of a measured average, so that its text does not flicker between two numbers. The end of a
+    /// clip has the exact one.
+    pub(crate) fn steady(&mut self, part: impl Hash, value: f64) -> f64 {
+        let sample = self.state.sample(part, value);
+        if self.style.is_at_rest { value } else { sample }
+    }
+
     /// Draws the badge of a symptom that has no shape of its own in the picture. `left` is the middle of the badge's
     /// left edge.
     pub(crate) fn symptom_badge(&mut self, mark: Option<SymptomMark>, left: Point) {

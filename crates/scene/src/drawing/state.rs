@@ -64,6 +64,12 @@ impl ViewState {
         *self.value(id_of(part), "first", value)
     }
 
+    /// Returns the `value` that `part` has had at the start of this half second on the screen.
+    pub(super) fn sample(&mut self, part: impl Hash, value: f64) -> f64 {
+        const EVERY_MS: f64 = 500.0;
+        self.first((part, (self.played_ms / EVERY_MS) as u64), value)
+    }
+
     /// Returns the milliseconds on the screen since a drawing has had another `value` for `part`; infinity if none has.
     pub(super) fn ms_since_change(&mut self, part: impl Hash, value: f64) -> f64 {
         let part = id_of(part);

@@ -149,6 +149,7 @@ fn summary(rest: &[Member]) -> Member {
 pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output: Option<&Output>) {
     for Card { member, rect } in cards {
         let mut look = member.look.clone();
+        look.busy = look.busy.map(|busy| sheet.steady(("busy", look.node), busy));
         if let Some(notes) = look.node.zip(output).and_then(|(node, output)| output.notes_of(node)) {
             look.notes = notes;
         }

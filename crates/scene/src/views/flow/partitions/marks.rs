@@ -200,6 +200,7 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
         (rate_in, "in", rate_y),
         (rate_out, "out", row.bounds.line_y(0, row.cursors.len())),
     ] {
+        let rate = sheet.steady((row.id, direction), rate.into()) as u32;
         let texts = [
             format!("{} a second {direction}", two_digits_rounded(rate.into())),
             format!("{} {direction}", rate_text(rate.into())),
