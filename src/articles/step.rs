@@ -21,7 +21,16 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
     let Some(ask) = &step.ask else {
         pictures.execute(Intent::PlayClip);
         let after = step.button_label().map(|_| stage(pictures)).transpose()?;
-        let text = step_explanation(step, &lesson, Html::default());
+        let explanation = step_explanation(step, &lesson, Html::default());
+        let text = match &step.situation {
+            Some(situation) => html! {
+                <>
+                    <div class="article-question">{ text::before_the_clip(situation, &lesson.glossary) }</div>
+                    <div data-reply="pass">{ explanation }</div>
+                </>
+            },
+            None => explanation,
+        };
         return Ok(section(pictures.playback(), html! { <>{ before }{ after }</> }, text));
     };
     let question = html! { <div class="article-question">{ asked(ask, &lesson.glossary) }{ answers(ask, &lesson.glossary) }</div> };

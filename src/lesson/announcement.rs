@@ -68,6 +68,8 @@ fn plain_text(playback: &Playback) -> String {
             }
             Answers::Number(number) => sentences.push(format!("Enter your guess, in {}.", number.unit)),
         }
+    } else if let Some(situation) = playback.situation() {
+        sentences.push(situation.text.to_string());
     } else if playback.is_trying_answers() && !playback.awaits_verdict() {
         sentences.extend(attempts::played(playback).map(|choice| choice.why.to_string()));
     } else if !playback.awaits_verdict() {

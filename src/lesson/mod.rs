@@ -27,11 +27,7 @@ pub fn TextPanel() -> Html {
     let page = context.read();
     let is_folded = page.layout.is_text_folded;
     let playback = &page.playback;
-    let phase = [
-        playback.is_asking(),
-        playback.awaits_verdict(),
-        playback.is_at_summary(),
-    ];
+    let phase = [playback.is_asking(), playback.awaits_result(), playback.is_at_summary()];
     let text = (playback.step_number(), phase);
     use_effect_with(Some(text).filter(|_| !is_folded), |text| {
         if text.is_some() {

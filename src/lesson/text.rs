@@ -7,7 +7,7 @@ use crate::components::icon::Icon;
 use crate::components::term::Term;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_lesson::practice::{PathId, PathPage};
-use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
+use partitura_lesson::{Answers, Ask, Glossary, Scenario, Situation, Span, Step, Text};
 use partitura_run::guess::{GivenAnswer, Guess};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
@@ -75,6 +75,9 @@ fn view(shown: &LessonTextModel) -> Html {
                     { question(ask, &scenario.glossary, &shown.on_intent.reform(Intent::Answer)) }
                 } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.awaits_verdict()) {
                     { watching(ask, shown) }
+                } else if let Some(situation) = playback.situation() {
+                    { before_the_clip(situation, &scenario.glossary) }
+                    if playback.awaited_button().is_none() { { clip_progress(playback) } }
                 } else {
                     <div class={text_class}>{ explanation(step, shown) }{ live }</div>
                     <StepControl />
@@ -131,9 +134,25 @@ fn watching(ask: &Ask, shown: &LessonTextModel) -> Html {
                 <h2 tabindex="-1" data-testid="watch">{ "Watch the picture" }</h2>
                 <p>{ prose(&ask.question, glossary) }</p>
             }
-            <div class="watching">
-                <progress max="1000" value={playback.clip_permille().to_string()} aria-hidden="true"></progress>
-            </div>
+            { clip_progress(playback) }
+        </>
+    }
+}
+
+fn clip_progress(playback: &Playback) -> Html {
+    html! {
+        <div class="watching">
+            <progress max="1000" value={playback.clip_permille().to_string()} aria-hidden="true"></progress>
+        </div>
+    }
+}
+
+/// Renders the situation of a step.
+pub fn before_the_clip(situation: &Situation, glossary: &Glossary) -> Html {
+    html! {
+        <>
+            <h2 tabindex="-1" data-testid="situation">{ unbroken(&situation.title) }</h2>
+            <p>{ prose(&situation.text, glossary) }</p>
         </>
     }
 }
@@ -251,6 +270,7 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
         .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
         .on(shown.on_intent.reform(|_| Intent::PreviousStep));
     let awaits_answer = shown.playback.awaits_verdict() && !shown.playback.is_at_summary();
+    let finish = shown.on_intent.reform(|_| Intent::FinishClip);
     let on = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
         let show = shown.on_intent.reform(|_| Intent::Answer(GivenAnswer::Pass));
         button("strong", "show-me").on(show).text("Show me")
@@ -258,8 +278,9 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
         let play = shown.on_intent.reform(|_| Intent::PlayClip);
         button("strong play-clip", "play-clip").on(play).text(label.to_owned())
     } else if awaits_answer {
-        let finish = shown.on_intent.reform(|_| Intent::FinishClip);
         button("strong", "finish-clip").on(finish).text("Show the answer")
+    } else if shown.playback.situation().is_some() {
+        button("strong", "finish-clip").on(finish).text("Show the result")
     } else if shown.playback.owes_attempt() {
         let has_fix = shown
             .playback

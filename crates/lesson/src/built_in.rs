@@ -83,8 +83,8 @@ impl Scenario {
                 texts.extend(wrong.map(|choice| choice.why.clone()));
                 QUESTION_MS + words(&texts) * WORD_MS + wrong.map_or(0, |_| watched)
             });
-            let said = step.say.as_ref().map_or(0, |say| words(std::slice::from_ref(say)));
-            asked + watched + (words(&step.paragraphs) + said) * WORD_MS
+            let texts = Vec::from_iter(step.open_texts().cloned());
+            asked + watched + words(&texts) * WORD_MS
         });
         let whole: u64 = steps.sum::<u64>() + words(&self.remember) * WORD_MS;
         whole.div_ceil(60_000)

@@ -223,10 +223,7 @@ mod tests {
                     |span: &Span| matches!(span, Span::Term { term: used, .. } if used.eq_ignore_ascii_case(term));
                 text.0.iter().any(is_it) || text.to_string().to_lowercase().contains(term)
             };
-            assert!(
-                step.paragraphs.iter().chain(&step.why).chain(&step.say).any(speaks),
-                "{term}: {lesson}"
-            );
+            assert!(step.open_texts().chain(&step.why).any(speaks), "{term}: {lesson}");
         }
         assert_eq!(Glossary::moment_of("a word of my own"), None);
     }

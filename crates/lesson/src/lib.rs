@@ -53,7 +53,7 @@ pub use recorded::{RecordedLesson, RecordedResult};
 pub use scenario::Scenario;
 pub use shown_event::ShownEvent;
 pub use speed::Speed;
-pub use step::{Pointer, Step};
+pub use step::{Pointer, Situation, Step};
 pub use subject::{ListedLesson, SUBJECTS, Subject};
 pub use symptom::{IntendedSymptom, IntendedSymptoms};
 pub use target::{PartitionRef, Target};

@@ -26,6 +26,9 @@ pub struct Step {
     /// The label of the button that plays the clip, which names its event: `Kill broker 3`. A step with a question has
     /// none, because the answer plays its clip.
     pub button: Option<String>,
+    /// What the reader sees until the clip is over, in place of the title and the explanation. A step with a question
+    /// has none, because its question says what the situation is.
+    pub situation: Option<Situation>,
     /// Explanation, as paragraphs.
     pub paragraphs: Vec<Text>,
     /// Further explanation for interested readers.
@@ -62,6 +65,21 @@ impl Step {
         let waits = self.ask.is_none() && self.run_us.is_some();
         waits.then(|| self.button.as_deref().unwrap_or("Play"))
     }
+
+    /// The texts that the reader sees without opening *Why?*, in their order. Those of a question are not included.
+    pub fn open_texts(&self) -> impl Iterator<Item = &Text> {
+        let situation = self.situation.iter().map(|situation| &situation.text);
+        situation.chain(&self.paragraphs).chain(&self.say)
+    }
+}
+
+/// The text of a step before its clip. It must not give the result away.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Situation {
+    /// Its heading.
+    pub title: String,
+    /// Its one paragraph.
+    pub text: Text,
 }
 
 /// A highlight on the page, with an optional label.

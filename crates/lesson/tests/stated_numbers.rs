@@ -60,6 +60,7 @@ fn numbers_in(text: &Text) -> Vec<f64> {
 fn stated_in(step: &Step) -> Vec<f64> {
     let title = Text(vec![Span::Text(step.title.clone())]);
     let mut texts: Vec<&Text> = step.paragraphs.iter().chain([&title]).collect();
+    texts.extend(step.situation.iter().map(|situation| &situation.text));
     if let Some(ask) = &step.ask {
         texts.push(&ask.question);
         match &ask.answers {

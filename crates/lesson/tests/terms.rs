@@ -35,10 +35,7 @@ fn each_lesson_has_its_terms_in_its_open_text() {
     let mut missing = Vec::new();
     for listed in subjects.flat_map(|subject| subject["lesson"].as_array_of_tables().unwrap()) {
         let lesson = Scenario::built_in(listed["id"].as_str().unwrap()).unwrap();
-        let of_steps = lesson
-            .steps
-            .iter()
-            .flat_map(|step| step.paragraphs.iter().chain(&step.say));
+        let of_steps = lesson.steps.iter().flat_map(Step::open_texts);
         let open: Vec<String> = of_steps.chain(&lesson.remember).map(Text::to_string).collect();
         let terms = listed["teaches"].as_str().unwrap().split(", ");
         let absent = terms.filter(|term| !open.iter().any(|text| uses(text, term)));
@@ -72,8 +69,11 @@ fn prose(text: &Text) -> String {
     words.collect()
 }
 
-/// What a reader sees of a step before its text: its question.
+/// What a reader sees of a step before its text: its situation or its question.
 fn before_the_text(step: &Step) -> Vec<String> {
+    if let Some(situation) = &step.situation {
+        return vec![situation.title.clone(), prose(&situation.text)];
+    }
     let Some(ask) = &step.ask else { return Vec::new() };
     let mut texts: Vec<String> = [&ask.question].into_iter().chain(&ask.hint).map(prose).collect();
     if let Answers::Choices(choices) = &ask.answers {
@@ -117,14 +117,17 @@ fn unexplained_terms(path: &[&str]) -> Vec<String> {
         let lesson = Scenario::built_in(id).unwrap();
         for (number, step) in (1..).zip(&lesson.steps) {
             let location = format!("{id}:{number}");
-            check(&location, before_the_text(step), &unknown);
-            let marked = || {
-                step.paragraphs
-                    .iter()
-                    .flat_map(Text::terms)
-                    .map(|term| glossary.main_term(term))
+            let learn = |unknown: &mut Vec<&str>, text: &Text| {
+                let is_marked = |term: &str| text.terms().any(|marked| glossary.main_term(marked) == term);
+                unknown.retain(|term| Glossary::moment_of(term) != Some((id, number)) || !is_marked(term));
             };
-            unknown.retain(|term| Glossary::moment_of(term) != Some((id, number)) || marked().all(|own| own != *term));
+            if let Some(situation) = &step.situation {
+                learn(&mut unknown, &situation.text);
+            }
+            check(&location, before_the_text(step), &unknown);
+            for paragraph in &step.paragraphs {
+                learn(&mut unknown, paragraph);
+            }
             check(&location, with_the_text(step), &unknown);
         }
         check(id, lesson.remember.iter().map(prose).collect(), &unknown);

@@ -53,13 +53,12 @@ pub struct ChangeCounts {
 impl PageState {
     /// Executes an intent on the playback, and updates the layout of the page to match.
     pub fn execute(&mut self, intent: Intent) {
-        // *Next* first reveals the answer to a pending guess, or plays a waiting clip. Slides
-        // have their own stages for that.
-        let owes_answer = self.playback.awaits_verdict() && !self.layout.is_presenting;
+        // *Next* first plays a waiting clip, and then reveals its result. Slides have their own stages for that.
+        let owes_result = self.playback.awaits_result() && !self.layout.is_presenting;
         let intent = match intent {
-            Intent::NextStep if owes_answer && !self.playback.has_left_lesson() => Intent::FinishClip,
-            Intent::NextStep if self.playback.owes_attempt() => Intent::Answer(GivenAnswer::Pass),
             Intent::NextStep if self.playback.awaited_button().is_some() => Intent::PlayClip,
+            Intent::NextStep if owes_result && !self.playback.has_left_lesson() => Intent::FinishClip,
+            Intent::NextStep if self.playback.owes_attempt() => Intent::Answer(GivenAnswer::Pass),
             other => other,
         };
         self.is_touched = true;

@@ -100,13 +100,7 @@ fn lesson_text(lesson: &Scenario) -> String {
     let mut lines = vec![lesson.summary.to_string()];
     lines.extend(lesson.remember.iter().map(Text::to_string));
     for step in &lesson.steps {
-        lines.extend(
-            step.paragraphs
-                .iter()
-                .chain(&step.why)
-                .chain(&step.say)
-                .map(Text::to_string),
-        );
+        lines.extend(step.open_texts().chain(&step.why).map(Text::to_string));
         lines.extend(step.ask.iter().map(|ask| ask.question.to_string()));
         lines.push(step.title.clone());
     }

@@ -9,18 +9,19 @@ use crate::checkpoint::Checkpoint;
 use crate::metric::Metric;
 use crate::shown_event::ShownEvent;
 use crate::target::{ReferenceScope, Target};
-use crate::{Control, Details, IntendedSymptoms, Pointer, Step, clip, view};
+use crate::{Control, Details, IntendedSymptoms, Pointer, Situation, Step, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 22] = [
+const FIELDS: [&str; 23] = [
     "at",
     "topic",
     "group",
     "ask",
     "title",
     "button",
+    "situation",
     "text",
     "why",
     "say",
@@ -95,6 +96,18 @@ fn read_button(button: &Value) -> FieldResult<String> {
     Ok(label.to_owned())
 }
 
+fn read_situation(value: &Value, context: &Context, faults: &mut ErrorCollector) -> Result<Situation, ErrorReported> {
+    let mut table = faults.take(value.table("a situation"))?;
+    table.only(&["title", "text"], faults);
+    let title = table.read("title", faults, |title| title.line().map(str::to_owned));
+    let text = table.need("text", faults);
+    let text = text.and_then(|text| context.glossary.paragraph(&text, faults));
+    Ok(Situation {
+        title: title?,
+        text: text?,
+    })
+}
+
 fn read_step(
     table: &mut Table,
     number: usize,
@@ -138,6 +151,14 @@ fn read_step(
         }
         Ok(ask)
     });
+    let has_button = ask.is_none() && !matches!(run_us, Ok(None));
+    let situation = table.get("situation").map(|value| {
+        if !has_button {
+            let message = "a situation needs a step with a run, and without a question";
+            return Err(faults.add(value.error(message.to_owned())));
+        }
+        read_situation(&value, context, faults)
+    });
     let control = table.get("control").map(|value| {
         let mut control = faults.take(value.table("a control"))?;
         Control::read(&mut control, (number, &clip), &during, context.glossary, faults)
@@ -157,6 +178,7 @@ fn read_step(
         ask: ask.transpose()?,
         title: title?,
         button: button?,
+        situation: situation.transpose()?,
         paragraphs: paragraphs?,
         why: why.transpose()?.unwrap_or_default(),
         say: say.transpose()?,

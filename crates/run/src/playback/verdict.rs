@@ -1,14 +1,30 @@
-//! The time between a guess and its verdict. The reader watches the clip, and the explanation comes after it.
+//! The time before a step's result. The reader guesses or reads the situation, and watches the clip. The explanation
+//! comes after it.
 
 use super::Playback;
 use crate::guess::{GivenAnswer, Guess};
-use partitura_lesson::Step;
+use partitura_lesson::{Situation, Step};
 
 impl Playback {
     /// Whether the user has answered the open step's question, and its clip has yet to show the solution.
     pub fn awaits_verdict(&self) -> bool {
         let is_open = |guess: &Guess| guess.is_watched && guess.solution.is_none();
         self.is_lesson() && self.guess().is_some_and(is_open)
+    }
+
+    /// The situation of the open step, for as long as its clip has yet to show the result.
+    pub fn situation(&self) -> Option<&Situation> {
+        let step = self.step()?;
+        if self.plays_as_written() && !self.is_at_summary && self.moment() < step.until_us() {
+            step.situation.as_ref()
+        } else {
+            None
+        }
+    }
+
+    /// Whether the open step holds its explanation back until the end of its clip.
+    pub fn awaits_result(&self) -> bool {
+        self.awaits_verdict() || self.situation().is_some()
     }
 
     /// How much of the open step's clip has been watched, in thousandths of its viewing time.
@@ -18,12 +34,16 @@ impl Playback {
         (seen * 1000).checked_div(whole).unwrap_or(0)
     }
 
-    /// Returns the title of the step with that index, or `None` if it would give an answer away.
-    pub fn title_of(&self, step: usize) -> Option<&str> {
-        let is_open = self.awaits_verdict() || self.is_trying_answers();
-        let is_secret = !self.is_revealed(step) || step == self.step && is_open;
-        let step = self.run().scenario().steps.get(step).filter(|_| !is_secret)?;
-        Some(&step.title)
+    /// Returns the title of the step with that index: that of its situation before its result, and `None` if it would
+    /// give an answer away.
+    pub fn title_of(&self, index: usize) -> Option<&str> {
+        let step = self.run().scenario().steps.get(index)?;
+        let is_undecided = index == self.step && (self.awaits_result() || self.is_trying_answers());
+        match &step.situation {
+            Some(situation) if is_undecided || index > self.step => Some(&situation.title),
+            _ if is_undecided || !self.is_revealed(index) => None,
+            _ => Some(&step.title),
+        }
     }
 
     /// Closes an open question without a guess, and without a wait for its clip.

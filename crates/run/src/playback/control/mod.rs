@@ -52,10 +52,10 @@ impl ControlState {
 }
 
 impl Playback {
-    /// The control of the open step, if it can be used now: not before the step's question has its answer or its
-    /// button was pressed, and not in a run with other changes.
+    /// The control of the open step, if it can be used now: not before the step's text has told its result, and
+    /// not in a run with other changes.
     pub fn control(&self) -> Option<&Control> {
-        let is_early = self.is_asking() || self.awaits_verdict() || self.awaited_button().is_some();
+        let is_early = self.is_asking() || self.awaits_result() || self.awaited_button().is_some();
         let is_barred = is_early || self.is_trying_answers() || self.has_left_lesson() || self.is_comparing();
         self.step()?.control.as_ref().filter(|_| !is_barred)
     }

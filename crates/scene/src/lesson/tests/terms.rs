@@ -2,7 +2,7 @@
 
 use super::{SIZES, line, texts};
 use crate::lesson::still::StepPictures;
-use partitura_lesson::{BEFORE_AN_INTERVIEW, Glossary, Scenario, Text};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, Glossary, Scenario, Step, Text};
 use std::collections::BTreeSet;
 
 /// Plays these lessons. Returns each term on the screen that neither its lesson nor an earlier one marks in its text.
@@ -11,11 +11,7 @@ fn unexplained_terms(path: &[&str]) -> BTreeSet<String> {
     let (mut unknown, mut wrong): (Vec<&str>, _) = (glossary.iter().map(|(term, _)| term).collect(), BTreeSet::new());
     for id in path {
         let lesson = Scenario::built_in(id).unwrap();
-        let marked = lesson
-            .steps
-            .iter()
-            .flat_map(|step| &step.paragraphs)
-            .flat_map(Text::terms);
+        let marked = lesson.steps.iter().flat_map(Step::open_texts).flat_map(Text::terms);
         let marked: Vec<_> = marked.map(|term| glossary.main_term(term)).collect();
         unknown.retain(|term| marked.iter().all(|own| own != term));
         let mut pictures = StepPictures::new(lesson.clone()).unwrap();
