@@ -11,6 +11,7 @@ use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Playback, SkippedWait};
 use partitura_run::symptom::Symptoms;
+use partitura_scene::lesson::tap;
 use partitura_scene::status_line::StatusLine;
 use yew::{Callback, Html, classes, html};
 
@@ -37,7 +38,10 @@ fn LineAndMetric() -> Html {
     let playback = &context.read().playback;
     let mut text = String::new();
     let line = use_unless_seeking(playback, || {
-        let line = line(playback, &context.shown(Side::Left).symptoms);
+        let line = match tap::hint(playback) {
+            Some(hint) => StatusLine::plain(&hint),
+            None => line(playback, &context.shown(Side::Left).symptoms),
+        };
         text.clone_from(&line.text);
         status_line(&line, true)
     });

@@ -7,6 +7,7 @@ use crate::control::read_commands;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::glossary::Glossary;
+use crate::tap::Tap;
 use crate::target::ReferenceScope;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, World};
@@ -36,12 +37,13 @@ impl ActionQuestion<'_> {
 
         let has_scripted = tables.iter().any(|table| is_scripted(&table));
         faults.each(tables, |mut table, faults| {
-            table.only(&["answer", "do", "expect", "why"], faults);
+            table.only(&["answer", "do", "tap", "expect", "why"], faults);
             let [answer, why] = ["answer", "why"].map(|name| {
                 let text = table.need(name, faults)?;
                 self.glossary.paragraph(&text, faults)
             });
             let commands = table.read_if_there("do", faults, |list| read_commands(list, self.known));
+            let tap = table.read_if_there("tap", faults, |tap| Tap::read(tap, self.known));
             let expect = read_conditions(&table, ("expect", "what its why claims"), self.step, self.known, faults);
             Ok(Choice {
                 answer: answer?,
@@ -49,6 +51,7 @@ impl ActionQuestion<'_> {
                 why: why?,
                 actions: commands?.map_or_else(Vec::new, |commands| self.actions(commands, has_scripted)),
                 expect: expect?,
+                tap: tap?,
             })
         })
     }

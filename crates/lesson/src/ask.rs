@@ -6,6 +6,7 @@ use crate::file::error::FilePosition;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::glossary::Glossary;
+use crate::tap::Tap;
 use crate::target::ReferenceScope;
 use crate::text::Text;
 use partitura_engine::base::Micros;
@@ -48,6 +49,8 @@ pub struct Choice {
     pub actions: Vec<(Micros, Command)>,
     /// What `why` claims about the end of the clip with these actions. Empty for a prediction.
     pub expect: Vec<Checkpoint>,
+    /// Where a tap in the picture chooses this action.
+    pub tap: Option<Tap>,
 }
 
 /// A question whose answer is a number.
@@ -261,6 +264,7 @@ impl Choice {
             why: why?,
             actions: Vec::new(),
             expect: Vec::new(),
+            tap: None,
         })
     }
 }

@@ -1,6 +1,6 @@
 //! The steps of a lesson.
 
-use crate::{Ask, Checkpoint, Control, Details, IntendedSymptoms, Metric, ShownEvent, Speed, Target, Text};
+use crate::{Ask, Checkpoint, Control, Details, IntendedSymptoms, Metric, ShownEvent, Speed, Tap, Target, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::ops::Range;
@@ -26,6 +26,8 @@ pub struct Step {
     /// The label of the button that plays the clip, which names its event: `Kill broker 3`. A step with a question has
     /// none, because the answer plays its clip.
     pub button: Option<String>,
+    /// Where a tap in the picture does the same as that button.
+    pub tap: Option<Tap>,
     /// What the reader sees until the clip is over, in place of the title and the explanation. A step with a question
     /// has none, because its question says what the situation is.
     pub situation: Option<Situation>,

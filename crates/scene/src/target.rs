@@ -33,8 +33,10 @@ pub enum Target {
     Consumer(u8),
     /// The shown group.
     Group,
-    /// A retry topic or the DLQ of the group.
-    FailedRecords,
+    /// A retry topic of the group.
+    RetryTopic,
+    /// The DLQ of the group.
+    DeadLetterQueue,
     /// A key.
     Key(KeyId),
     /// A record, wherever it is.
@@ -95,7 +97,8 @@ impl Target {
             | Self::System(..)
             | Self::Permission(_)
             | Self::Cause(_)
-            | Self::FailedRecords
+            | Self::RetryTopic
+            | Self::DeadLetterQueue
             | Self::Replicas(_)
             | Self::MorePartitions => {
                 return None;

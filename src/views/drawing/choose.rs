@@ -9,6 +9,7 @@ use partitura_board::PartId;
 use partitura_draw::Rect;
 use partitura_keys::KeyEncoding;
 use partitura_run::{RecordName, Side};
+use partitura_scene::lesson::tap;
 use partitura_scene::target::Target;
 
 /// Handles a click in a picture. Inside a part of the design board, it opens that part's card, which links to the menu
@@ -30,6 +31,11 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
 fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu, .. }: PictureClick) {
     let choices = context.dispatch::<PictureChoices>();
     let palette = context.shown(side).palette.clone();
+    let in_lesson = |target| tap::intent(&context.read().playback, target, &palette);
+    if !is_menu && let Some(intent) = click.target.and_then(in_lesson) {
+        return context.execute(intent);
+    }
+
     let is_presenting = context.read().layout.is_presenting;
     let menu = |target| context.change(|page| page.layout.menu = Some((MenuKind::Thing(target), at)));
     match (click.target, click.leads) {

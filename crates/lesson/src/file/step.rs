@@ -9,18 +9,19 @@ use crate::checkpoint::Checkpoint;
 use crate::metric::Metric;
 use crate::shown_event::ShownEvent;
 use crate::target::{ReferenceScope, Target};
-use crate::{Control, Details, IntendedSymptoms, Pointer, Situation, Step, clip, view};
+use crate::{Control, Details, IntendedSymptoms, Pointer, Situation, Step, Tap, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 23] = [
+const FIELDS: [&str; 24] = [
     "at",
     "topic",
     "group",
     "ask",
     "title",
     "button",
+    "tap",
     "situation",
     "text",
     "why",
@@ -152,6 +153,12 @@ fn read_step(
         Ok(ask)
     });
     let has_button = ask.is_none() && !matches!(run_us, Ok(None));
+    let tap = table.read_if_there("tap", faults, |tap| {
+        if !has_button {
+            return Err(tap.error("this step has no button: give the tap to one of its choices".to_owned()));
+        }
+        Tap::read(tap, &known)
+    });
     let situation = table.get("situation").map(|value| {
         if !has_button {
             let message = "a situation needs a step with a run, and without a question";
@@ -178,6 +185,7 @@ fn read_step(
         ask: ask.transpose()?,
         title: title?,
         button: button?,
+        tap: tap?,
         situation: situation.transpose()?,
         paragraphs: paragraphs?,
         why: why.transpose()?.unwrap_or_default(),

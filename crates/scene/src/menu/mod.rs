@@ -187,7 +187,7 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Replica(index, broker) => replica_menu(index, broker, view),
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
         Target::Group => Some(groups::group_menu(view, world)),
-        Target::FailedRecords => Some(failures::failed_records_menu(world)),
+        Target::RetryTopic | Target::DeadLetterQueue => Some(failures::failed_records_menu(world)),
         Target::Producers => Some(producers_menu()),
         Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
         Target::Permission(place) => permissions::menu(place, world.world()),

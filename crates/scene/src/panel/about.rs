@@ -30,7 +30,7 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
         | Target::Cause(_)
         | Target::Replicas(_)
         | Target::MorePartitions => false,
-        Target::Group | Target::FailedRecords => of_group(&event.fact),
+        Target::Group | Target::RetryTopic | Target::DeadLetterQueue => of_group(&event.fact),
         Target::Key(key) => matches!(
             event.fact.record(),
             Some((subject, _)) if subject == key
@@ -48,7 +48,7 @@ pub fn target_name(target: Target, ids: &BrokerIds) -> String {
         Target::Replica(index, broker) => format!("partition {index} on broker {}", ids.of(broker)),
         Target::Consumer(number) => format!("consumer {number}"),
         Target::Producers | Target::Computation => "the producers".to_owned(),
-        Target::Group | Target::FailedRecords => "the group".to_owned(),
+        Target::Group | Target::RetryTopic | Target::DeadLetterQueue => "the group".to_owned(),
         Target::Key(_) => "one key".to_owned(),
         Target::Offset(..)
         | Target::Files(..)

@@ -107,7 +107,7 @@ impl Moment<'_> {
 
     /// Returns the dead letters that the menu of the DLQ lists.
     fn listed_dead_letters(&self) -> Vec<RecordId> {
-        let menu = menu_of(Target::FailedRecords, &self.shown.view, self.focus);
+        let menu = menu_of(Target::DeadLetterQueue, &self.shown.view, self.focus);
         let entries = menu.into_iter().flat_map(|menu| menu.entries);
         let ids = entries.filter_map(|entry| match entry.does {
             MenuAction::OpenView(Destination::Record(name)) => {

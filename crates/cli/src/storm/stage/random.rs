@@ -59,7 +59,7 @@ fn buttons(run: &Run) -> Vec<Intent> {
 fn menu_entries(run: &Run) -> Vec<Intent> {
     let focus = run.focus();
     let view = focus.view();
-    let mut targets = vec![Target::Group, Target::FailedRecords, Target::Partition(0)];
+    let mut targets = vec![Target::Group, Target::DeadLetterQueue, Target::Partition(0)];
     targets.extend(view.brokers.iter().map(|broker| Target::Broker(broker.id)));
     targets.extend(view.controllers.first().map(|one| Target::Controller(one.number)));
     targets.extend(view.consumers.first().map(|one| Target::Consumer(one.node.number())));

@@ -233,7 +233,7 @@ mod tests {
         let playback = play(RETRY_TOPICS, 10);
         let name = poison_pill(&playback);
         let focus = playback.run().focus();
-        let menu = menu_of(Target::FailedRecords, &focus.view(), focus).unwrap();
+        let menu = menu_of(Target::DeadLetterQueue, &focus.view(), focus).unwrap();
         let opens_list = MenuAction::OpenView(Destination::Record(name.clone()));
         assert!(menu.entries.iter().any(|entry| entry.does == opens_list));
 

@@ -152,7 +152,10 @@ impl SideRow<'_> {
             w: self.strip.rect.right() - layout.keys.x,
             ..self.strip.rect
         };
-        let click = Click::on(Target::FailedRecords);
+        let click = Click::on(match topic.delay_us {
+            Some(_) => Target::RetryTopic,
+            None => Target::DeadLetterQueue,
+        });
         sheet.hotspot(topic.id(), bounds, topic.description(), click).value = Some(topic.waiting);
     }
 

@@ -1,0 +1,80 @@
+//! A tap in the picture does the same as the open step's button, or as one of its answers.
+
+use crate::palette::Palette;
+use crate::target::Target;
+use partitura_engine::base::BrokerId;
+use partitura_lesson::Tap;
+use partitura_run::guess::GivenAnswer;
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+
+/// Returns what a tap on `target` does in the open step. `None` if the step does not wait for a tap there.
+pub fn intent(playback: &Playback, target: Target, palette: &Palette) -> Option<Intent> {
+    let mut offered = offered(playback).into_iter();
+    let (_, intent) = offered.find(|(tap, _)| is_on(tap, target, palette))?;
+    Some(intent)
+}
+
+/// Returns the line that invites a tap, such as `Tap broker 3, or press the button`. `None` once the reader has acted.
+pub fn hint(playback: &Playback) -> Option<String> {
+    let names = Vec::from_iter(offered(playback).iter().map(|(tap, _)| name(tap, playback)));
+    if names.is_empty() {
+        return None;
+    }
+
+    let names = names.join(" or ");
+    if playback.is_asking() {
+        Some(format!("Tap {names}, or choose an answer"))
+    } else if playback.awaited_button().is_some() {
+        Some(format!("Tap {names}, or press the button"))
+    } else {
+        None
+    }
+}
+
+fn offered(playback: &Playback) -> Vec<(&Tap, Intent)> {
+    let Some(step) = playback.step() else {
+        return Vec::new();
+    };
+    if !playback.is_lesson() || playback.has_left_lesson() {
+        return Vec::new();
+    }
+
+    let mut offered = Vec::new();
+    if playback.awaited_button().is_some() {
+        offered.extend(step.tap.iter().map(|tap| (tap, Intent::PlayClip)));
+    }
+    // After a wrong answer, the reader can try another one in the same way.
+    let is_choosing = playback.is_asking() || playback.is_trying_answers() && !playback.awaits_verdict();
+    if is_choosing && let Some(ask) = &step.ask {
+        for (index, choice) in ask.choices().iter().enumerate() {
+            let answer = |tap| (tap, Intent::Answer(GivenAnswer::Choice(index)));
+            offered.extend(choice.tap.iter().map(answer));
+        }
+    }
+    offered
+}
+
+fn is_on(tap: &Tap, target: Target, palette: &Palette) -> bool {
+    match (tap, target) {
+        (Tap::Broker(number), Target::Broker(broker) | Target::Replica(_, broker)) => broker.0 == *number,
+        (Tap::Consumer(number), Target::Consumer(tapped)) => tapped == *number,
+        (Tap::Key(text), Target::Key(key)) => palette.text(key) == text,
+        (Tap::Producers, Target::Producers)
+        | (Tap::RetryTopic, Target::RetryTopic)
+        | (Tap::DeadLetterQueue, Target::DeadLetterQueue) => true,
+        _ => false,
+    }
+}
+
+fn name(tap: &Tap, playback: &Playback) -> String {
+    let scenario = playback.run().scenario();
+    match tap {
+        Tap::Producers => format!("the {}", scenario.producer_name.as_deref().unwrap_or("producer")),
+        Tap::Broker(number) => format!("broker {}", scenario.setup.broker_ids.of(BrokerId(*number))),
+        Tap::Consumer(number) => format!("consumer {number}"),
+        Tap::Key(key) => key.clone(),
+        Tap::RetryTopic => "the retry topic".to_owned(),
+        Tap::DeadLetterQueue => "the DLQ".to_owned(),
+    }
+}
