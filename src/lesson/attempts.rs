@@ -37,7 +37,7 @@ pub fn verdict(playback: &Playback) -> Html {
     }
 }
 
-/// Renders a button for each answer, with the number that it has led to. Renders nothing for other questions.
+/// Renders a button for each answer, with the result that it has led to. Renders nothing for other questions.
 pub fn row(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let (Some(ask), Some(guess)) = (playback.action_question(), playback.guess()) else {
         return Html::default();
@@ -45,14 +45,14 @@ pub fn row(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let metric = playback.step().and_then(|step| step.metric.as_ref());
     let name = metric.map_or("", |metric| &metric.name);
     let attempt = |(index, choice): (usize, &Choice)| {
-        // Beside the number, a word would read as its unit, and a cross as a multiplication sign.
-        let result = |value: &str, icon: Icon, verdict: &'static str| {
-            html! { <b>{ icon_svg(icon) }{ value }<span class="visually-hidden">{ verdict }</span></b> }
+        // Beside the number, a cross would read as a multiplication sign.
+        let marked = |text: &str, icon: Icon, verdict: &'static str| {
+            html! { <b>{ icon_svg(icon) }{ text }<span class="visually-hidden">{ verdict }</span></b> }
         };
         let (class, result) = match guess.result_of(index) {
             None => ("attempt", html! { <b>{ "Try it" }</b> }),
-            Some(value) if choice.actions.is_empty() => ("attempt right", result(value, Icon::Check, ", works")),
-            Some(value) => ("attempt wrong", result(value, Icon::Alert, ", fails")),
+            Some(result) if result.is_goal_met => ("attempt right", marked(&result.text, Icon::Check, ", works")),
+            Some(result) => ("attempt wrong", marked(&result.text, Icon::Alert, ", fails")),
         };
         button(class, format!("attempt-{}", index + 1))
             .title(name.to_owned())
@@ -62,6 +62,9 @@ pub fn row(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     };
     html! {
         <div class="attempts" role="group" aria-label={format!("Your attempts. {name}")} data-screen-only="">
+            if let Some(baseline) = &guess.baseline {
+                <p class="attempt baseline" data-testid="baseline"><span>{ "Do nothing" }</span>{ " " }<b>{ baseline }</b></p>
+            }
             { for ask.choices().iter().enumerate().map(attempt) }
         </div>
     }

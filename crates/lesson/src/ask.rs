@@ -22,6 +22,8 @@ pub struct Ask {
     /// A hint with the knowledge that the answer needs.
     pub hint: Option<Text>,
     pub answers: Answers,
+    /// Whether the result of doing nothing stands beside the attempts.
+    pub has_baseline: bool,
     /// Position of the question in the file.
     pub location: FilePosition,
 }
@@ -94,7 +96,9 @@ pub enum Solution {
     Nothing,
 }
 
-const FIELDS: [&str; 8] = ["question", "hint", "choices", "goal", "number", "unit", "within", "why"];
+const FIELDS: [&str; 9] = [
+    "question", "hint", "choices", "goal", "baseline", "number", "unit", "within", "why",
+];
 pub(crate) const MAX_CHOICES: usize = 5;
 
 impl Ask {
@@ -110,6 +114,12 @@ impl Ask {
         let question = table.need("question", faults);
         let question = question.and_then(|question| glossary.paragraph(&question, faults));
         let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, faults));
+        let has_goal = table.get("goal").is_some();
+        let has_baseline = table.read_if_there("baseline", faults, |baseline| match baseline.scalar()?.parse() {
+            Ok(true) if !has_goal => Err(baseline.error("only a question with a goal has a baseline".to_owned())),
+            Ok(is_on) => Ok(is_on),
+            Err(_) => Err(baseline.error("baseline must be true or false".to_owned())),
+        });
         let answers = match (table.get("choices"), table.get("number")) {
             (Some(choices), None) => {
                 let tables = faults.take(choices.tables("a choice"))?;
@@ -117,7 +127,7 @@ impl Ask {
                     let message = format!("a question has 2 to {MAX_CHOICES} choices, not {}", tables.len());
                     return Err(faults.add(choices.error(message)));
                 }
-                let choices = if table.get("goal").is_some() || tables.iter().any(|one| one.get("do").is_some()) {
+                let choices = if has_goal || tables.iter().any(|one| one.get("do").is_some()) {
                     let goal = &read_conditions(table, ("goal", "what an action must achieve"), step, known, faults)?;
                     ActionQuestion {
                         step,
@@ -158,6 +168,7 @@ impl Ask {
             question: question?,
             hint: hint.transpose()?,
             answers: answers?,
+            has_baseline: has_baseline?.unwrap_or(false),
             location: table.position(),
         })
     }
@@ -205,6 +216,18 @@ impl Ask {
             .first()
             .copied()
             .unwrap_or(Solution::Nothing)
+    }
+
+    /// Whether the run has met the goal of a question whose answers are actions. `before` has the
+    /// [`counts`](Self::counts) at the start of the clip.
+    #[must_use]
+    pub fn is_goal_met(&self, before: &[u64], world: &World) -> bool {
+        // Each choice has the goal as its conditions.
+        let goal = self.choices().first().map_or(&[][..], |choice| &choice.when);
+        goal.iter().zip(before).all(|(condition, before)| {
+            let start = if condition.since.is_some() { *before } else { 0 };
+            condition.holds(condition.observe(world).saturating_sub(start))
+        })
     }
 
     /// All right answers in the run as it is written. A valid prediction has exactly one.

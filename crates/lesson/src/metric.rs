@@ -14,6 +14,8 @@ pub struct Metric {
     pub name: String,
     /// The measure whose value is shown.
     pub observe: Checkpoint,
+    /// How an attempt names a value, with `{}` for the number: `{} lost`.
+    pub words: Option<String>,
 }
 
 impl Metric {
@@ -34,8 +36,21 @@ impl Metric {
                 Self::LONGEST_NAME
             ))),
         });
+        let words = table.read_if_there("words", faults, |words| match words.line()? {
+            text if text.contains("{}") => Ok(text.to_owned()),
+            _ => Err(words.error("words must have {} in place of the number".to_owned())),
+        });
         table.only(
-            &["name", "observe", "topic", "group", "partition", "key", "since"],
+            &[
+                "name",
+                "words",
+                "observe",
+                "topic",
+                "group",
+                "partition",
+                "key",
+                "since",
+            ],
             faults,
         );
         let observe = Checkpoint::read_fields(table, step + 1, known, faults);
@@ -43,6 +58,7 @@ impl Metric {
         Ok(Self {
             name: name?,
             observe: observe?,
+            words: words?,
         })
     }
 

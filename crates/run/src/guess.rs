@@ -1,5 +1,6 @@
 //! The answer to a question of a lesson, and the solution that the run has shown.
 
+use crate::attempt_result::AttemptResult;
 use partitura_engine::base::ShortMap;
 use partitura_engine::sim::World;
 use partitura_lesson::{Answers, Ask, Solution, Text};
@@ -26,11 +27,13 @@ pub struct Guess {
     /// clip.
     pub(crate) is_watched: bool,
     /// The observed counts at the start of the clip; `None` before that.
-    before: Option<Vec<u64>>,
+    pub(crate) before: Option<Vec<u64>>,
     /// The solution that the run has shown; `None` until the clip is over.
     pub solution: Option<Solution>,
-    /// The number with which each action has ended that the reader has tried, by the index of its choice.
-    pub(crate) results: ShortMap<usize, String>,
+    /// How each action that the reader has tried has ended, by the index of its choice.
+    pub(crate) results: ShortMap<usize, AttemptResult>,
+    /// The result of doing nothing, if the question shows it.
+    pub baseline: Option<String>,
 }
 
 /// The assessment of an answer to a lesson's question.
@@ -56,12 +59,13 @@ impl Guess {
             before: None,
             solution: None,
             results: ShortMap::new(),
+            baseline: None,
         }
     }
 
-    /// Returns the number with which an action has ended, or `None` if the reader has not tried that choice.
-    pub fn result_of(&self, choice: usize) -> Option<&str> {
-        self.results.get(&choice).map(String::as_str)
+    /// Returns how an action has ended, or `None` if the reader has not tried that choice.
+    pub fn result_of(&self, choice: usize) -> Option<&AttemptResult> {
+        self.results.get(&choice)
     }
 
     /// An answer whose solution is known without its clip.

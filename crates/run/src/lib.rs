@@ -13,6 +13,7 @@
 //! **Invariant:** nothing here depends on a browser or reads the wall clock. The same plan gives the same run.
 
 mod action;
+pub mod attempt_result;
 pub mod chart;
 pub mod console;
 mod design;

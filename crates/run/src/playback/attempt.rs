@@ -4,8 +4,10 @@
 //! tries another answer or opens another step.
 
 use super::Playback;
+use crate::attempt_result::{self, AttemptResult};
 use crate::guess::{GivenAnswer, Guess};
 use crate::{Action, ActionOrigin, Plan};
+use partitura_engine::sim::Command;
 use partitura_lesson::{ANSWER_DELAY_US, Ask};
 
 impl Playback {
@@ -91,7 +93,7 @@ impl Playback {
         self.seen = None;
 
         let step = self.step;
-        match self.guesses.iter_mut().find(|guess| guess.step == step) {
+        match self.guess_mut() {
             Some(guess) => (guess.is_watched, guess.solution) = (true, None),
             None => self.guesses.push(Guess::new(step, given)),
         }
@@ -104,13 +106,36 @@ impl Playback {
         Some(())
     }
 
-    /// Keeps the number with which the played answer has ended.
-    pub(super) fn end_attempt(&mut self) -> Option<()> {
-        let (step, attempt) = (self.step, self.attempt()?);
-        let (_, value) = self.metric()?;
-        let guess = self.guesses.iter_mut().find(|guess| guess.step == step)?;
-        guess.results.insert(attempt, value);
+    /// Plays the clip once without any action, if the question compares its answers with that. The run must be at the
+    /// start of the clip.
+    pub(super) fn measure_baseline(&mut self) -> Option<()> {
+        if !self.action_question()?.has_baseline || self.guess()?.baseline.is_some() {
+            return None;
+        }
+        let step = self.step()?;
+        let mut world = self.run().world().clone();
+        world.command(&Command::HoldScript);
+        world.run_until(step.until_us());
+        self.guess_mut()?.baseline = attempt_result::describe(step.metric.as_ref()?, self.counted, &world);
         Some(())
+    }
+
+    /// Keeps the result with which the played answer has ended.
+    pub(super) fn end_attempt(&mut self) -> Option<()> {
+        let attempt = self.attempt()?;
+        let world = self.run().world();
+        let result = AttemptResult {
+            text: attempt_result::describe(self.step()?.metric.as_ref()?, self.counted, world)?,
+            is_goal_met: self
+                .action_question()?
+                .is_goal_met(self.guess()?.before.as_ref()?, world),
+        };
+        self.guess_mut()?.results.insert(attempt, result);
+        Some(())
+    }
+
+    fn guess_mut(&mut self) -> Option<&mut Guess> {
+        self.guesses.iter_mut().find(|guess| guess.step == self.step)
     }
 }
 
@@ -192,6 +217,26 @@ mod tests {
     }
 
     #[test]
+    fn a_lag_has_a_trend_and_stands_beside_doing_nothing() {
+        let mut playback = open("v1;scenario=hot-partition;step=4");
+        answer(&mut playback, GivenAnswer::Choice(0));
+        let tried = &playback.guess().unwrap().result_of(0).unwrap().text;
+        assert_eq!(
+            *tried,
+            format!("lag {}, growing", read(&playback, Measure::UNPROCESSED))
+        );
+
+        let mut untouched = partitura_engine::sim::World::new(&playback.run().scenario().setup);
+        untouched.run_until(playback.step().unwrap().until_us());
+        let lag = Measure::UNPROCESSED.read(untouched.first(), None, None);
+        assert_eq!(playback.guess().unwrap().baseline, Some(format!("lag {lag}, growing")));
+
+        let mut salted = open("v1;scenario=salting;step=2");
+        answer(&mut salted, GivenAnswer::Pass);
+        assert!(salted.guess().unwrap().result_of(2).unwrap().text.ends_with(", stable"));
+    }
+
+    #[test]
     fn a_link_and_undo_restore_an_attempt() {
         let mut playback = open("v1;scenario=salting;step=2");
         answer(&mut playback, GivenAnswer::Choice(1));
@@ -220,6 +265,8 @@ mod tests {
                     skipped.execute(Intent::FinishClip);
                     let [one, other] = [&watched, &skipped].map(|playback| playback.guess()?.result_of(index));
                     assert!(one.is_some() && one == other, "{link}, answer {index}");
+                    let is_right = ask.scripted_choice() == Some(index);
+                    assert_eq!(one.unwrap().is_goal_met, is_right, "{link}, answer {index}");
                     assert_eq!(watched.run().world().last_not_done(), None, "{link}, answer {index}");
                     played += 1;
                 }

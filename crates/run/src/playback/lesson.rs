@@ -353,6 +353,7 @@ impl Playback {
         if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
             guess.begin(&ask, world);
         }
+        self.measure_baseline();
         if !has_clip {
             self.end_clip();
         }
