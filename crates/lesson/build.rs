@@ -114,8 +114,13 @@ fn listed_lesson(id: &str, lesson: &DeValue) -> Outcome<String> {
         "staff" => "Level::Staff",
         _ => return Err("level must be junior, senior or staff".into()),
     };
+    let has_recap = match lesson.get("recap") {
+        Some(recap) => recap.get_ref().as_bool().ok_or("recap must be true or false")?,
+        None => false,
+    };
     Ok(format!(
-        "ListedLesson {{ id: {id:?}, question: {question:?}, term: {term:?}, level: {level}, words: {words:?} }},"
+        "ListedLesson {{ id: {id:?}, question: {question:?}, term: {term:?}, level: {level}, words: {words:?}, \
+         has_recap: {has_recap} }},"
     ))
 }
 

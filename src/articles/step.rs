@@ -150,7 +150,7 @@ fn navigation(playback: &Playback, number: usize) -> Html {
                     }
                 }
                 if let Some(next) = &next {
-                    <a class="strong" href={lesson_address(next.id, None)}>{ "Next question" }</a>
+                    <a class="strong" href={next.address.clone()}>{ "Next question" }</a>
                 } else if is_last {
                     <a class="strong" href="#">{ "All questions" }</a>
                 } else {

@@ -29,12 +29,13 @@ pub fn use_progress() {
     let path = layout.path.filter(|path| *path == PathId::Interview);
     use_effect_with((page.counts.subjects, step), move |(_, step)| match *step {
         Some((step, false)) if step + 1 == scenario.steps.len() => finish(&scenario.id, path),
-        Some((step, _)) => open(
-            &scenario.id,
-            step,
-            scenario.question.as_ref().unwrap_or(&scenario.title),
-            path,
-        ),
+        Some((step, _)) => {
+            let link = match path {
+                Some(path) => path.address_of(&scenario.id, Some(step + 1)),
+                None => lesson_address(&scenario.id, Some(step + 1)),
+            };
+            open(&link, scenario.question.as_ref().unwrap_or(&scenario.title));
+        }
         None => {}
     });
 }
@@ -58,17 +59,13 @@ fn finish(id: &str, path: Option<PathId>) {
     }
     // *Continue* then leads to the next lesson.
     match next_after(id, path) {
-        Some(next) => open(next.id, 0, next.question, path),
+        Some(next) => open(&next.address, next.question),
         None => _ = storage.remove_item(OPEN),
     }
 }
 
-/// Stores the lesson and step that are open. `step` counts from 0.
-fn open(id: &str, step: usize, question: &str, path: Option<PathId>) {
-    let link = match path {
-        Some(path) => path.address_of(id, Some(step + 1)),
-        None => lesson_address(id, Some(step + 1)),
-    };
+/// Stores the link and the question of the lesson that is open.
+fn open(link: &str, question: &str) {
     if let Some(storage) = storage() {
         let _ = storage.set_item(OPEN, &format!("{link} {question}"));
     }

@@ -5,7 +5,7 @@ use super::control::{StepControl, live_text};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
-use crate::context::{Pace, RunContext, use_run};
+use crate::context::{Pace, address, use_run};
 use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Situation, Span, Step, Text};
 use partitura_run::guess::{GivenAnswer, Guess};
@@ -27,8 +27,6 @@ struct LessonTextModel<'a> {
     can_fold: bool,
     /// Collapses the text panel.
     on_fold: Callback<MouseEvent>,
-    /// Opens the lesson with that id.
-    on_open: Callback<&'static str>,
 }
 
 #[partitura_component::component]
@@ -42,7 +40,6 @@ pub fn LessonText() -> Html {
         on_intent: context.on_intent(),
         can_fold: !page.playback.is_lesson() || page.layout.has_lesson_tools,
         on_fold: context.on_change(|page, _| page.layout.is_text_folded = true),
-        on_open: context.callback(RunContext::open_lesson),
     })
 }
 
@@ -293,9 +290,9 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
             .text(if has_fix { "Show what works" } else { "Try the next one" })
     } else if ends_story {
         html! { <a class="strong" href={PathPage::Story.address()} data-testid="story-end">{ "The sentences to say" }</a> }
-    } else if let Some(id) = next.as_ref().map(|next| next.id) {
+    } else if let Some(fragment) = next.as_ref().map(|next| next.address.clone()) {
         button("strong", "next-lesson")
-            .on(shown.on_open.reform(move |_| id))
+            .on(Callback::from(move |_| address::open_fragment(&fragment)))
             .text("Next question")
     } else if let Some([_, href, label]) = shown
         .path

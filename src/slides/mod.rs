@@ -11,7 +11,7 @@ use crate::context::{Notices, PageState, RunContext, address};
 use partitura_exam::ready_class;
 use partitura_lesson::practice::PathId;
 use partitura_run::intent::Intent;
-use partitura_scene::lesson::order::next_after;
+use partitura_scene::lesson::order::{NextLesson, next_after};
 use partitura_scene::slides::beat::{Beat, Move};
 use yewdux::Store;
 
@@ -100,7 +100,7 @@ pub fn turn(context: &RunContext, is_forward: bool) {
             let next = next_lesson(&context.read());
             let path = context.read().layout.path;
             match next {
-                Some(id) => context.open_lesson(id),
+                Some(next) => address::open_fragment(&next.address),
                 None => match path {
                     Some(path) => address::open_fragment(path.row()[1]),
                     None => context.say("This is the end of the lesson."),
@@ -116,7 +116,7 @@ fn class_part(page: &PageState) -> Option<usize> {
     is_class.then(|| ready_class::part_of(&page.playback.run().scenario().id))?
 }
 
-fn next_lesson(page: &PageState) -> Option<&'static str> {
+fn next_lesson(page: &PageState) -> Option<NextLesson> {
     let next = next_after(&page.playback.run().scenario().id, page.layout.path)?;
-    (!page.layout.is_embedded && page.origin.is_none()).then_some(next.id)
+    (!page.layout.is_embedded && page.origin.is_none()).then_some(next)
 }

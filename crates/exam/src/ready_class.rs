@@ -1,6 +1,7 @@
 //! A ready-made class of 45 minutes on the five subjects, with the teacher's notes and the order of its slides.
 
 use crate::{Assignment, ClassPage, is_challenge};
+use partitura_lesson::ListedLesson;
 use partitura_lesson::practice::PathId;
 
 /// The learning goals of the ready-made class.
@@ -129,7 +130,7 @@ pub fn part_of(lesson: &str) -> Option<usize> {
 #[must_use]
 pub fn address_of(index: usize) -> String {
     match PARTS.get(index).map(|part| part.id) {
-        Some(Some(id)) if !is_challenge(id) => PathId::Class.address_of(id, None),
+        Some(Some(id)) if !is_challenge(id) => PathId::Class.address_of(id, ListedLesson::step_after_recap(id)),
         Some(_) => ClassPage::Slide(index).to_string(),
         None => ClassPage::Ready.to_string(),
     }

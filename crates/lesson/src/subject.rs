@@ -31,6 +31,8 @@ pub struct ListedLesson {
     pub level: Level,
     /// Additional search keywords for the lesson, separated by commas.
     pub words: &'static str,
+    /// Whether the lesson's first step only repeats the previous lesson.
+    pub has_recap: bool,
 }
 
 impl ListedLesson {
@@ -43,5 +45,11 @@ impl ListedLesson {
     #[must_use]
     pub fn find(id: &str) -> Option<&'static Self> {
         Self::all().find(|lesson| lesson.id == id)
+    }
+
+    /// The step, from 1, at which a reader of the previous lesson enters the one with that id. `None` for its start.
+    #[must_use]
+    pub fn step_after_recap(id: &str) -> Option<usize> {
+        Self::find(id)?.has_recap.then_some(2)
     }
 }

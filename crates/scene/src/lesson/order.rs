@@ -1,13 +1,15 @@
 //! The order of the lessons.
 
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, STORY, question_of};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, ListedLesson, STORY, question_of};
 
 /// The lesson that is offered at the end of another one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NextLesson {
     /// The lesson's name in links.
     pub id: &'static str,
+    /// The URL fragment that opens the lesson after its recap, with the `#`.
+    pub address: String,
     /// The question that the lesson answers, which is its title.
     pub question: &'static str,
 }
@@ -29,7 +31,13 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     };
     let index = all.iter().position(|known| *known == id)?;
     let id = *all.get(index + 1)?;
-    question_of(id).map(|question| NextLesson { id, question })
+    let step = ListedLesson::step_after_recap(id);
+    let address = match (path, step) {
+        (Some(path), _) if BEFORE_AN_INTERVIEW.contains(&id) => path.address_of(id, step),
+        (_, Some(step)) => format!("#v1;scenario={id};step={step}"),
+        (_, None) => format!("#v1;scenario={id}"),
+    };
+    question_of(id).map(|question| NextLesson { id, address, question })
 }
 
 /// Whether the lesson is the last of the story, so that the page with the story's sentences follows it.
@@ -63,6 +71,16 @@ mod tests {
         );
         assert_eq!(next("one-of-my-own", None), None);
         assert_eq!(interview_position("salting"), Some((4, BEFORE_AN_INTERVIEW.len())));
+    }
+
+    #[test]
+    fn a_reader_of_the_previous_lesson_gets_no_recap() {
+        let address = |id, path| next_after(id, path).unwrap().address;
+        assert_eq!(address("hot-partition", None), "#v1;scenario=salting;step=2");
+        assert_eq!(
+            address("salting", Some(PathId::Interview)),
+            "#v1;scenario=broker-dies;path=interview"
+        );
     }
 
     #[test]
