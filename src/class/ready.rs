@@ -1,9 +1,11 @@
 //! The page of the ready-made 45-minute class, with notes for the teacher.
 
 use super::worksheet::answers;
+use crate::interview::SpokenAnswer;
 use crate::site::{heading, print_button};
 use partitura_exam::ClassPage;
 use partitura_exam::ready_class::{GOALS, PARTS, PREREQUISITES, address_of, assignment};
+use partitura_lesson::CORE_LESSONS;
 use yew::prelude::*;
 
 pub(super) fn view() -> Html {
@@ -31,6 +33,10 @@ pub(super) fn view() -> Html {
                             <a href={address_of(index)}>{ part.title }</a>{ " " }<small>{ format!("{} min", part.minutes) }</small>
                         </h3>
                         <p>{ part.notes }</p>
+                        if let Some(lesson) = part.id.filter(|id| CORE_LESSONS.contains(id)) {
+                            <p><b>{ "The answer that students should be able to give:" }</b></p>
+                            <SpokenAnswer {lesson} />
+                        }
                         { part.id.and_then(answers) }
                     </li>
                 }

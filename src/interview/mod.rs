@@ -1,16 +1,17 @@
 //! The study plan for an interview: the page before its lessons, and the pages after them.
 
+mod answer;
 mod plan;
 mod result;
 mod say;
-mod story;
+
+pub use answer::SpokenAnswer;
 
 use crate::site::{SiteFrame, SiteSection};
 use partitura_lesson::practice::PathPage;
 use plan::PathPlan;
 use result::PathResult;
 use say::PathSay;
-use story::PathStory;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -24,7 +25,6 @@ pub fn InterviewPath(props: &InterviewPathProps) -> Html {
         <SiteFrame section={SiteSection::Interview}>
             { match props.page {
                 PathPage::Plan => html! { <PathPlan /> },
-                PathPage::Story => html! { <PathStory /> },
                 PathPage::Result => html! { <PathResult /> },
                 PathPage::Say => html! { <PathSay /> },
             } }

@@ -1,10 +1,9 @@
-//! The last page of the study plan: what its lessons have taught, as answers to say aloud. A challenge follows.
+//! The page after the story and after the study plan: what their lessons have taught, as answers to say aloud.
 
-use crate::context::library::{self, Loaded, use_loaded};
-use crate::lesson::text::prose;
-use crate::site::{FilesMissing, use_first_focus, waiting};
-use partitura_lesson::practice::PracticePage;
-use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, Scenario};
+use super::SpokenAnswer;
+use crate::site::use_first_focus;
+use partitura_lesson::practice::{PathId, PracticePage};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, CORE_LESSONS, ListedLesson, STORY};
 use yew::prelude::*;
 
 /// The link to the challenge that applies what the study plan teaches: keys, a hot partition, durability and
@@ -13,20 +12,22 @@ const CHALLENGE: &str = "#v1;scenario=ad-clicks";
 
 #[partitura_component::component]
 pub(super) fn PathSay() -> Html {
-    let loaded = use_loaded(true, || library::lessons(BEFORE_AN_INTERVIEW));
-    let heading = use_first_focus(matches!(loaded, Loaded::Ready(_)));
-    let lessons = match loaded {
-        Loaded::Waiting => return waiting("Loading the lessons …"),
-        Loaded::Failed(problem, retry) => return html! { <FilesMissing what="The lessons" {problem} {retry} /> },
-        Loaded::Ready(lessons) => lessons,
-    };
+    let heading = use_first_focus(());
+    let others = BEFORE_AN_INTERVIEW.into_iter().filter(|id| !CORE_LESSONS.contains(id));
+    let after_the_story = PathId::Interview.address_of(BEFORE_AN_INTERVIEW[STORY.len()], None);
     html! {
         <main class="path">
             <h1 ref={heading} tabindex="-1">{ "Say it aloud" }</h1>
             <p class="practice-lead">
-                { "An interviewer listens for these terms. Answer each question aloud. Then open it, and compare." }
+                { "Answer each question in 30 seconds: how it works, what it costs, and what you would do. " }
+                { "Then open it, and compare." }
             </p>
-            <ol class="path-answers" aria-label="Answers">{ for lessons.iter().filter_map(answer) }</ol>
+            <ol class="path-answers" aria-label="The five core subjects" data-testid="story">
+                { for CORE_LESSONS.iter().copied().filter_map(answer) }
+            </ol>
+            <div class="practice-buttons"><a class="strong" href={after_the_story}>{ "More common questions" }</a></div>
+            <h2>{ "The other lessons of the study plan" }</h2>
+            <ol class="path-answers" aria-label="Other answers">{ for others.filter_map(answer) }</ol>
             <div class="practice-buttons practice-grade">
                 <a class="strong" href={CHALLENGE}>{ "Challenge" }</a>
                 <a class="quiet" href={PracticePage::PathRound.to_string()}>{ "Flashcards" }</a>
@@ -35,14 +36,13 @@ pub(super) fn PathSay() -> Html {
     }
 }
 
-fn answer(lesson: &Scenario) -> Option<Html> {
-    let listed = ListedLesson::find(&lesson.id)?;
-    let sentences = lesson.steps.iter().filter_map(|step| step.say.as_ref());
+fn answer(lesson: &'static str) -> Option<Html> {
+    let listed = ListedLesson::find(lesson)?;
     Some(html! {
         <li>
             <details>
                 <summary><h2>{ listed.question }</h2>{ " " }<small>{ listed.term }</small></summary>
-                <p>{ for sentences.map(|say| html! { <>{ prose(say, &lesson.glossary) }{ " " }</> }) }</p>
+                <SpokenAnswer {lesson} />
             </details>
         </li>
     })

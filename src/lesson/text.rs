@@ -289,7 +289,7 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
             .on(show)
             .text(if has_fix { "Show what works" } else { "Try the next one" })
     } else if ends_story {
-        html! { <a class="strong" href={PathPage::Story.address()} data-testid="story-end">{ "The sentences to say" }</a> }
+        html! { <a class="strong" href={PathPage::Say.address()} data-testid="story-end">{ "Say it aloud" }</a> }
     } else if let Some(fragment) = next.as_ref().map(|next| next.address.clone()) {
         button("strong", "next-lesson")
             .on(Callback::from(move |_| address::open_fragment(&fragment)))

@@ -13,6 +13,10 @@ include!(concat!(env!("OUT_DIR"), "/index.rs"));
 /// interview begins with them.
 pub const STORY: &[&str] = BEFORE_AN_INTERVIEW.split_at(6).0;
 
+/// The lessons of the five core subjects. The summary of each is the answer to say in an interview: the mechanism, its
+/// cost, and what to do.
+pub const CORE_LESSONS: &[&str] = STORY.split_at(1).1;
+
 /// A cache of the parsed scenarios. Parsing is slow compared with everything else that a page does with a file, and
 /// pages need the same scenario many times.
 static READ: [OnceLock<Scenario>; BUILT_IN.len()] = [const { OnceLock::new() }; BUILT_IN.len()];

@@ -3,10 +3,12 @@
 use super::parts::prose;
 use crate::browser::home;
 use crate::components::button::button;
+use crate::interview::SpokenAnswer;
 use crate::site::use_first_focus;
 use gloo::events::EventListener;
 use gloo::utils::{history, window};
 use partitura_lesson::practice::{CheatSheet, InterviewQuestion, PracticePage, QuestionBank, SheetSection};
+use partitura_lesson::{CORE_LESSONS, question_of};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
@@ -67,6 +69,10 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
             <div class="practice-buttons on-screen">{ crate::site::print_button() }</div>
             <div class="cheat-subjects" ref={subjects}>
                 for section in &sheet.essentials { <section><h2>{ section.title }</h2>{ lines(section) }</section> }
+                <section class="cheat-answers">
+                    <h2>{ "Five answers to say aloud" }</h2>
+                    for &lesson in CORE_LESSONS { <><h3>{ question_of(lesson) }</h3><SpokenAnswer {lesson} /></> }
+                </section>
                 <div class="cheat-more">
                     <h2 class="on-screen">{ "If you have more time" }</h2>
                     <p class="practice-foot on-screen">

@@ -5,11 +5,9 @@
 pub enum PathPage {
     /// The list of the path's lessons, with the minutes that each takes.
     Plan,
-    /// One sentence for each subject of the story with which the path begins.
-    Story,
     /// The list of the person's wrong guesses.
     Result,
-    /// The key sentences of all the path's lessons, to say aloud, and a link to a challenge.
+    /// One answer for each of the path's lessons, to say aloud, and a link to a challenge.
     Say,
 }
 
@@ -19,7 +17,6 @@ impl PathPage {
     pub fn address(self) -> &'static str {
         match self {
             Self::Plan => "#interview",
-            Self::Story => "#interview;story",
             Self::Result => "#interview;result",
             Self::Say => "#interview;say",
         }
@@ -28,7 +25,11 @@ impl PathPage {
     /// Parses a URL fragment, with its `#`. Returns `None` if it is not a page of the path.
     #[must_use]
     pub fn parse(fragment: &str) -> Option<Self> {
-        [Self::Plan, Self::Story, Self::Result, Self::Say]
+        // The story used to end on a page of its own.
+        if fragment == "#interview;story" {
+            return Some(Self::Say);
+        }
+        [Self::Plan, Self::Result, Self::Say]
             .into_iter()
             .find(|page| page.address() == fragment)
     }

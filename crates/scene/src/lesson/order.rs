@@ -40,7 +40,7 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     question_of(id).map(|question| NextLesson { id, address, question })
 }
 
-/// Whether the lesson is the last of the story, so that the page with the story's sentences follows it.
+/// Whether the lesson is the last of the story, so that the page *Say it aloud* follows it.
 pub fn ends_story(id: &str, path: Option<PathId>) -> bool {
     STORY.last() == Some(&id) && matches!(path, Some(PathId::Interview) | None)
 }
