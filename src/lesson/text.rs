@@ -6,6 +6,7 @@ use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
 use crate::context::{Pace, address, use_run};
+use partitura_handbook::lesson_address;
 use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Situation, Span, Step, Text};
 use partitura_run::guess::{GivenAnswer, Guess};
@@ -235,6 +236,9 @@ pub fn step_explanation(step: &Step, scenario: &Scenario, reply: Html) -> Html {
             <h2 tabindex="-1" data-testid="step-title">{ unbroken(&step.title) }</h2>
             { reply }
             { for step.paragraphs.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
+            if let Some(lesson) = step.see_also {
+                <p><a class="see-also" href={lesson_address(lesson.id, None)}>{ lesson.question }</a></p>
+            }
             if let Some(say) = &step.say {
                 <blockquote class="say"><b>{ "Say it in the interview" }</b>{ " " }{ prose(say, glossary) }</blockquote>
             }

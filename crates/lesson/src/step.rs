@@ -1,6 +1,8 @@
 //! The steps of a lesson.
 
-use crate::{Ask, Checkpoint, Control, Details, IntendedSymptoms, Metric, ShownEvent, Speed, Tap, Target, Text};
+use crate::{
+    Ask, Checkpoint, Control, Details, IntendedSymptoms, ListedLesson, Metric, ShownEvent, Speed, Tap, Target, Text,
+};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::ops::Range;
@@ -37,6 +39,8 @@ pub struct Step {
     pub why: Vec<Text>,
     /// Sentence to use in an interview.
     pub say: Option<Text>,
+    /// The built-in lesson that goes deeper, which the explanation links to.
+    pub see_also: Option<&'static ListedLesson>,
     /// Playback speed from this step on; `None` keeps the current speed.
     pub speed: Option<Speed>,
     /// Length of the clip that is played before the run pauses; `None` pauses at once.

@@ -9,12 +9,12 @@ use crate::checkpoint::Checkpoint;
 use crate::metric::Metric;
 use crate::shown_event::ShownEvent;
 use crate::target::{ReferenceScope, Target};
-use crate::{Control, Details, IntendedSymptoms, Pointer, Situation, Step, Tap, clip, view};
+use crate::{Control, Details, IntendedSymptoms, ListedLesson, Pointer, Situation, Step, Tap, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 24] = [
+const FIELDS: [&str; 25] = [
     "at",
     "topic",
     "group",
@@ -26,6 +26,7 @@ const FIELDS: [&str; 24] = [
     "text",
     "why",
     "say",
+    "see_also",
     "view",
     "draw",
     "intended",
@@ -124,6 +125,9 @@ fn read_step(
     let paragraphs = text.and_then(|text| context.glossary.paragraphs(&text, faults));
     let why = table.get("why").map(|why| context.glossary.paragraphs(&why, faults));
     let say = table.get("say").map(|say| context.glossary.paragraph(&say, faults));
+    let see_also = table.read_if_there("see_also", faults, |id| {
+        ListedLesson::find(id.line()?).ok_or_else(|| id.error("no built-in lesson has this id".to_owned()))
+    });
     let speed = table.read_if_there("speed", faults, |speed| {
         speed.scalar()?.parse().map_err(|message: String| speed.error(message))
     });
@@ -190,6 +194,7 @@ fn read_step(
         paragraphs: paragraphs?,
         why: why.transpose()?.unwrap_or_default(),
         say: say.transpose()?,
+        see_also: see_also?,
         speed: speed?,
         // Older files have `rest`, the time at which the picture freezes. The clip ends there.
         run_us: rest_us?.map(|rest_us| rest_us - clip.start).or(run_us?),
