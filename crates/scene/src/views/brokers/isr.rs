@@ -10,8 +10,6 @@ const RADIUS: f64 = 14.0;
 const BAR_INSET: f64 = 12.0;
 const MAX_STROKE: f64 = 4.0;
 const FILL_OPACITY: f64 = 0.16;
-/// The margin from which the outline has a label.
-const MARGIN_FOR_LABEL: f64 = 5.0;
 
 /// Draws the outline at a distance of `margin` around the `cells` of the in-sync replicas. The cells lie in a row or in
 /// a column.
@@ -20,6 +18,7 @@ pub(super) fn draw(
     partition: &PartitionView,
     cells: &[(BrokerId, Rect)],
     margin: f64,
+    has_label: bool,
 ) -> Option<()> {
     let is_member = |(broker, _): &(BrokerId, Rect)| partition.isr.contains(broker);
     let runs = cells
@@ -47,10 +46,10 @@ pub(super) fn draw(
     }
 
     // A fill in the background colour hides the edges inside the union.
-    let (ink, text) = if partition.under_min_isr {
-        (Ink::Bad, "too few in sync")
+    let (ink, texts) = if partition.under_min_isr {
+        (Ink::Bad, ["ISR: too few in sync", "ISR: too few"])
     } else {
-        (Ink::Ok, "in sync")
+        (Ink::Ok, ["ISR: in sync", "ISR"])
     };
     let shapes = vec![
         ink.stroke(margin.clamp(2.0, MAX_STROKE)).path(union.clone()),
@@ -58,9 +57,19 @@ pub(super) fn draw(
         ink.fill().faded(FILL_OPACITY).path(union),
     ];
     sheet.layer(format!("isr-P{}", partition.index), shapes);
-    if margin >= MARGIN_FOR_LABEL {
-        let label = sheet.text(last.centre().x, bottom, ink, text).strong().middle();
-        sheet.caption(CaptionStyle::Filled, [label]);
+    if has_label {
+        // The label sits on the lower or the upper edge, wherever no other text is.
+        let mut variants = Vec::new();
+        for text in texts {
+            let label = |x, y| sheet.text(x, y, ink, text).strong();
+            variants.extend([
+                label(left + RADIUS, bottom),
+                label(last.centre().x, bottom).middle(),
+                label(right - RADIUS, bottom).end(),
+                label(first.centre().x, top).middle(),
+            ]);
+        }
+        sheet.caption(CaptionStyle::Filled, variants);
     }
     Some(())
 }

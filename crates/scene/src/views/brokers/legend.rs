@@ -43,7 +43,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Sync,
-            badge("in sync", Ink::Ok),
+            badge("ISR", Ink::Ok),
             "The replicas that have kept up (ISR). The next leader comes from this set.",
         ),
         (

@@ -24,6 +24,13 @@ const FAR_BEHIND: u64 = 10;
 const FALL_DISTANCE: f64 = 54.0;
 const FALL_MS: f64 = 700.0;
 
+/// Returns the offsets of the partition's records that the picture names.
+fn named_offsets(sheet: &Sheet, row: &PartitionRow) -> Vec<Offset> {
+    let named = sheet.run.projections().traffic.named.all().iter();
+    let own = named.filter(|record| record.partition == row.partition.index && sheet.is_named(record.id));
+    own.filter_map(|record| record.offset).collect()
+}
+
 /// One replica of a partition.
 pub(super) struct Replica<'v> {
     pub(super) view: &'v ReplicaView,
@@ -69,7 +76,9 @@ impl<'v> Replica<'v> {
         shows_keys: bool,
     ) -> Strip {
         let views = || replicas.iter().map(|replica| replica.view);
-        let end = views().map(|view| view.log_end).max().unwrap_or(0);
+        // A named record keeps its place, also if no replica has it any more.
+        let named_ends = named_offsets(sheet, row).into_iter().map(|offset| offset + 1);
+        let end = views().map(|view| view.log_end).chain(named_ends).max().unwrap_or(0);
         // A dead replica falls behind without end, which is no reason to zoom out.
         let running = replicas
             .iter()
@@ -156,20 +165,22 @@ impl<'v> Replica<'v> {
                 .record_in(row.id, self.log, offset)
                 .is_some_and(|record| record.acknowledged)
         };
+        let is_uncommitted = |offset| match is_down {
+            // A dead broker has only the high watermark of its last checkpoint.
+            true => offset >= world.readable_end(row.id) && !is_acknowledged(offset),
+            false => offset >= view.high_watermark,
+        };
         let look = |record: &StoredRecord| match record.offset {
             // The record is not lost if the new leader has acknowledged its retry.
             offset if offset >= view.diverges_at && row.lost > 0 && is_acknowledged(offset) => RecordLook::Lost,
             offset if offset >= view.diverges_at => RecordLook::Void,
             offset if row.duplicates.contains(&offset) => RecordLook::Again,
-            // A dead broker has only the high watermark of its last checkpoint.
-            offset if offset >= view.high_watermark && !is_down && strip.has_cells() => RecordLook::Uncommitted,
+            offset if strip.has_cells() && is_uncommitted(offset) => RecordLook::Uncommitted,
             offset if cursor.is_some_and(|cursor| offset < cursor) => RecordLook::Read,
             _ => RecordLook::Plain,
         };
         let id = format!("records-{}", self.id());
-        let named = sheet.run.projections().traffic.named.all().iter();
-        let named = named.filter(|record| record.partition == row.partition.index && sheet.is_named(record.id));
-        let named = Vec::from_iter(named.filter_map(|record| record.offset));
+        let named = named_offsets(sheet, row);
         let picture = LogPicture {
             instance: self.broker.id.0.into(),
             named: Some(&named),

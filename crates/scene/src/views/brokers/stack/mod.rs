@@ -85,7 +85,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
 
     // From back to front.
     let frames = Vec::from_iter(stack.layout.shelves.iter().map(|shelf| (shelf.broker.id, shelf.frame)));
-    isr::draw(sheet, partition, &frames, stack.layout.isr_margin());
+    isr::draw(sheet, partition, &frames, stack.layout.isr_margin(), true);
     let hearts = frames::draw(sheet, &stack);
     let card = routes::card(sheet, &stack);
     let routes = routes::draw(sheet, &stack, card);
