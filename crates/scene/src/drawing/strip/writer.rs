@@ -132,9 +132,11 @@ impl Sheet<'_> {
         self.layer(format!("{id}-stuck"), shapes);
 
         let count = grouped(stuck);
-        let verb = if stuck == 1 { "waits" } else { "wait" };
-        // A bare "12 wait" would read as the lag of the strip below.
-        let texts = [format!("{count} {verb} in the producer"), format!("{count} unwritten")];
+        // A bare "12 wait" would read as the lag of the strip below. On a phone, the pile soon leaves no room for the
+        // longer text, which would then be gone before anyone has read it.
+        let short = format!("{count} unwritten");
+        let long = format!("{count} in the producer");
+        let texts = [if self.is_narrow() { short.clone() } else { long }, short];
         let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
         let behind = texts.iter().map(|text| label(front - length - 6.0, text).end());
         let mut variants = Vec::from_iter(behind.filter(|label| label.bounds().x >= tier.x));
