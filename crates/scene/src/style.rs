@@ -30,10 +30,8 @@ pub struct Style<'a> {
     pub(crate) control_used_us: Option<Micros>,
     /// The record that the reader has sent with a typed key, which the picture is then about.
     pub(crate) own_record: OwnRecord<'a>,
-    /// Whether results are hidden, because they would answer an open question.
+    /// Whether results are hidden, because they would answer an open question, or come before the button.
     pub(crate) hides_results: bool,
-    /// Whether the remedies are hidden, too, because the open question asks for one.
-    pub(crate) hides_remedies: bool,
     /// Whether lost records are hidden, because they belong to an earlier step.
     pub(crate) hides_losses: bool,
     /// The playback speed, as virtual time per unit of wall-clock time.
@@ -75,8 +73,8 @@ impl<'a> Style<'a> {
             pinned_partition: is_stage.then_some(0),
             control_used_us: playback.control_use().map(|used| used.at_us),
             own_record,
-            hides_results: playback.is_asking(),
-            hides_remedies: playback.is_asking() && playback.action_question().is_some(),
+            hides_results: playback.is_asking()
+                || playback.situation().is_some() && playback.awaited_button().is_some(),
             hides_losses: playback.has_only_earlier_losses(),
             speed: playback.speed_now().virtual_per_wall(),
             is_at_rest: playback.has_clip_ended(),

@@ -31,6 +31,8 @@ struct Origin {
     exits: Vec<Vec<Point>>,
     /// The line on which they were read, unless it depends on their partition.
     line: Option<ReaderLine>,
+    /// Whether they pass the retry topics by, because the application does not retry a poison pill.
+    skips_retries: bool,
 }
 
 pub(super) fn draw(
@@ -49,21 +51,30 @@ pub(super) fn draw(
     if !own.iter().all(|card| card.is_idle()) {
         own.retain(|card| !card.is_idle());
     }
+    let to_rail = || {
+        let exit = |card: &&Card| vec![card.exit(), Point::new(layout.rail_x, card.exit().y)];
+        Vec::from_iter(own.iter().map(exit))
+    };
     let exits = match own[..] {
         [only] if cards.len() == 1 => vec![vec![Point::new(only.rect.centre().x, only.rect.bottom())]],
-        _ => Vec::from_iter(
-            own.iter()
-                .map(|card| vec![card.exit(), Point::new(layout.rail_x, card.exit().y)]),
-        ),
+        _ => to_rail(),
     };
     // Without the retry topics, a line from the consumers would skip them, and would report a failure that is history.
     let is_folded = side_rows.len() < sheet.world.group().side_roles().len();
     let mut origin = Origin {
         exits: if is_folded { Vec::new() } else { exits },
         line: None,
+        skips_retries: false,
     };
 
     for row in &side_rows {
+        if row.topic.role == ConsumerRole::DeadLetter && has_only_poison_pills(sheet, &side_rows) {
+            origin = Origin {
+                exits: to_rail(),
+                line: None,
+                skips_retries: true,
+            };
+        }
         let entrance = draw_failures(sheet, row, &origin);
         draw_log(sheet, flow, row);
         follow(sheet, flow, row, &origin, lines, &entrance, &redrives);
@@ -71,9 +82,21 @@ pub(super) fn draw(
         origin = Origin {
             exits: vec![vec![Point::new(row.card.centre().x, row.card.bottom())]],
             line: row.line.clone(),
+            skips_retries: false,
         };
     }
     redrives
+}
+
+/// Whether all dead letters come straight from the topic: poison pills are not retried, and no last retry has failed.
+fn has_only_poison_pills(sheet: &Sheet, rows: &[SideRow]) -> bool {
+    let Some(last_retry) = rows.iter().rfind(|row| row.topic.delay_us.is_some()) else {
+        return false;
+    };
+    let SideTopic {
+        entered, done, waiting, ..
+    } = *last_retry.topic;
+    !sheet.world.group().application.retries_poison && entered <= done + waiting
 }
 
 /// Draws the line on which failed records come from the consumers above to the end of the row's strip. Returns its last
@@ -126,6 +149,7 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
 
     let text = match row.topic.role {
         ConsumerRole::Retry(tier) => format!("attempt {tier} failed"),
+        _ if origin.skips_retries => "not retried".to_owned(),
         _ => "last attempt failed".to_owned(),
     };
     let label = sheet

@@ -70,9 +70,7 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
     let world = sheet.world;
     let roles = world.group().side_roles();
     let is_chosen = |detail| sheet.style.details.is_chosen(detail);
-    // Empty retry topics would give away the answer to the question of what to do.
-    let is_secret = sheet.style.hides_remedies;
-    if roles.is_empty() || is_chosen(Detail::OneTopic) || is_secret || flow.share_group.is_some() {
+    if roles.is_empty() || is_chosen(Detail::OneTopic) || flow.share_group.is_some() {
         return Vec::new();
     }
 
