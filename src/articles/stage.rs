@@ -21,6 +21,7 @@ const PHONE: (f64, f64) = (390.0, 356.0);
 const PANEL_WIDTH: f64 = 300.0;
 const TOPICS_HEIGHT: f64 = 54.0;
 const ANSWERS_HEIGHT: f64 = 93.0;
+const BRIEF_ANSWERS_HEIGHT: f64 = 42.0;
 const METRIC_HEIGHT: f64 = 23.0;
 
 /// Renders the lesson's picture at its current moment. `Err` if an article cannot show its view.
@@ -36,12 +37,12 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         DESK.0 - taken(has_panel, PANEL_WIDTH),
         DESK.1 - taken(has_topics, TOPICS_HEIGHT),
     );
-    let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT)
-        + taken(caption::question_kind(playback).is_some(), ANSWERS_HEIGHT)
-        + taken(
-            playback.metric().is_some() && caption::question_kind(playback).is_none(),
-            METRIC_HEIGHT,
-        );
+    let of_text = match caption::question_kind(playback) {
+        Some("brief") => BRIEF_ANSWERS_HEIGHT,
+        Some(_) => ANSWERS_HEIGHT,
+        None => taken(playback.metric().is_some(), METRIC_HEIGHT),
+    };
+    let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT) + of_text;
     let phone = (PHONE.0, PHONE.1 - beside);
     let picture = match (pictures.picture(phone), pictures.picture(desk)) {
         (Ok(small), Ok(large)) => html! {
