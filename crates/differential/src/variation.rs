@@ -75,7 +75,7 @@ pub(crate) fn named(name: &str) -> Option<Scenario> {
     }
 
     let mut faults = CONSUMER_FAULTS.to_vec();
-    // That lesson has a broker fault already, and a second one would take down its controller quorum.
+    // That lesson has a broker fault already, and after a second one no write would succeed.
     if lesson != "broker-dies" {
         faults.extend(BROKER_FAULTS);
     }

@@ -49,6 +49,7 @@ pub(super) struct Group {
     commit: String,
     failure_policy: String,
     retry_delays_us: Vec<Micros>,
+    retries_poison: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -129,5 +130,6 @@ pub(super) fn group(setup: &Setup, index: GroupIndex, files: &[DesignFile]) -> G
         },
         failure_policy: Setting::FAILURE_POLICY.read_of(Some(index.0), setup),
         retry_delays_us: (1..).map_while(|attempt| application.delays.after(attempt)).collect(),
+        retries_poison: application.retries_poison,
     }
 }

@@ -27,7 +27,7 @@ const PLANNED: &[&Setting] = &[
     // The applications. No metric depends on their sinks.
     Setting::GROUP_ID, Setting::MORE_GROUPS, Setting::GROUP_TOPICS, Setting::CONSUMERS, Setting::START_CONSUMERS_MS,
     Setting::PROCESSING_MS, Setting::COMMIT, Setting::RETRY_DELAYS_MS, Setting::RETRY_CONSUMERS, Setting::DEAD_LETTERS,
-    Setting::SINK_DEDUP, Setting::SINK_NAME,
+    Setting::RETRY_POISON, Setting::SINK_DEDUP, Setting::SINK_NAME,
 ];
 
 /// The settings of which the driver plays only these values, besides the default.

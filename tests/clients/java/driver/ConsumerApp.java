@@ -163,7 +163,9 @@ final class ConsumerApp implements ConsumerRebalanceListener {
             giveBack(partition, record.offset());
             return false;
         }
-        if (run.downstreams.get(group).accepts(run.plan.sends().get(RecordIds.of(record)).subject(), header)) {
+        Downstream downstream = run.downstreams.get(group);
+        boolean isPoison = downstream.isPoison(run.plan.sends().get(RecordIds.of(record)).subject(), header);
+        if (!isPoison && downstream.accepts()) {
             run.report(group, record, Outcome.PROCESSED);
             return true;
         }
@@ -171,10 +173,11 @@ final class ConsumerApp implements ConsumerRebalanceListener {
         run.report(group, record, Outcome.FAILED);
         int attempt = stage + failedAttempts.merge(partition, 1, Integer::sum);
         List<Long> delaysUs = config.retryDelaysUs();
-        boolean hasRetryLeft = attempt <= delaysUs.size();
+        boolean isRetriable = !isPoison || config.retriesPoison();
+        boolean hasRetryLeft = isRetriable && attempt <= delaysUs.size();
         long dueUs = run.clock.nowUs() + delaysUs.get(Math.min(attempt, delaysUs.size()) - 1);
         String policy = config.failurePolicy();
-        if (policy.equals("stop")) {
+        if (policy.equals("stop") && isRetriable) {
             pause(partition, record.offset(), dueUs);
             return false;
         } else if (policy.equals("in-place") && hasRetryLeft) {

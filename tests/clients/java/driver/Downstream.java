@@ -12,9 +12,12 @@ final class Downstream {
 
     record Position(int partition, long offset) {}
 
-    boolean accepts(String subject, RetryHeader origin) {
-        boolean isPoison = poisonSubjects.contains(subject)
-                || poisonPositions.contains(new Position(origin.partition(), origin.offset()));
-        return !isPoison && !isDown && ThreadLocalRandom.current().nextInt(100) >= failurePercent;
+    boolean isPoison(String subject, RetryHeader origin) {
+        return poisonSubjects.contains(subject) || poisonPositions.contains(new Position(origin.partition(), origin.offset()));
+    }
+
+    /** Whether an attempt at a good record succeeds. */
+    boolean accepts() {
+        return !isDown && ThreadLocalRandom.current().nextInt(100) >= failurePercent;
     }
 }

@@ -19,7 +19,7 @@ record Plan(long endUs, long sampleIntervalUs, Servers servers, List<Topic> topi
     record Producer(String topic, String properties, boolean hashesWithCrc32) {}
 
     record Group(List<Stage> stages, Stage deadLetters, String consumerProperties, String producerProperties,
-            long processingUs, String commit, String failurePolicy, List<Long> retryDelaysUs) {}
+            long processingUs, String commit, String failurePolicy, List<Long> retryDelaysUs, boolean retriesPoison) {}
 
     record Stage(String groupId, List<String> topics) {}
 
