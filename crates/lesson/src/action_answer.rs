@@ -130,6 +130,8 @@ mod tests {
         for (other, message) in [
             (SCRIPTED.to_owned(), "needs a do"),
             (choice("crash:b9", holds), "there is no b9"),
+            (choice("rate:1', tap = 'clock", holds), "a tap is on one of"),
+            (choice("rate:1', tap = 'broker 9", holds), "there is no broker 9"),
             (choice("acks:1", holds), "cannot change during a run"),
             ("{ answer = 'A', do = 'rate:1', why = 'X.' }".to_owned(), "expect"),
         ] {

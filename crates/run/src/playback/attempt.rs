@@ -179,7 +179,8 @@ mod tests {
     fn a_wrong_answer_runs_and_the_lesson_goes_on_from_the_right_one() {
         let mut playback = open("v1;scenario=salting;step=2");
         answer(&mut playback, GivenAnswer::Choice(0));
-        assert_eq!(read(&playback, Measure::GROUP_MEMBERS), 5);
+        let lamp = Measure::PARTITIONS_OF_KEY.read(playback.run().focus(), None, Some("lamp"));
+        assert!(lamp > 1);
         assert!(read(&playback, Measure::UNPROCESSED) > 100);
         assert_eq!((playback.title_of(1), playback.caption()), (None, None));
 
@@ -200,7 +201,7 @@ mod tests {
 
     #[test]
     fn an_answer_acts_before_the_next_frame() {
-        let mut playback = open("v1;scenario=salting;step=2");
+        let mut playback = open("v1;scenario=hot-partition;step=4");
         playback.execute(Intent::Answer(GivenAnswer::Choice(0)));
         assert_eq!(playback.run().focus().view().consumers.len(), 5);
     }

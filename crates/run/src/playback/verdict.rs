@@ -64,3 +64,33 @@ impl Playback {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::intent::Intent;
+    use crate::{Plan, Run};
+    use partitura_lesson::Scenario;
+    use std::rc::Rc;
+
+    #[test]
+    fn the_result_and_the_control_of_a_step_come_after_its_clip() {
+        let lesson = Rc::new(Scenario::built_in("hot-partition").unwrap());
+        let step = &lesson.steps[2];
+        let before = step.situation.as_ref().unwrap().title.as_str();
+        let mut playback = Playback::new(Run::open(Plan::new(lesson.clone())).unwrap());
+        playback.enter_lesson();
+        assert_eq!(playback.title_of(2), Some(before), "also on the timeline");
+
+        playback.execute(Intent::GoToStep(2));
+        playback.execute(Intent::PlayClip);
+        let mut wall_us = 0;
+        while playback.is_playing() {
+            assert!(playback.title_of(2) == Some(before) && playback.control().is_none());
+            wall_us += 100_000;
+            playback.frame(wall_us, || true);
+        }
+        assert!(wall_us > 2_000_000 && playback.situation().is_none());
+        assert!(playback.title_of(2) == Some(&step.title) && playback.control().is_some());
+    }
+}

@@ -72,9 +72,53 @@ fn name(tap: &Tap, playback: &Playback) -> String {
     match tap {
         Tap::Producers => format!("the {}", scenario.producer_name.as_deref().unwrap_or("producer")),
         Tap::Broker(number) => format!("broker {}", scenario.setup.broker_ids.of(BrokerId(*number))),
+        // The card of a lone consumer has the name of its group.
+        Tap::Consumer(_) if playback.run().focus().view().consumers.len() == 1 => {
+            playback.run().focus().group().name().to_owned()
+        }
         Tap::Consumer(number) => format!("consumer {number}"),
         Tap::Key(key) => key.clone(),
         Tap::RetryTopic => "the retry topic".to_owned(),
         Tap::DeadLetterQueue => "the DLQ".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::drawing::film::{Film, story_steps};
+    use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
+    use crate::shown::ShownRun;
+    use partitura_run::Side;
+
+    /// Returns what a tap on each element of the picture does.
+    fn intents(film: &Film) -> Vec<Intent> {
+        let shown = ShownRun::from_playback(&film.playback, Side::Left, true, &ShownRun::default());
+        let targets = film.drawing.hotspots.iter().filter_map(|hotspot| hotspot.click.target);
+        targets
+            .filter_map(|target| intent(&film.playback, target, &shown.palette))
+            .collect()
+    }
+
+    #[test]
+    fn each_tap_of_the_story_is_in_its_picture() {
+        let mut count = 0;
+        for (lesson, step) in story_steps() {
+            for size in [PHONE_SIZE, PROJECTOR_SIZE] {
+                let film = Film::of_step(lesson, step, size);
+                for (tap, intent) in offered(&film.playback) {
+                    assert!(intents(&film).contains(&intent), "{lesson} {step}: {tap:?}");
+                    count += 1;
+                }
+            }
+        }
+        assert!(count >= 30, "{count}");
+    }
+
+    #[test]
+    fn a_tap_is_offered_only_until_the_reader_has_acted() {
+        let mut film = Film::of_step("broker-dies", 2, PHONE_SIZE);
+        assert_eq!(hint(&film.playback).unwrap(), "Tap broker 3, or press the button");
+        film.play_clip(|film| assert_eq!((hint(&film.playback), intents(film)), (None, Vec::new())));
     }
 }
