@@ -43,8 +43,8 @@ fn a_link_has_the_metrics_on_file() {
 fn the_run_decides_the_answers_on_each_side() {
     let both = summary(&["v1;scenario=broker-dies;at=1.000;vs.@1.000=hold-script"]);
     let answer = |run: &Value| json!(["step", "choice", "answer"].map(|name| &run["questions"][0][name]));
-    assert_eq!(answer(&both), json!([2, 2, "After about 9 seconds"]));
-    assert_eq!(answer(&both["right"]), json!([2, 1, "At once"]));
+    assert_eq!(answer(&both), json!([3, 2, "They wait in the shop"]));
+    assert_eq!(answer(&both["right"]), json!([3, 3, "A follower takes them"]));
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/broker-dies.toml");
     assert_eq!(summary(&[file, "--answers"])["questions"], both["questions"]);
 }
@@ -55,7 +55,7 @@ fn the_text_has_the_task_and_the_answers_but_no_control_characters() {
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(text.starts_with("Week 3\nGuess first\n"), "{text}");
     assert!(
-        text.contains("--until 50s") && text.contains("choice 2: After about 9 seconds"),
+        text.contains("--until 55s") && text.contains("choice 2: They wait in the shop"),
         "{text}"
     );
 }

@@ -350,13 +350,13 @@ mod tests {
     fn a_check_finds_what_only_the_run_shows() {
         let mut draft = Draft::open(file_of("broker-dies")).unwrap();
         assert_eq!(check_lesson(&draft.file()), []);
-        draft.set_bound(&draft.conditions(1)[0], "at_most", "99000");
+        draft.set_bound(&draft.conditions(2)[0], "at_least", "0");
         assert_eq!(draft.mistakes(), []);
         let mistakes = DraftMistake::locate(&draft.file(), check_lesson(&draft.file()));
         let messages: Vec<String> = mistakes.iter().map(ToString::to_string).collect();
         assert_eq!(
             messages,
-            ["step 2, question: 2 of its choices are right when the clip is over"]
+            ["step 3, question: 2 of its choices are right when the clip is over"]
         );
     }
 
@@ -365,11 +365,11 @@ mod tests {
         let draft = Draft::open(file_of("broker-dies")).unwrap();
         let answer = |step, counted: &ObservedMeasure| answer_question(&draft.file_asking_for(step, counted));
         let brokers = ObservedMeasure::default().with_measure("live_brokers");
-        assert_eq!((answer(0, &brokers), answer(3, &brokers)), (Ok(2), Ok(3)));
+        assert_eq!((answer(0, &brokers), answer(3, &brokers)), (Ok(3), Ok(2)));
         let mut sent = brokers.with_measure("sent");
         let in_all = answer(3, &sent).unwrap();
         sent.since = "4".to_owned();
-        assert!((1..in_all / 5).contains(&answer(3, &sent).unwrap()));
+        assert!((1..in_all / 2).contains(&answer(3, &sent).unwrap()));
         sent.partition = "99".to_owned();
         assert!(answer(3, &sent).unwrap_err().starts_with("partition must be"));
     }

@@ -176,7 +176,7 @@ mod tests {
         let file = file(&run, ExportFormat::Metrics);
         let mut reader = csv::Reader::from_reader(file.as_bytes());
         let lines: Vec<Vec<u64>> = reader.deserialize().map(Result::unwrap).collect();
-        assert_eq!((lines.len(), lines[8][0], lines[51][0]), (52, 7_250_000, 50_000_000));
+        assert_eq!((lines.len(), lines[8][0], lines[56][0]), (57, 7_250_000, 55_000_000));
         let named = reader.headers().unwrap().iter().zip(lines[8].iter().copied());
         assert_eq!(named.skip(1).collect::<Vec<_>>(), Measure::of_run(run.focus()));
     }

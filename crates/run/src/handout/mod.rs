@@ -235,7 +235,7 @@ mod tests {
         assert_eq!(said, "Saved as week-3.toml. “Open a file” plays it.");
         let lesson = Scenario::parse(&draft.file()).unwrap();
         lesson.verify().unwrap();
-        assert_eq!((lesson.question, lesson.steps.len()), (None, 6));
+        assert_eq!((lesson.question, lesson.steps.len()), (None, 7));
         assert_eq!(lesson.steps[0].paragraphs[0].to_string(), "Which [setting]?");
     }
 

@@ -391,15 +391,15 @@ fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     playback.enter_lesson();
     does(&mut playback, Intent::Scrub(0.4));
     assert!(playback.is_asking(), "the question stops the way");
-    assert_eq!((playback.step_number(), playback.moment()), (1, 6_500_000));
+    assert_eq!((playback.step_number(), playback.moment()), (2, 6_500_000));
 
     does(&mut playback, Intent::Answer(GivenAnswer::Choice(0)));
-    does(&mut playback, Intent::Scrub(0.2));
+    does(&mut playback, Intent::GoToMark(10 * SECOND));
     let metric = playback.metric().map(|(_, value)| value);
     assert!(metric.is_some() && playback.moment() == 10 * SECOND);
-    does(&mut playback, Intent::Scrub(0.4));
-    assert_eq!((playback.step_number(), playback.moment()), (2, 20 * SECOND));
-    does(&mut playback, Intent::Scrub(0.2));
+    does(&mut playback, Intent::GoToMark(20 * SECOND));
+    assert_eq!((playback.step_number(), playback.moment()), (3, 11_500_000));
+    does(&mut playback, Intent::GoToMark(10 * SECOND));
     assert_eq!(playback.metric().map(|(_, value)| value), metric);
 
     does(&mut playback, Intent::Revert(UndoDirection::Undo));

@@ -232,7 +232,7 @@ fn the_frames_do_not_depend_on_the_frame_rate() {
 
 #[test]
 fn a_pause_changes_nothing_and_all_motion_ends_within_half_a_second() {
-    for (lesson, step) in [("hot-partition", 2), ("keys-and-partitions", 3), ("broker-dies", 1)] {
+    for (lesson, step) in [("hot-partition", 2), ("keys-and-partitions", 3), ("broker-dies", 2)] {
         let mut film = Film::of_step(lesson, step, PHONE_SIZE);
         film.start_clip();
         assert_a_pause_changes_nothing(&mut film, lesson);

@@ -56,7 +56,7 @@ fn the_reader_of_a_changed_lesson_has_no_changes_and_no_wrong_text() {
 #[test]
 fn an_unchanged_lesson_keeps_its_steps() {
     let link = read("v1;scenario=broker-dies;seed=4;step=2;task=Guess%20first");
-    assert_eq!((link.lesson().steps.len(), link.step), (5, Some(1)));
+    assert_eq!((link.lesson().steps.len(), link.step), (6, Some(1)));
     assert_travels(&link);
 }
 

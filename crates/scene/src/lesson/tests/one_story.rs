@@ -2,16 +2,8 @@
 
 use super::{SIZES, line, texts};
 use crate::lesson::still::StepPictures;
-use partitura_lesson::{BUILT_IN, Scenario, Step};
+use partitura_lesson::{BUILT_IN, CORE_LESSONS, Scenario, Step};
 
-/// The lessons that the smoke tests play.
-const CORE: [&str; 5] = [
-    "keys-and-partitions",
-    "hot-partition",
-    "salting",
-    "broker-dies",
-    "retry-topics",
-];
 /// The words with which pictures, lines and counters name what they count.
 const MEASURES: [&str; 5] = ["lost", "wait", "twice", "deleted", "never"];
 
@@ -125,7 +117,7 @@ fn check<'i>(lessons: impl IntoIterator<Item = &'i str>) {
 
 #[test]
 fn no_step_of_a_core_lesson_contradicts_itself() {
-    check(CORE);
+    check(CORE_LESSONS.iter().copied());
 }
 
 mod sweep {
@@ -133,7 +125,12 @@ mod sweep {
 
     #[test]
     fn no_step_of_another_lesson_contradicts_itself() {
-        check(BUILT_IN.iter().map(|(id, _)| *id).filter(|id| !CORE.contains(id)));
+        check(
+            BUILT_IN
+                .iter()
+                .map(|(id, _)| *id)
+                .filter(|id| !CORE_LESSONS.contains(id)),
+        );
     }
 }
 
@@ -142,7 +139,7 @@ fn a_failover_has_three_beats() {
     let mut pictures = StepPictures::new(Scenario::built_in("broker-dies").unwrap()).unwrap();
     // The caption, the leader, the size of the ISR, and the tenths of a second for which these are shown.
     let mut beats: Vec<((String, u8, usize), u32)> = Vec::new();
-    pictures.watch(1, |pictures| {
+    pictures.watch(3, |pictures| {
         let playback = pictures.playback();
         let Some(caption) = playback.caption() else { return };
         let shown =

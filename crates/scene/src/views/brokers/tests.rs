@@ -75,7 +75,7 @@ fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
     let mut playback = open("empty-cluster;partitions=1;rate=20", 4 * SECOND);
     let hearts = |playback: &Playback| layer(&picture(playback), "messages").len();
     assert_eq!(hearts(&playback), 3);
-    playback = open_step("broker-dies", 2, 0);
+    playback = open_step("broker-dies", 3, 0);
     let crash_us = playback.step().unwrap().at_us;
     playback.enter_workbench();
     go_to(&mut playback, crash_us + 5 * SECOND);
