@@ -235,15 +235,15 @@ impl Viewing {
 }
 
 #[test]
-fn the_broken_order_is_one_tile_on_its_way_through_the_retry_topics() {
-    let viewing = Viewing::of_clip("retry-topics", 2, PHONE_SIZE);
-    assert_eq!(viewing.stops(), ["log", "consumer", "next log", "consumer", "next log"]);
+fn a_failed_order_is_one_tile_on_its_way_through_the_retry_topic() {
+    let viewing = Viewing::of_clip("retry-topics", 3, PHONE_SIZE);
+    assert_eq!(viewing.stops(), ["log", "consumer", "next log", "consumer"]);
     assert_eq!(viewing.faults, [""; 0]);
 }
 
 #[test]
 fn an_order_can_be_followed_through_a_failover() {
-    for step in [1, 2] {
+    for step in [1, 2, 4] {
         let viewing = Viewing::of_clip("broker-dies", step, PHONE_SIZE);
         assert_eq!(viewing.stops(), ["log", "replica"]);
         assert_eq!(viewing.faults, [""; 0]);
@@ -254,8 +254,8 @@ fn an_order_can_be_followed_through_a_failover() {
 fn a_count_and_a_caption_change_when_the_record_has_landed() {
     for (lesson, step, text) in [
         ("kafka-in-one-picture", 1, "Billing has read it"),
-        ("retry-topics", 4, "1 dead letter"),
-        ("retry-topics", 5, "Sent to orders again: the fifth attempt succeeds"),
+        ("retry-topics", 2, "1 dead letter"),
+        ("retry-topics", 4, "Copied back to orders, and billed"),
     ] {
         let report_us = Viewing::of_clip(lesson, step, PROJECTOR_SIZE).report_us(text);
         assert!(

@@ -123,13 +123,13 @@ fn it_is_amber_for_a_warning_and_green_in_a_healthy_run() {
 
 #[test]
 fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
-    let mut playback = open("v1;scenario=broker-dies", Some(2), None);
+    let mut playback = open("v1;scenario=broker-dies", Some(3), None);
     playback.execute(Intent::Answer(GivenAnswer::Pass));
     arrive(&mut playback);
     let step = playback.step().unwrap();
     let end_us = step.until_us();
     let own = step.shows.iter().rev().find_map(|shown| shown.caption.clone());
-    let mut playback = open("v1;scenario=broker-dies", Some(2), Some(end_us));
+    let mut playback = open("v1;scenario=broker-dies", Some(3), Some(end_us));
     assert!(Symptoms::from_run(playback.run()).worst().unwrap().is_fault());
     assert_eq!(line(&playback).map(|line| line.text), Some(own.unwrap()));
     playback.execute(Intent::Act(parse_action("heal").unwrap()));
@@ -138,7 +138,7 @@ fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
 
 #[test]
 fn it_gives_nothing_away_while_a_question_is_open() {
-    let playback = open("v1;scenario=broker-dies", Some(1), None);
+    let playback = open("v1;scenario=broker-dies", Some(2), None);
     assert!(playback.is_asking() && !Symptoms::from_run(playback.run()).is_empty());
     assert_eq!(line(&playback), None);
 }
@@ -167,8 +167,8 @@ fn an_action_without_effect_says_why() {
 
 #[test]
 fn a_dead_letter_that_never_arrives_is_reported_as_lost() {
-    let link = "v1;scenario=retry-topics;retry.commit=before-ack;dead.letter.max.message.bytes=300";
-    let playback = open(link, None, Some(25 * SECOND));
+    let link = "v1;scenario=retry-topics;retry.commit=before-ack;dead.letter.max.message.bytes=200";
+    let playback = open(link, None, Some(8 * SECOND));
     assert_eq!(
         line(&playback).unwrap().text,
         "A failed record is lost: no retry topic or DLQ has it"

@@ -85,7 +85,7 @@ fn the_strip_counts_all_records_that_workers_have_lost() {
 
 #[test]
 fn the_line_of_a_redrive_leads_where_the_dead_letters_go() {
-    for (to, strip) in [("topic", "lane-1"), ("retry-topic", "retry-1")] {
+    for (to, strip) in [("topic", "lane-0"), ("retry-topic", "retry-1")] {
         let picture = picture(&open(&format!("retry-topics;redrive.to={to}"), 64 * SECOND));
         let lines = strokes(&picture, "redrive");
         assert!(lines.len() == 1 && ends_on(&picture, &lines[0], strip), "{to}");

@@ -17,9 +17,13 @@ fn watch(mut playback: Playback, until_us: Micros, tick_us: Micros, mut look: im
 
 #[test]
 fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
-    let playback = open("retry-topics", 0);
-    let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
-    let strips_with_it = |picture: &Drawing| {
+    let playback = open(
+        "retry-topics;retry.poison=on;retry.delays.ms=1000,1000,1000",
+        6 * SECOND,
+    );
+    let broken_order = |playback: &Playback| (playback.run().world().dictionary().find_key("kite").unwrap(), 1);
+    let id = broken_order(&playback);
+    let strips_with = |id, picture: &Drawing| {
         let logs = picture
             .logs
             .iter()
@@ -27,18 +31,16 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
         Vec::from_iter(logs.map(|log| log.id.clone()))
     };
     let mut seen = Vec::new();
-    let mut film = Film::of_step("retry-topics", 2, WIDE);
-    film.play_clip(|film| seen.push(strips_with_it(&film.drawing).len()));
-    film.press(Intent::GoToStep(3));
-    film.wait(2 * SECOND);
-    film.wait(2 * SECOND);
-    film.play_clip(|film| seen.push(strips_with_it(&film.drawing).len()));
+    watch(playback, 12 * SECOND, 100_000, |picture| {
+        seen.push(strips_with(id, picture).len())
+    });
     seen.dedup();
     assert!(seen.is_sorted() && seen.ends_with(&[2, 3, 4, 5]), "{seen:?}");
 
-    let redriven = picture(&open_step("retry-topics", 5, 64 * SECOND));
-    assert!(strips_with_it(&redriven).contains(&"dead-letters".to_owned()));
-    assert!(picture(&open_step("retry-topics", 4, 30 * SECOND)).says("9 succeeded"));
+    let playback = open_step("retry-topics", 4, 36 * SECOND);
+    let redriven = picture(&playback);
+    assert!(strips_with(broken_order(&playback), &redriven).contains(&"dead-letters".to_owned()));
+    assert!(picture(&open_step("retry-topics", 3, 21 * SECOND)).says("1 succeeded"));
     assert!(
         redriven.says("1 sent back") && !redriven.says("last attempt failed"),
         "{:?}",
@@ -48,10 +50,10 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
 
 #[test]
 fn a_redriven_record_comes_from_the_dlq() {
-    let playback = open_step("retry-topics", 5, 61_900_000);
-    let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 7);
+    let playback = open_step("retry-topics", 4, 34_900_000);
+    let id = (playback.run().world().dictionary().find_key("kite").unwrap(), 1);
     let mut comes_from_the_dlq = Vec::new();
-    watch(playback, 62_200_000, 10_000, |picture| {
+    watch(playback, 35_200_000, 10_000, |picture| {
         let own = picture.tiles.iter().filter(|tile| record_of(tile) == Some(id));
         let starts = own.filter_map(|tile| {
             tile.travel

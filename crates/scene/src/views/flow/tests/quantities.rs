@@ -78,7 +78,7 @@ fn a_salt_splits_a_ribbon_and_keeps_its_share() {
 
 #[test]
 fn the_counts_of_the_consumers_flow_into_the_total() {
-    let picture = picture(&open_step("salting", 6, 54 * SECOND));
+    let picture = picture(&open_step("salting", 5, 54 * SECOND));
     let counts = numbers(&picture, " × book");
     assert_eq!((counts.len(), counts.iter().sum()), (3, 977));
     assert!(picture.says("977"));
@@ -186,7 +186,7 @@ fn at_the_limits_the_worst_stay_large_and_the_rest_are_thin() {
 fn records_that_wait_for_a_broker_pile_up_above_their_strip() {
     let picture = picture(&open("empty-cluster;rate=20;@18=cut:b1:all", 42 * SECOND));
     assert!(
-        numbers(&picture, " wait in the producer").iter().sum::<u64>() > 100,
+        numbers(&picture, " in the producer").iter().sum::<u64>() > 100,
         "{:?}",
         picture.texts()
     );
