@@ -66,14 +66,14 @@ pub const PARTS: [ClassPart; 9] = [
     ),
     lesson(
         "A hot partition",
-        3,
+        5,
         "hot-partition",
         "Let neighbours argue at step 4. More consumers and more partitions sound right, but one key has one consumer. \
-         Play both.",
+         Play both, and compare them with doing nothing.",
     ),
     lesson(
         "Salting",
-        5,
+        4,
         "salting",
         "Let the room choose at step 2, and play a wrong answer first. Then ask what the salt costs: the ordering, and \
          a second step for the total.",
@@ -83,15 +83,15 @@ pub const PARTS: [ClassPart; 9] = [
         6,
         "broker-dies",
         "Ask how the cluster can know that a broker is dead. It cannot: it waits for heartbeats. Ask what a shorter \
-         timeout would do to a broker that is only slow.",
+         timeout would do to a broker that is only slow. At step 6, play both answers: one loses orders, and the \
+         other refuses them.",
     ),
     lesson(
         "Retries and the DLQ",
-        7,
+        6,
         "retry-topics",
-        "Kafka does not notice a failed record: the application builds all of this. Ask what happens if the outage of \
-         step 3 outlasts the last retry: good records land in the DLQ. Waiting helps in an outage, and never for a \
-         poison pill.",
+        "Kafka does not notice a failed record: the application builds all of this. Let the room route the orders of \
+         steps 2 and 3. Ask what happens if the outage outlasts the retry: good records land in the DLQ.",
     ),
     ClassPart {
         title: "A design, in pairs",
