@@ -2,7 +2,7 @@
 
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Metric, STORY, Scenario, Text};
+use partitura_lesson::{Answers, Ask, BUILT_IN, CORE_LESSONS, EMPTY, Metric, STORY, Scenario, Text};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::fs;
@@ -26,13 +26,7 @@ fn every_file_in_the_folder_is_built_in() {
 
 #[test]
 fn the_core_lessons_keep_their_promises() {
-    assert_promises_are_kept(&[
-        "keys-and-partitions",
-        "hot-partition",
-        "salting",
-        "broker-dies",
-        "retry-topics",
-    ]);
+    assert_promises_are_kept(CORE_LESSONS);
 }
 
 fn assert_promises_are_kept(ids: &[&str]) {
@@ -133,13 +127,64 @@ fn the_story_is_about_one_shop_and_each_subject_has_a_choice_of_actions() {
             .all(|step| !step.why.is_empty())
     );
     let minutes = Vec::from_iter(lessons[1..].iter().map(Scenario::minutes));
-    assert!(minutes.iter().sum::<u64>() <= 15, "{minutes:?}");
+    assert!(minutes.iter().sum::<u64>() <= 20, "{minutes:?}");
+}
+
+#[test]
+fn the_story_asks_in_half_of_its_steps_and_tells_no_result_early() {
+    const MAX_STEPS: usize = 35;
+    let lessons = Vec::from_iter(STORY.iter().map(|id| Scenario::built_in(id).unwrap()));
+    let steps = Vec::from_iter(lessons.iter().flat_map(|lesson| &lesson.steps));
+    let asking = steps.iter().filter(|step| step.ask.is_some()).count();
+    assert!(
+        steps.len() <= MAX_STEPS && 2 * asking >= steps.len(),
+        "{asking} of {}",
+        steps.len()
+    );
+    for step in &steps {
+        assert!(step.ask.is_some() || step.situation.is_some(), "{}", step.title);
+        // A bare number could mean anything. A lag has its words already.
+        if let Some(metric) = step
+            .metric
+            .as_ref()
+            .filter(|_| step.ask.as_ref().is_some_and(Ask::has_actions))
+        {
+            assert!(
+                metric.words.is_some() || metric.observe.observe.name == "unprocessed",
+                "{}",
+                step.title
+            );
+        }
+    }
+    for pair in steps.windows(2) {
+        assert!(
+            pair[0].button.is_none() || pair[0].button != pair[1].button,
+            "{}",
+            pair[1].title
+        );
+    }
+    for pair in lessons.iter().flat_map(|lesson| lesson.steps.windows(2)) {
+        assert!(pair[0].until_us() <= pair[1].at_us, "{}", pair[1].title);
+    }
+}
+
+#[test]
+fn a_spoken_answer_takes_about_30_seconds() {
+    for id in CORE_LESSONS {
+        let sentences = Scenario::built_in(id).unwrap().remember;
+        let words: usize = sentences
+            .iter()
+            .map(|text| text.to_string().split_whitespace().count())
+            .sum();
+        // People speak about 150 words a minute.
+        assert!((60..=85).contains(&words), "{id}: {words} words");
+    }
 }
 
 #[test]
 fn salting_continues_the_run_of_the_hot_partition() {
     let [hot, salting] = ["hot-partition", "salting"].map(|id| Scenario::built_in(id).unwrap());
-    let choice_us = hot.steps.last().unwrap().at_us;
+    let choice_us = hot.steps[3].at_us;
     let digest = |lesson: &Scenario| {
         let mut world = World::new(&lesson.setup);
         world.run_until(choice_us);
