@@ -101,17 +101,18 @@ for (const [size, guess] of [[phone, "Add a random number"], [{ width: 1280, hei
 
 test("a reader can go on while the app loads, and finds each guess again", async ({ page }) => {
   const takeOver = await read(page, "./lessons/broker-dies/");
-  await tick(page, "Kill broker 3");
-  await press(page, "Next");
-  await tick(page, "At once");
-  await press(page, "Next");
+  for (const action of ["Send an order", "Kill broker 3", "They fail", "No one, until broker 3 is back"]) {
+    await tick(page, action);
+    await press(page, "Next");
+  }
+  await tick(page, "Kill broker 2");
   await seen(page, "summary").click();
   await takeOver();
-  await expect(id(page, "step-number")).toHaveText("Step 3 of 5");
+  await expect(id(page, "step-number")).toHaveText("Step 5 of 6");
   await expect(id(page, "step-why")).toHaveAttribute("open");
-  await expect(id(page, "play-clip")).toHaveText("Retry the write");
+  await expect(id(page, "step-title")).toHaveText("Only the leader is left in the ISR");
   await press(page, "Back");
-  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “No one"));
 });
 
 test("Share leads to the article at the same step, unless the run was changed", async ({ page, site }) => {

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { add, connect } from "./board.mjs";
 import { partitura, press, saved } from "./handouts.mjs";
-import { arrive, expect, expectAccessible, expectAccessibleEverywhere, id, phone, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessible, expectAccessibleEverywhere, id, pressNext, phone, test, visit } from "./support.mjs";
 
 const link = (page, name) => page.getByRole("link", { name });
 
@@ -61,7 +61,8 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await link(page, "Open it").click();
 
   await link(page, /leader dies/).click();
-  for (const button of ["play-clip", "next", "answer-1"]) await id(page, button).click();
+  for (const _ of ["an order", "the crash"]) await pressNext(page);
+  await id(page, "answer-1").click();
   await page.keyboard.press("Control+z");
   await id(page, "answer-2").click();
   await link(page, "Your assignment").click();

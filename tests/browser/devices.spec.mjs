@@ -16,7 +16,7 @@ test("a low window keeps its picture, and a question its first answer", async ({
     await frames(page, 4);
     expect((await id(page, "canvas").boundingBox()).height).toBeGreaterThanOrEqual(minPicture);
   }
-  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  await visit(page, "./#v1;scenario=broker-dies;step=3");
   await expect(id(page, "answer-1")).toBeInViewport({ ratio: 1 });
 });
 
@@ -37,22 +37,23 @@ test("at 400 % zoom a lesson fits and the header scrolls away, and with forced c
 
 test("axe-core sees the colours, although the tests paint nothing", async ({ page }) => {
   await visit(page, "./#v1;scenario=broker-dies");
-  await id(page, "step-title").evaluate((title) => title.style.setProperty("color", "#ccc"));
+  await id(page, "situation").evaluate((title) => title.style.setProperty("color", "#ccc"));
   await expect(expectAccessible(page, ["color-contrast"])).rejects.toThrow(/color-contrast/);
 });
 
 test("a screen reader gets the question, then the verdict and the explanation in whole sentences", async ({ page }) => {
   const expectAnnounced = (text) => playUntil(page, (expect) => expect(id(page, "announcement")).toHaveText(text));
-  await visit(page, "./#v1;scenario=broker-dies");
+  await visit(page, "./#v1;scenario=broker-dies;step=2");
   await expect(page).toHaveTitle("A broker dies · Partitura");
   await id(page, "play-clip").press("Enter");
+  await expectAnnounced(/^The controller has not noticed yet/);
   await id(page, "next").press("Enter");
-  await expectAnnounced(/Answer 1: At once\. Answer 2: /);
+  await expectAnnounced(/Answer 1: They fail\. Answer 2: /);
   await page.keyboard.press("Enter");
   await expect(id(page, "question")).toBeFocused();
 
   await id(page, "answer-1").press("Enter");
-  await expectAnnounced(/^Not quite\. .* The answer: .* The controller misses the heartbeats/);
+  await expectAnnounced(/^Not quite\. .* The answer: .* The shop retries/);
   await expect(id(page, "step-title")).toBeFocused();
 });
 

@@ -17,7 +17,7 @@ async function finishLesson(page, last) {
 test("each lesson leads to the next one, and the last one to the wrong guesses, the answers and a challenge", async ({
   page,
 }) => {
-  await visit(page, "./#v1;scenario=broker-dies;step=2;path=interview");
+  await visit(page, "./#v1;scenario=broker-dies;step=4;path=interview");
   const question = await id(page, "question").textContent();
   await id(page, "answer-1").click();
   await id(page, "finish-clip").click();
@@ -36,16 +36,16 @@ test("each lesson leads to the next one, and the last one to the wrong guesses, 
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("You guessed 0 of 1 right");
   const guess = page.getByRole("list", { name: "Wrong guesses" }).getByRole("listitem");
   await expect(guess.getByRole("heading")).toHaveText(question);
-  await expect(guess.locator("dd b")).toContainText(/nine|9/i);
+  await expect(guess.locator("dd b")).toContainText("A follower from the ISR");
   await expectAccessibleEverywhere(page);
 
   await link(page, "See it again").click();
   await expect(id(page, "question")).toHaveText(question);
   await page.goBack();
   await link(page, "Say it aloud").click();
-  const answers = page.getByRole("list", { name: "Answers" }).getByRole("listitem");
+  const answers = page.locator(".path-answers").getByRole("listitem");
   await expect(answers).toHaveCount(count);
-  await expect(answers.filter({ hasText: "Leader failover" })).toContainText("The new leader comes from the ISR");
+  await expect(answers.filter({ hasText: "Leader failover" })).toContainText("elects a new one from the ISR");
   await expectAccessibleEverywhere(page);
   await link(page.getByRole("main"), "Flashcards").click();
   await expect(page.locator(".practice-about")).toContainText(`1 of ${count}`);

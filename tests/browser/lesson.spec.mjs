@@ -23,26 +23,25 @@ const sizes = [
 
 test("a step asks a question, shows the event, and then tells whether the guess was right", async ({ page }) => {
   await page.setViewportSize(phone);
-  await visit(page, `${LEADER_DIES};step=2`);
-  await expect(id(page, "question")).toContainText("When can the shop write to P0 again?");
+  await visit(page, `${LEADER_DIES};step=4`);
+  await expect(id(page, "question")).toContainText("Who will lead P0?");
   await expect(page.locator("body")).not.toContainText("A new leader after nine seconds");
   await expect(id(page, "figure")).toHaveCount(0);
   await expect(id(page, "caption")).toHaveText("What happens next?");
-  for (const answer of ["answer-1", "answer-2", "answer-3"])
-    await expect(id(page, answer)).toBeInViewport({ ratio: 1 });
+  for (const answer of ["answer-1", "answer-2"]) await expect(id(page, answer)).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
   await id(page, "answer-1").click();
   await expect(id(page, "watch")).toBeVisible();
   await expect(page.locator("body")).not.toContainText("A new leader after nine seconds");
-  await expect(page.locator("body")).not.toContainText("At once");
+  await expect(page.locator("body")).not.toContainText("No one, until");
 
-  await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Orders written since the crash\s*0$/));
+  await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Leader, says the controller\s*broker 3$/));
   await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
   await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 becomes the leader"));
-  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “No one"));
   await expect(id(page, "step-title")).toHaveText("A new leader after nine seconds");
-  await expect(id(page, "verdict")).toContainText("After about 9 seconds");
-  await expect(id(page, "figure")).toHaveText(/Orders written since the crash\s*[1-9]/);
+  await expect(id(page, "verdict")).toContainText("A follower from the ISR");
+  await expect(id(page, "figure")).toHaveText(/Leader, says the controller\s*broker 1$/);
   await expectAccessible(page);
   await expectNothingSticksOut(page);
 
@@ -71,7 +70,7 @@ test("a lesson shows settings, seed and further marks only on request, and the l
   for (const name of ["seed", "digest", "events"]) await expect(id(page, name)).toBeVisible();
   await id(page, "lesson").click();
   await expect(id(page, "seed")).toHaveCount(0);
-  await expect(id(page, "step-title")).toBeVisible();
+  await expect(id(page, "situation")).toBeVisible();
 });
 
 /** Runs the same check at each window size. */
@@ -85,6 +84,7 @@ async function atEachSize(page, check) {
 
 test("a recorded lesson shows its results on real Kafka", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=1`);
+  for (const name of ["play-clip", "finish-clip"]) await id(page, name).click();
   await id(page, "step-why").locator("summary").press("Enter");
   const table = id(page, "recorded");
   await expect(table.getByRole("columnheader")).toHaveText(["The whole lesson", "Simulated", "On Kafka 4.4.0"]);
@@ -94,18 +94,18 @@ test("a recorded lesson shows its results on real Kafka", async ({ page }) => {
 });
 
 test("the wait for the answer can be skipped, and reduced motion has none", async ({ page }) => {
-  await visit(page, `${LEADER_DIES};step=2`);
+  await visit(page, `${LEADER_DIES};step=4`);
   await id(page, "answer-1").click();
   await id(page, "finish-clip").click();
-  await expect(id(page, "verdict")).toContainText("After about 9 seconds");
+  await expect(id(page, "verdict")).toContainText("A follower from the ISR");
   await page.keyboard.press("Control+z");
   await page.emulateMedia({ reducedMotion: "reduce" });
   await id(page, "answer-1").click();
-  await expect(id(page, "verdict")).toContainText("After about 9 seconds");
+  await expect(id(page, "verdict")).toContainText("A follower from the ISR");
 });
 
 test("a change of the run holds back the lesson's own events, and the lesson can be resumed", async ({ page }) => {
-  // Without the change, broker 3 would crash at 6 s and start again at 24 s.
+  // Without the change, broker 3 would crash at 6 s.
   await visit(page, LEADER_DIES);
   await id(page, "broker-B2").click({ position: { x: 40, y: 20 } });
   await page.getByRole("menuitem", { name: /Crash/ }).click();
@@ -119,7 +119,7 @@ test("a change of the run holds back the lesson's own events, and the lesson can
 
   await id(page, "back-to-lesson").click();
   await expect(id(page, "changed")).toHaveCount(0);
-  await expect(id(page, "step-title")).toHaveText("Broker 3 is killed");
+  await expect(id(page, "situation")).toHaveText("One order, three replicas");
 });
 
 test.describe("on a phone", () => {

@@ -450,7 +450,8 @@ async function takeInterview() {
 async function markClass() {
   await start("#assignment;broker-dies,payments", pick(SIZES), true);
   await page.getByRole("link", { name: /leader dies/ }).click();
-  for (const button of ["play-clip", "next", `answer-${pick([1, 2, 3])}`]) await page.getByTestId(button).click();
+  const step = ["play-clip", "finish-clip", "next"];
+  for (const button of [...step, ...step, `answer-${pick([1, 2, 3])}`]) await page.getByTestId(button).click();
   await page.getByRole("link", { name: "Your assignment" }).click();
   await page.getByRole("link", { name: /Book each payment/ }).click();
   await page.getByTestId("add-consumers").click();

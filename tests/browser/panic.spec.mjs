@@ -25,15 +25,15 @@ async function choose(page, name) {
 
 test("a panic shows its message, and the reload restores the step", async ({ page, complaints }) => {
   await page.setViewportSize(phone);
-  await visit(page, "./#v1;scenario=broker-dies;path=interview");
+  await visit(page, "./#v1;scenario=broker-dies;step=3;path=interview");
   await pressNext(page);
   await id(page, "show-me").click();
   await frames(page, 20);
   await plantPanic(page, complaints);
   await expectAccessible(page);
   await choose(page, "Reload this step");
-  await expect(page).toHaveURL(/#v1;scenario=broker-dies;.*path=interview;step=2$/);
-  await expect(id(page, "question")).toContainText("When can the shop write to P0 again?");
+  await expect(page).toHaveURL(/#v1;scenario=broker-dies;.*path=interview;step=4$/);
+  await expect(id(page, "question")).toContainText("Who will lead P0?");
 });
 
 test("a design survives a panic, also by way of the start page", async ({ page, complaints }) => {

@@ -175,11 +175,11 @@ test.describe("on a phone", () => {
 });
 
 test("a lesson ends with its score, a missed guess comes back at once, and a file keeps it", async ({ page }) => {
-  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  await visit(page, "./#v1;scenario=broker-dies;step=3");
   const question = await id(page, "question").textContent();
   // No frame is drawn, so the clip never shows its answer.
   await id(page, "answer-1").click();
-  for (let step = 2; step <= 5; step++) await pressNext(page);
+  for (let step = 3; step <= 6; step++) await pressNext(page);
   await expect(id(page, "score")).toContainText("You guessed 0 of 1 right");
   await id(page, "score").getByRole("link").click();
   await expect(title(page)).toContainText("Flashcards");

@@ -32,23 +32,23 @@ const expectReadable = (page, texts = 10) =>
   });
 
 test("one key of a remote control leads through a lesson, and the answer waits for it", async ({ page }) => {
-  await present(page, "./#v1;scenario=broker-dies");
+  await present(page, "./#v1;scenario=broker-dies;step=2");
   await expect(id(page, "play-clip")).toHaveText("Kill broker 3");
   await press(page, "PageDown");
   await press(page, "PageDown");
-  await expect(id(page, "slide-point")).toContainText("any in-sync replica can take over");
-  await press(page, "PageDown");
-  await expect(id(page, "question")).toContainText("When can the shop write to P0 again?");
-  await expect(id(page, "slide")).not.toContainText("Nine seconds");
+  await expect(id(page, "slide-point")).toContainText("notices a crash only by missing heartbeats");
+  for (const _ of ["the next question", "its clip", "its answer", "the next step"]) await press(page, "PageDown");
+  await expect(id(page, "question")).toContainText("Who will lead P0?");
+  await expect(id(page, "slide")).not.toContainText("nine seconds");
   await expectReadable(page);
   await expectAccessible(page);
   await press(page, "PageDown");
   await playUntil(page, (expect) => expect(id(page, "play")).toHaveAttribute("data-playing", "false"));
   await expect(id(page, "caption")).toHaveText("Writes resume");
-  await expect(id(page, "figure")).toContainText(/Orders written since the crash[1-9]/);
+  await expect(id(page, "figure")).toContainText("broker 1");
   await expect(id(page, "verdict")).toHaveCount(0);
   await press(page, "PageDown");
-  await expect(id(page, "verdict")).toContainText("After about 9 seconds");
+  await expect(id(page, "verdict")).toContainText("A follower from the ISR");
   await press(page, "PageUp");
   await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
   for (let presses = 0; presses < 14 && !(await id(page, "slide-summary").count()); presses++) {
@@ -102,7 +102,7 @@ test("the embed code makes an iframe of 800x450 that plays, steps and links to t
   site,
 }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  await visit(page, "./#v1;scenario=broker-dies;step=3");
   await id(page, "more").click();
   await page.getByRole("menuitem", { name: "embed code" }).click();
   await expect(id(page, "toast")).toHaveText("Embed code copied.");

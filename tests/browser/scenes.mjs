@@ -22,10 +22,10 @@ export function millionRows() {
 }
 
 /** The last step of the lesson on salting. */
-export const lateStep = "#v1;scenario=salting;step=6";
+export const lateStep = "#v1;scenario=salting;step=5";
 
 /** A question whose first answer adds two consumers. */
-export const question = "#v1;scenario=salting;step=2";
+export const question = "#v1;scenario=hot-partition;step=4";
 
 /** A hot key at 1,000 records a second and half speed, in the lab. Its keys are fixed, so that results stay comparable. */
 export const hotKey =

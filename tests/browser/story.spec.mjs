@@ -27,7 +27,7 @@ async function eachScreen(page, lesson, look) {
     await look(`step ${step}`);
     const answers = await page.locator(".answer").count();
     if (answers === 0) {
-      await press(page, "play-clip", "answer-check", "show-me");
+      await act(`step ${step}, playing`, "play-clip", "answer-check", "show-me");
       await act(`step ${step}, played`, "finish-clip");
     }
     for (let answer = 1; answer <= answers; answer++) {
@@ -68,15 +68,25 @@ for (const [lesson, steps] of lessonsWith(/^choice = |^goal = /m)) {
   });
 }
 
+test("the text tells the situation, and the result only after the clip", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  await expect(id(page, "caption")).toHaveText("Tap broker 3, or press the button");
+  await id(page, "cell-P0-B3").click();
+  await frames(page, 3);
+  await expect(id(page, "situation")).toHaveText("The leader is about to die");
+  await expect(id(page, "finish-clip")).toHaveText("Show the result");
+  await expect(page.getByRole("menu")).toHaveCount(0);
+  await playUntil(page, (expect) => expect(id(page, "step-title")).toHaveText("The heartbeats stop"));
+  await expect(id(page, "situation")).toHaveCount(0);
+});
+
 test("a wrong answer runs and fails, and one press tries the next", async ({ page }) => {
   const waiting = async () => Number((await id(page, "figure").textContent()).match(/\d+$/));
   await visit(page, "./#v1;scenario=salting;step=2");
-  const before = await page.locator('.drawing-things [data-testid^="consumer-"]').count();
-  await page.keyboard.press("1");
-  await expect(id(page, "watch")).toHaveText("Trying: Add consumers");
-  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Add consumers: that does not work."));
+  await page.keyboard.press("2");
+  await expect(id(page, "watch")).toHaveText("Trying: book + the hour");
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("book + the hour: that does not work."));
   await arrive(page);
-  expect(await page.locator('.drawing-things [data-testid^="consumer-"]').count()).toBeGreaterThan(before);
   expect(await waiting()).toBeGreaterThan(150);
   await expect(id(page, "step-title")).toHaveCount(0);
   await expectAccessibleEverywhere(page);
@@ -84,10 +94,11 @@ test("a wrong answer runs and fails, and one press tries the next", async ({ pag
   await press(page, "attempt-3", "finish-clip");
   await arrive(page);
   await expect(id(page, "step-title")).toHaveText("Three keys instead of one");
-  await expect(page.locator(".attempt b")).toHaveText([/^\d{3}, fails$/, "Try it", /^\d\d?, works$/]);
+  const results = ["Try it", /^lag \d{3}, growing, fails$/, /^lag \d\d?, stable, works$/];
+  await expect(page.locator(".attempt b")).toHaveText(results);
   await press(page, "next");
   await expect(id(page, "step-number")).toContainText("Step 3");
-  await expect(page).not.toHaveURL(/consumers/);
+  await expect(page).not.toHaveURL(/salt:time/);
 });
 
 test("Page Down alone takes a class through answers that all fail", async ({ page }) => {
@@ -97,8 +108,12 @@ test("Page Down alone takes a class through answers that all fail", async ({ pag
     await page.keyboard.press("PageDown");
     await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText(`${answer}: that does not work.`));
   }
+  await expect(id(page, "baseline")).toHaveText(/^Do nothing lag \d{3}, growing$/);
+  for (const _ of ["the next step", "its answer"]) await page.keyboard.press("PageDown");
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("that works."));
   for (const _ of ["the summary", "the next lesson"]) await page.keyboard.press("PageDown");
-  await expect(page).toHaveURL(/scenario=salting/);
+  // The first step of that lesson is a recap.
+  await expect(page).toHaveURL(/scenario=salting;step=2/);
 });
 
 test("the views and the timeline are one press away, and that is remembered", async ({ page }) => {
@@ -110,12 +125,13 @@ test("the views and the timeline are one press away, and that is remembered", as
   for (const tool of tools) await expect(tool).toHaveCount(1);
 });
 
-test("the story ends on one screen with the sentences to say, and a visitor can continue", async ({ page }) => {
+test("the story ends on one screen with the answers to say, and a visitor can continue", async ({ page }) => {
   await page.setViewportSize(phone);
   await visit(page, "./#v1;scenario=retry-topics;step=5;path=interview");
-  await press(page, "play-clip", "next");
+  await press(page, "show-me", "finish-clip", "next");
   await id(page, "story-end").click();
   await expect(id(page, "story").locator("li")).toHaveCount(5);
+  await expect(id(page, "story").getByTestId("spoken-answer").nth(3)).toContainText("min.insync.replicas=2");
   await expect(page.getByRole("link", { name: "More common questions" })).toBeInViewport({ ratio: 1 });
   await expectAccessibleEverywhere(page);
 
