@@ -9,8 +9,8 @@ const DIAGRAMS: [(&str, &str, &str); 5] = [
     ("key-hashing", "keys-and-partitions", "3"),
     ("hot-partition", "hot-partition", "2"),
     ("salting", "salting", "2"),
-    ("leader-failover", "broker-dies", "2"),
-    ("dead-letters", "retry-topics", "4"),
+    ("leader-failover", "broker-dies", "4"),
+    ("dead-letters", "retry-topics", "3"),
 ];
 
 /// Draws the diagrams, builds the page, and records the animation from it. Returns `false` if the build fails.
