@@ -4,7 +4,7 @@ use super::Stack;
 use crate::drawing::{CaptionStyle, ReaderLine, Sheet, StuckRecords};
 use crate::process::ProcessStatus;
 use crate::views::brokers::traffic::{self, TrafficRoute};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, path_along};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, around, path_along};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::FlightKind;
 use partitura_lesson::Detail;
@@ -67,7 +67,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
     for route in &routes {
         match route.kind {
             FlightKind::Produce if crowned.map(NodeId::from) != Some(route.to) => shapes.push(ribbon(&route.courses)),
-            FlightKind::Replicate => shapes.extend(fetch(sheet, stack, route)),
+            FlightKind::Replicate => _ = draw_fetch(sheet, stack, route),
             _ => {}
         }
     }
@@ -114,7 +114,7 @@ fn fetch_line(stack: &Stack, leader: BrokerId, follower: BrokerId) -> Option<Vec
 
 /// Draws a follower's fetch as an arrow to the leader, because it is the follower that asks. One that does not run has
 /// none.
-fn fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<Shape> {
+fn draw_fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<()> {
     let shelf = stack
         .layout
         .shelves
@@ -125,8 +125,11 @@ fn fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<Shape
         .first()
         .filter(|_| ProcessStatus::from(shelf.broker.process).runs())?;
     let mut path = path_along(&route.courses);
+    // A caption is known by its layer. In a shared one, the label of one follower would be taken for that of the other.
+    let id = format!("fetch-P{}-B{}", stack.row.partition.index, shelf.broker.id.0);
     if route.passed_us.is_none() && stack.replica(shelf.broker.id)?.0.view.log_end > 0 {
-        return Some(Ink::Edge.stroke(1.2).dashed().path(path));
+        sheet.layer(id, vec![Ink::Edge.stroke(1.2).dashed().path(path)]);
+        return Some(());
     }
 
     let tip = first.at(0.0);
@@ -138,8 +141,12 @@ fn fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<Shape
         shelf.frame.bottom() + stack.layout.gap / 2.0
     };
     let label = sheet.text(stack.layout.fetch_x, y, Ink::Soft, "fetch").middle();
-    sheet.caption(CaptionStyle::Patched, [label]);
-    Some(Ink::Soft.stroke(0.13 * sheet.font).path(path))
+    sheet.layer(id, vec![Ink::Soft.stroke(0.13 * sheet.font).path(path)]);
+    // A step about heartbeats does not need the word, which would blink as a followed record passes it.
+    if !sheet.style.details.is_chosen(Detail::Heartbeats) {
+        sheet.caption(CaptionStyle::Patched, [label]);
+    }
+    Some(())
 }
 
 /// Draws a named record that is still in the producers, where their ribbon begins.
