@@ -24,7 +24,7 @@ function faultsOfText(isPhone) {
   const faults = parts.filter((part) => !isInSight(part)).map((part) => `${part} is out of sight`);
   if (body.querySelectorAll(".verdict p").length !== 1) faults.push("there is more than one reply");
   if (!body.querySelector(".verdict ~ p")) faults.push("the step's text does not follow");
-  const line = Number.parseFloat(getComputedStyle(body.querySelector(".say")).lineHeight);
+  const line = Number.parseFloat(getComputedStyle(body.querySelector(".told > p")).lineHeight);
   if (body.clientHeight < 8 * line) faults.push("there is no room for eight lines");
   const { bottom } = document.querySelector(".lesson-nav").getBoundingClientRect();
   if (bottom > innerHeight) faults.push("the buttons are out of sight");
@@ -37,7 +37,7 @@ for (const [lesson, steps] of lessons) {
   test(`${lesson} has its answers in sight`, tagsOf(lesson), async ({ page }) => {
     const faults = [];
     await visit(page, `./#v1;scenario=${lesson}`);
-    await expect(id(page, "step-title")).toBeVisible();
+    await expect(id(page, "step-number")).toBeVisible();
     for (const number of steps) {
       await page
         .locator(".station")

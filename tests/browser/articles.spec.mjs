@@ -69,14 +69,14 @@ test("the sitemap has each lesson and chapter, and each page has its steps, its 
   }
 });
 
-for (const [size, guess] of [[phone, "Add a random number"], [{ width: 1280, height: 720 }]]) {
+for (const [size, guess] of [[phone, "book + a random number"], [{ width: 1280, height: 720 }]]) {
   test(`nothing moves when the app takes over ${guess ? "a guess" : "a question"} at ${size.width} px`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
     const takeOver = await read(page, QUESTION);
     await expect(page.getByRole("progressbar")).toBeVisible();
-    await expect(page.getByRole("heading", { level: 2 })).toHaveText([/What do you change/]);
+    await expect(page.getByRole("heading", { level: 2 })).toHaveText([/Which new key ends the lag/]);
     if (guess) await tick(page, guess);
     await expect(page.getByRole("img")).toBeInViewport({ ratio: 0.99 });
     await expectAccessible(page);
@@ -125,9 +125,9 @@ test("Share leads to the article at the same step, unless the run was changed", 
   };
   expect(await shared("./#v1;scenario=hot-partition;partitions=7")).toContain(`${site.url}#v1;`);
   for (const [moment, task, title] of [
-    ["", "", /What do you change/],
+    ["", "", /Which new key ends the lag/],
     [";at=22", "", /Three keys instead of one/],
-    ["", "Find the hot key. ".repeat(9), /What do you change/],
+    ["", "Find the hot key. ".repeat(9), /Which new key ends the lag/],
   ]) {
     const link = await shared(`./#v1;scenario=salting;step=2${moment}`, task);
     expect(link).toContain(`${site.url}lessons/salting/`);
@@ -170,7 +170,7 @@ test("the bar is full when the app has arrived, and the article stays if it cann
   await expect(page.getByRole("alert")).toContainText("did not arrive");
   await expect(page.locator("#loading progress")).toHaveJSProperty("position", 1);
   expect(Number(await page.locator("#loading progress").getAttribute("max"))).toBeGreaterThan(1e6);
-  await tick(page, "Add consumers");
+  await tick(page, "lamp + a random number");
   await expect(seen(page, ".tried")).toContainText("that does not work");
   await expect(seen(page, ".caption")).toContainText("P2 falls behind");
 });
@@ -192,12 +192,15 @@ test.describe("without scripts", () => {
     await page.goto("./");
     await expect(page.locator(".loading-noscript")).toBeVisible(); // `getByText` does not look into <noscript>.
     await page.getByRole("link", { name: /^Salting/ }).click();
-    await expect(page.getByRole("img")).toHaveCount(6);
+    await expect(page.getByRole("img")).toHaveCount(5);
     await expect(page.getByRole("img").first()).toBeInViewport();
     const step = page.locator("[data-step='2']");
-    await expect(step.getByRole("heading")).toHaveText([/What do you change/]);
-    await tick(step, "Add consumers");
-    await expect(step.getByRole("heading")).toHaveText([/What do you change/, "Add consumers: that does not work."]);
+    await expect(step.getByRole("heading")).toHaveText([/Which new key ends the lag/]);
+    await tick(step, "book + the hour");
+    await expect(step.getByRole("heading")).toHaveText([
+      /Which new key ends the lag/,
+      "book + the hour: that does not work.",
+    ]);
     await expect(seen(step, ".caption")).toContainText("Total lag");
     await page.goto("./lessons/queue-or-stream/");
     await expect(page.getByRole("img", { name: /SQS hides a job/ }).first()).toBeVisible();

@@ -3,7 +3,17 @@
 import { readFileSync } from "node:fs";
 import { add, connect } from "./board.mjs";
 import { partitura, press, saved } from "./handouts.mjs";
-import { arrive, expect, expectAccessible, expectAccessibleEverywhere, id, pressNext, phone, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectAccessibleEverywhere,
+  id,
+  phone,
+  pressNext,
+  test,
+  visit,
+} from "./support.mjs";
 
 const link = (page, name) => page.getByRole("link", { name });
 
@@ -13,12 +23,12 @@ test("the ready class is on the start page, with a worksheet and its answers", a
   await link(page, /^Teach a class/).click();
   await expect(page.locator("pre")).toContainText("#assignment;kafka-in-one-picture,keys-and-partitions,");
   await expectAccessible(page);
-  const failover = page.getByRole("listitem").filter({ hasText: "When can the shop write to P0 again?" });
+  const failover = page.getByRole("listitem").filter({ hasText: "Who will lead P0?" });
   await link(page, "Worksheet").click();
-  await expect(failover).toContainText("☐ At once");
+  await expect(failover).toContainText("☐ No one, until broker 3 is back");
   await page.goBack();
   await link(page, "Answers").click();
-  await expect(failover.locator("b")).toHaveText("After about 9 seconds.");
+  await expect(failover.locator("b")).toHaveText("A follower from the ISR.");
   await expect(id(page, "choices").getByRole("listitem")).toHaveCount(7);
   await expect(page.locator(".worksheet")).toContainText("I fan out with one consumer group per sink");
 });
@@ -80,7 +90,7 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await link(page, "Your assignment").click();
   await page.reload();
   await expect(link(page, /Book each payment/)).toHaveAttribute("href", /bookers/);
-  await expect(page.locator(".path-lessons small")).toHaveText(["1 of 2 answered", "design saved"]);
+  await expect(page.locator(".path-lessons small")).toHaveText(["1 of 3 answered", "design saved"]);
   await page.getByLabel("Your name").fill(name);
   const file = await saved(page, "Save as a file");
   await page.getByLabel("Your name").fill("Ben");
@@ -92,9 +102,9 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await page.getByRole("textbox").fill(`${copy.slice(0, -20)} Sorry, again: ${copy}`);
   await expect(page.getByRole("alert")).toContainText("line 1 (Ben): the link is cut off");
   await expect(id(page, "marked")).toHaveText("2 hand-ins marked.");
-  await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 2Requirements met, of 6");
+  await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 3Requirements met, of 6");
   await expect(id(page, "marks")).toContainText("The same design for payments as no. 1.");
-  await expect(page.getByText("0 of 2 right. The most common mistake (2): At once.")).toBeVisible();
+  await expect(page.getByText("0 of 2 right. The most common mistake (2): They fail.")).toBeVisible();
   expect(readFileSync(await saved(page, "Save as CSV"), "utf8")).toBe(partitura("mark", file, copy, "--csv"));
   await expectAccessibleEverywhere(page);
 

@@ -52,9 +52,9 @@ test("a slider changes the run, stays under the pointer, and works with the keyb
   await expectNothingSticksOut(page);
 
   await id(page, "back-to-story").click();
-  await expect(id(page, "step-title")).toBeVisible();
+  await expect(id(page, "situation")).toBeVisible();
   await arrive(page);
-  await id(page, "play-clip").click();
+  for (const name of ["play-clip", "finish-clip"]) await id(page, name).click();
   await arrive(page);
   await expect(id(page, "control-value")).toHaveText("70 %");
 

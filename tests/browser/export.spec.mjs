@@ -14,8 +14,8 @@ async function download(page, name) {
   return readFileSync(await file.path());
 }
 
-/** The colours of the first two keys, as ABGR. */
-const [ORANGE, BLUE] = [0xff009fe6, 0xffe9b456];
+/** The colour of the first key, as ABGR. */
+const ORANGE = 0xff009fe6;
 
 /** Saves the picture in both formats. Returns the texts of the SVG, and the PNG's pixels of that colour. */
 async function exportPicture(page, colour) {
@@ -62,7 +62,7 @@ test("the trace is that of the command line, and the metrics count its events", 
     .trimEnd()
     .split("\n")
     .map((line) => line.split(","));
-  expect(lines.map((line) => line.filter((value) => /^\d+$/.test(value)).length)).toEqual(Array(52).fill(head.length));
+  expect(lines.map((line) => line.filter((value) => /^\d+$/.test(value)).length)).toEqual(Array(57).fill(head.length));
   expect(Number(lines.at(-1)[head.indexOf("sent")])).toBe(events.filter(({ fact }) => fact === "RecordSent").length);
 });
 
@@ -165,12 +165,12 @@ test("a dialog shows the embed code if the browser does not copy it", async ({ p
 });
 
 test("exported Brokers and Log have their texts, and the colours of the keys", async ({ page }) => {
-  for (const [link, text, colour] of [
-    ["at=15.000", "Broker 1 now leads P0", BLUE],
-    ["at=15.000;room=log", "orders P0", ORANGE],
+  for (const [link, text] of [
+    ["at=15.000", "Broker 1 now leads P0"],
+    ["at=15.000;room=log", "orders P0"],
   ]) {
     await open(page, `./#v1;scenario=broker-dies;${link}`);
-    const found = await exportPicture(page, colour);
+    const found = await exportPicture(page, ORANGE);
     expect(found.texts).toContain(text);
     // Buttons, and text for screen readers.
     expect(found.texts.join("\n")).not.toMatch(/^(Crash|Add it to this run)$|the same records three times|^At 15/m);

@@ -32,7 +32,8 @@ function watchVisit() {
     return performance.now();
   };
   const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
-  const hasText = () => seen("[data-place=run] h2").some((title) => title.textContent.includes("What do you change?"));
+  const hasText = () =>
+    seen("[data-place=run] h2").some((title) => title.textContent.includes("Which new key ends the lag?"));
   const hasApp = () => seen("#app .answer").length > 0 && !document.getElementById("article");
   globalThis.visited = Promise.all([
     until(() => hasText() && seen(".stage-frame :is(svg text, canvas)").length),

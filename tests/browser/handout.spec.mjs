@@ -93,7 +93,7 @@ test("an opened file is in the link and stays in the list", async ({ page }) => 
   await pressNext(page);
   await arrive(page);
   const link = page.url();
-  expect(partitura("run", link)).toContain("choice 2: After about 9 seconds");
+  expect(partitura("run", link)).toContain("choice 2: They wait in the shop");
   await choose("Free mode");
   await expect(header).toContainText("Free mode");
   await page.goBack();
@@ -110,7 +110,7 @@ test("an opened file is in the link and stays in the list", async ({ page }) => 
   await id(page, "share").click();
   await expect(page.getByRole("dialog")).toContainText("does not fit in a link");
   await field(page, "Task").fill("Guess first.");
-  expect(partitura("check", await saved(page))).toContain("OK (6 steps");
+  expect(partitura("check", await saved(page))).toContain("OK (7 steps");
   await page.reload();
   await press(page, "mine.toml");
   await expect(header).toContainText("Large?");

@@ -119,13 +119,14 @@ test("a change of the run holds back the lesson's own events, and the lesson can
 
   await id(page, "back-to-lesson").click();
   await expect(id(page, "changed")).toHaveCount(0);
-  await expect(id(page, "situation")).toHaveText("One order, three replicas");
+  await expect(id(page, "step-title")).toHaveText("Copied first, then acknowledged");
 });
 
 test.describe("on a phone", () => {
   test.use({ viewport: phone });
   test("the stage stays visible while the text scrolls", async ({ page }) => {
     await visit(page, `${LEADER_DIES};step=4`);
+    for (const name of ["show-me", "finish-clip"]) await id(page, name).click();
     await id(page, "step-why").locator("summary").click();
     await id(page, "rests-on").locator("dd").last().scrollIntoViewIfNeeded();
     await expect(id(page, "step-title")).not.toBeInViewport();

@@ -55,13 +55,13 @@ test("only the opened lesson is loaded, and a failed download is explained", asy
   await expect(loadError(page)).toContainText("The lesson did not arrive");
   await page.unroute(lessons);
   await page.getByRole("button", { name: "Try again" }).click();
-  await expect(id(page, "step-title")).toHaveText("Broker 3 is killed");
+  await expect(id(page, "situation")).toHaveText("One order, three replicas");
   expect(new Set(asked)).toEqual(new Set(["broker-dies"]));
 
   await page.route(lessons, (route) => route.abort());
   await page.evaluate(() => (location.hash = "#v1;scenario=one-owner"));
   await expect(id(page, "problems")).toContainText("This lesson did not arrive");
-  await expect(id(page, "step-title")).toHaveText("Broker 3 is killed");
+  await expect(id(page, "situation")).toHaveText("One order, three replicas");
   await playUntil(page, (expect) => expect(page).toHaveURL(/scenario=broker-dies/));
   await page.unroute(lessons);
   await page.evaluate(() => (location.hash = "#v1;scenario=one-owner"));

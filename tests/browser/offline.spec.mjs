@@ -205,7 +205,7 @@ test("the single file opens from a disk without any request, and saves itself ag
   await expectWorker(tab);
   const copy = await saveAsOneFile(tab, info.outputPath("copy.html"));
   await visit(tab, `${copy}#v1;scenario=broker-dies`);
-  await expect(id(tab, "step-title")).toHaveText("Broker 3 is killed");
+  await expect(id(tab, "situation")).toHaveText("One order, three replicas");
   expect(asked.filter((url) => !/^(blob|data):/.test(url))).toEqual([address, copy]);
   expect(complaints.list).toEqual([]);
   await expect(tab.addScriptTag({ content: "globalThis.injected = true" })).rejects.toThrow(/Content.Security.Policy/);

@@ -64,7 +64,7 @@ test("the key of a remote control reloads a slide", async ({ page, complaints })
   await page.keyboard.press("p");
   await plantPanic(page, complaints);
   await Promise.all([page.waitForEvent("load"), page.keyboard.press("PageDown")]);
-  await expect(id(page, "slide-place")).toContainText("3 of 5");
+  await expect(id(page, "slide-place")).toContainText("3 of 6");
 });
 
 test("a lesson in the editor survives a panic", async ({ page, complaints }) => {

@@ -123,5 +123,5 @@ test("the embed code makes an iframe of 800x450 that plays, steps and links to t
   const link = frame.getByRole("link", { name: "Open the whole run" });
   await link.hover();
   await visit(page, await link.getAttribute("href"));
-  await expect(id(page, "step-title")).toHaveText("A new leader after nine seconds");
+  await expect(id(page, "step-title")).toHaveText("The shop retries, and billing waits");
 });

@@ -100,14 +100,14 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
   await unfold(page);
   await expect(page.locator("#continue")).toBeHidden();
   await question(page, "What happens when a leader dies?").click();
-  await expect(id(page, "step-title")).toHaveText("Broker 3 is killed");
+  await expect(id(page, "situation")).toHaveText("One order, three replicas");
   await expect(page.locator("#start")).toBeHidden();
 
   await id(page, "home").click();
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   await expect(page.locator("#continue")).toHaveText("Continue: What happens when a leader dies?");
   await page.locator("#continue").click();
-  for (let step = 1; step <= 5; step++) await pressNext(page);
+  for (let step = 1; step <= 6; step++) await pressNext(page);
   await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
   await id(page, "home").click();
   await expect(question(page, "What happens when a leader dies?")).toHaveAttribute("data-done", "");

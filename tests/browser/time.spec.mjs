@@ -18,12 +18,12 @@ async function crash(page, broker) {
 
 test("the timeline follows a click, a drag and the keys, and finds events and conditions", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies;at=2.000");
-  await page.mouse.click(...(await point(page, 0.4)));
+  await page.mouse.click(...(await point(page, 20 / 60)));
   await arrive(page);
   await expect(clock(page)).toHaveText(/^00:(19\.9|20\.0)/);
   await expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/);
   await page.mouse.down();
-  await page.mouse.move(...(await point(page, 0.08)), { steps: 4 });
+  await page.mouse.move(...(await point(page, 4 / 60)), { steps: 4 });
   await page.mouse.up();
   await arrive(page);
   await expect(clock(page)).toHaveText(/^00:0(3\.9|4\.0)/);
@@ -48,10 +48,10 @@ test("the timeline follows a click, a drag and the keys, and finds events and co
   await id(page, "condition").fill("lagg > 1");
   await id(page, "condition").press("Enter");
   await expect(page.getByText(/did you mean.*lag/)).toBeVisible();
-  await id(page, "condition").fill("events >= 40000");
+  await id(page, "condition").fill("events >= 4000");
   await id(page, "condition").press("Enter");
   await arrive(page);
-  await expect(id(page, "events")).toHaveAttribute("data-value", /^400\d\d$/);
+  await expect(id(page, "events")).toHaveAttribute("data-value", /^40\d\d$/);
 });
 
 test("an action in the past starts a branch, and each change can be undone and redone", async ({ page }) => {

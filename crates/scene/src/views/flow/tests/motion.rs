@@ -32,7 +32,7 @@ fn a_failed_record_is_written_to_each_next_strip_and_stays_in_all() {
     };
     let mut seen = Vec::new();
     watch(playback, 12 * SECOND, 100_000, |picture| {
-        seen.push(strips_with(id, picture).len())
+        seen.push(strips_with(id, picture).len());
     });
     seen.dedup();
     assert!(seen.is_sorted() && seen.ends_with(&[2, 3, 4, 5]), "{seen:?}");
