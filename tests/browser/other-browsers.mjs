@@ -132,6 +132,8 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
           await press("answer-1", "answer-check", "play-clip", "finish-clip");
           assert.equal(await has("verdict"), questions.get(lesson).includes(step), `the verdict of step ${step}`);
           await playUntil(async () => (await driver.executeScript("return painted().texts.length")) > 5);
+          // After a wrong action, the lesson first plays the remaining ones.
+          while (await has("show-me")) await press("show-me", "finish-clip");
           await press("next");
         }
       });
