@@ -134,7 +134,7 @@ impl Sheet<'_> {
         let count = grouped(stuck);
         // A bare "12 wait" would read as the lag of the strip below. On a phone, the pile soon leaves no room for the
         // longer text, which would then be gone before anyone has read it.
-        let short = format!("{count} unwritten");
+        let short = format!("{count} buffered");
         let long = format!("{count} in the producer");
         let texts = [if self.is_narrow() { short.clone() } else { long }, short];
         let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
