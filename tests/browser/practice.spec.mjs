@@ -111,8 +111,8 @@ test("Show me plays the run without another guess, and leads back to the answer,
   await expect(page.getByText("its acknowledgement gets lost")).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press("s");
-  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Five."));
-  await expect(id(page, "step-title")).toHaveText("Five payments are stored twice");
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("It stores it again."));
+  await expect(id(page, "step-title")).toHaveText("The order is stored twice");
   await expect(page.locator(".page")).toBeInViewport({ ratio: 0.99 });
 
   await page.reload();

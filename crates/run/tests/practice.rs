@@ -100,10 +100,10 @@ fn a_run_that_does_not_show_the_answer_is_found() {
         let link = format!("#v1;scenario=said-twice;{parts}");
         prove(&link, &[serde_json::from_value(expect).unwrap()]).err()
     };
-    assert_eq!(problem("step=2", 5), None);
-    assert_eq!(problem("step=1", 5).unwrap(), "checkpoint 1: duplicated is 0");
+    assert_eq!(problem("step=2", 1), None);
+    assert_eq!(problem("step=1", 1).unwrap(), "checkpoint 1: duplicated is 0");
     assert!(problem("step=1", 0).unwrap().contains("before anything"));
-    assert!(problem("step=2;ack=1", 5).unwrap().contains("ack=1"));
+    assert!(problem("step=2;ack=1", 1).unwrap().contains("ack=1"));
 }
 
 #[test]
