@@ -101,13 +101,13 @@ fn a_segment_says_when_it_goes() {
     );
     assert_eq!(
         drawn(&scene.topics[0].replicas[0]),
-        "[4 s left: HSHC][8 s left: SHHH][active: SH]"
+        "[4 s left: BLBP][8 s left: LBBB][active: LB]"
     );
     let replica = &at(&mut run, 16_500, None).topics[0].replicas[0];
     assert_eq!(replica.next, "In 1 s, retention deletes everything before offset 4.");
     let replica = &at(&mut run, 17_500, None).topics[0].replicas[0];
     assert!(
-        drawn(replica).starts_with("[deleted: _][3 s left: SHHH]"),
+        drawn(replica).starts_with("[deleted: _][3 s left: LBBB]"),
         "{}",
         drawn(replica)
     );
@@ -145,7 +145,7 @@ fn an_opened_follower_is_shown_with_its_files() {
 fn the_two_isolation_levels_get_different_records() {
     let scene = at(&mut run("topic-to-topic", &[]), 22_000, None);
     let replica = &scene.topics[1].replicas[0];
-    assert_eq!(drawn(replica), "[active: A✓B✕B✓]");
+    assert_eq!(drawn(replica), "[active: B✓L✕L✓]");
     let brackets: Vec<_> = replica
         .brackets
         .iter()
