@@ -7,7 +7,7 @@ use crate::components::status_line::status_line;
 use crate::context::{Pace, use_run, use_unless_seeking};
 use crate::views::drawing::use_with_picture;
 use partitura_format::time_exact;
-use partitura_lesson::STORY;
+use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Playback, SkippedWait};
@@ -70,8 +70,8 @@ pub fn question_kind(playback: &Playback) -> Option<&'static str> {
     let step = playback
         .step()
         .filter(|step| step.ask.is_some() && !playback.is_at_summary())?;
-    // The texts of the story are short, which leaves more room for the picture.
-    if STORY.contains(&playback.run().scenario().id.as_str()) {
+    // The texts on this path are short, which leaves more room for the picture.
+    if BEFORE_AN_INTERVIEW.contains(&playback.run().scenario().id.as_str()) {
         return Some("brief");
     }
     Some(if step.metric.is_some() { "with-metric" } else { "plain" })
