@@ -11,8 +11,12 @@ const sourceOf = (lesson) => readFileSync(new URL(`${lesson}.toml`, folder), "ut
 /** The sample of each sweep over the lessons. */
 export const CORE_LESSONS = ["keys-and-partitions", "hot-partition", "salting", "broker-dies", "retry-topics"];
 
-/** The lessons about the shop. */
-export const STORY = ["kafka-in-one-picture", ...CORE_LESSONS];
+/** The lessons of the path *Interview tomorrow?*, which are all about the shop. */
+export const INTERVIEW_PATH = JSON.parse(
+  sourceOf("index")
+    .match(/^before_an_interview = (\[.*?\])/ms)[1]
+    .replace(/,\s*\]/, "]"),
+);
 
 /** The lessons with a step whose source matches, each as its id and the numbers of those steps. */
 export function lessonsWith(pattern) {

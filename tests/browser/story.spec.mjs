@@ -1,7 +1,7 @@
-// The first lesson and the five core subjects: each screen fits a phone, and each answer that is an action runs.
+// The lessons before an interview: each screen fits a phone, and each answer that is an action runs.
 
 import { countControls } from "./controls.mjs";
-import { lessonsWith, press, STORY, tagsOf } from "./lessons.mjs";
+import { INTERVIEW_PATH, lessonsWith, press, tagsOf } from "./lessons.mjs";
 import { arrive, expect, expectAccessibleEverywhere, frames, id, phone, playUntil, test, visit } from "./support.mjs";
 
 test.use({ hasLessonTools: false });
@@ -43,7 +43,7 @@ async function eachScreen(page, lesson, look) {
   await look("the summary");
 }
 
-for (const lesson of STORY) {
+for (const lesson of INTERVIEW_PATH) {
   test(`each screen of ${lesson} fits a phone`, { tag: `@lesson-${lesson}` }, async ({ page }) => {
     const faults = [];
     await page.setViewportSize(phone);

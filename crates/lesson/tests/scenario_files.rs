@@ -2,7 +2,9 @@
 
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-use partitura_lesson::{Answers, Ask, BUILT_IN, CORE_LESSONS, EMPTY, Metric, STORY, Scenario, Text};
+use partitura_lesson::{
+    Answers, Ask, BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, EMPTY, Metric, STORY, Scenario, Text,
+};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::fs;
@@ -131,7 +133,7 @@ fn the_story_is_about_one_shop_and_each_subject_has_a_choice_of_actions() {
 }
 
 #[test]
-fn the_story_asks_in_half_of_its_steps_and_tells_no_result_early() {
+fn the_story_asks_in_half_of_its_steps_and_repeats_none() {
     const MAX_STEPS: usize = 35;
     let lessons = Vec::from_iter(STORY.iter().map(|id| Scenario::built_in(id).unwrap()));
     let steps = Vec::from_iter(lessons.iter().flat_map(|lesson| &lesson.steps));
@@ -142,7 +144,6 @@ fn the_story_asks_in_half_of_its_steps_and_tells_no_result_early() {
         steps.len()
     );
     for step in &steps {
-        assert!(step.ask.is_some() || step.situation.is_some(), "{}", step.title);
         // A bare number could mean anything. A lag has its words already.
         if let Some(metric) = step
             .metric
@@ -165,6 +166,20 @@ fn the_story_asks_in_half_of_its_steps_and_tells_no_result_early() {
     }
     for pair in lessons.iter().flat_map(|lesson| lesson.steps.windows(2)) {
         assert!(pair[0].until_us() <= pair[1].at_us, "{}", pair[1].title);
+    }
+}
+
+#[test]
+fn each_lesson_before_an_interview_is_about_the_shop_and_tells_no_result_early() {
+    let products = |lesson: &Scenario| lesson.setup.topics[0].workload.keys.clone();
+    let first = Scenario::built_in(BEFORE_AN_INTERVIEW[0]).unwrap();
+    for id in BEFORE_AN_INTERVIEW {
+        let lesson = Scenario::built_in(id).unwrap();
+        assert_eq!(lesson.producer_name, first.producer_name, "{id}");
+        assert!(products(&lesson).starts_with(&products(&first)), "{id}");
+        for step in &lesson.steps {
+            assert!(step.ask.is_some() || step.situation.is_some(), "{id}: {}", step.title);
+        }
     }
 }
 

@@ -5,7 +5,7 @@ use partitura_lesson::{Answers, Ask, BEFORE_AN_INTERVIEW, Glossary, Scenario, Sp
 use toml_edit::DocumentMut;
 
 /// The longest that the lessons of the path may take together.
-const MAX_PATH_MINUTES: u64 = 50;
+const MAX_PATH_MINUTES: u64 = 45;
 
 fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()

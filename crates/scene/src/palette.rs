@@ -244,10 +244,11 @@ mod tests {
 
     #[test]
     fn the_products_of_the_shop_have_the_same_colours_in_each_lesson() {
-        for id in partitura_lesson::STORY {
+        for id in partitura_lesson::BEFORE_AN_INTERVIEW {
             let playback = crate::playing::open(id, 0);
             let (palette, keys) = (Palette::from_run(playback.run()), playback.run().focus().keys());
-            assert!(keys.iter().map(|key| palette.colour(*key).index()).eq(0..6), "{id}");
+            let colours = keys.iter().take(6).map(|key| palette.colour(*key).index());
+            assert!(colours.eq(0..6), "{id}");
         }
     }
 
