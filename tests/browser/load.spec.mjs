@@ -172,6 +172,6 @@ test("a question can be chosen before the first lesson has arrived", async ({ pa
   await unfold(page);
   await page.getByRole("link", { name: /Do more consumers make a group faster/ }).click();
   release();
-  await expect(id(page, "step-title").or(id(page, "question"))).toBeVisible();
+  await expect(id(page, "situation")).toBeVisible();
   await expect(page.locator("#app .lesson-top")).toContainText("Do more consumers make a group faster?");
 });
