@@ -130,7 +130,9 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
           assert.match(await textOf("step-number"), new RegExp(`Step ${step} of`));
           if (await has("answer-number")) await driver.findElement(byId("answer-number")).sendKeys("1");
           await press("answer-1", "answer-check", "play-clip", "finish-clip");
-          assert.equal(await has("verdict"), questions.get(lesson).includes(step), `the verdict of step ${step}`);
+          // An action that works gets only a check mark on its attempt.
+          const isJudged = (await has("verdict")) || (await has("attempt-1"));
+          assert.equal(isJudged, questions.get(lesson).includes(step), `the verdict of step ${step}`);
           await playUntil(async () => (await driver.executeScript("return painted().texts.length")) > 5);
           // After a wrong action, the lesson first plays the remaining ones.
           while (await has("show-me")) await press("show-me", "finish-clip");
