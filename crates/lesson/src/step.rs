@@ -82,9 +82,9 @@ impl Step {
 /// The text of a step before its clip. It must not give the result away.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Situation {
-    /// Its heading.
+    /// The heading, which the title of the step replaces after the clip.
     pub title: String,
-    /// Its one paragraph.
+    /// The one paragraph that describes the situation.
     pub text: Text,
 }
 
