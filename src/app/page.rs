@@ -60,7 +60,7 @@ pub(super) fn Page() -> Html {
         <div
             class="page"
             data-mode={if is_lesson { "lesson" } else { "lab" }}
-            data-question={caption::question_kind(&page.playback)}
+            data-question={caption::has_question(&page.playback).then_some("")}
             data-stage={is_stage.then_some("")}
             data-timeline={has_timeline.then_some("")}
             data-draw={page.playback.details().map(|details| details.to_string())}

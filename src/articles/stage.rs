@@ -20,8 +20,7 @@ const PHONE: (f64, f64) = (390.0, 356.0);
 /// The space that other parts take from the picture, in CSS pixels. The answers and the metric do so only on a phone.
 const PANEL_WIDTH: f64 = 300.0;
 const TOPICS_HEIGHT: f64 = 54.0;
-const ANSWERS_HEIGHT: f64 = 93.0;
-const BRIEF_ANSWERS_HEIGHT: f64 = 42.0;
+const ANSWERS_HEIGHT: f64 = 42.0;
 const METRIC_HEIGHT: f64 = 23.0;
 
 /// Renders the lesson's picture at its current moment. `Err` if an article cannot show its view.
@@ -37,10 +36,10 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         DESK.0 - taken(has_panel, PANEL_WIDTH),
         DESK.1 - taken(has_topics, TOPICS_HEIGHT),
     );
-    let of_text = match caption::question_kind(playback) {
-        Some("brief") => BRIEF_ANSWERS_HEIGHT,
-        Some(_) => ANSWERS_HEIGHT,
-        None => taken(playback.metric().is_some(), METRIC_HEIGHT),
+    let of_text = if caption::has_question(playback) {
+        ANSWERS_HEIGHT
+    } else {
+        taken(playback.metric().is_some(), METRIC_HEIGHT)
     };
     let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT) + of_text;
     let phone = (PHONE.0, PHONE.1 - beside);

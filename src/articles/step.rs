@@ -96,7 +96,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
             class="page"
             data-mode="lesson"
             data-view={playback.step_view().name()}
-            data-question={caption::question_kind(playback)}
+            data-question={caption::has_question(playback).then_some("")}
             data-side="none"
             data-step={number.to_string()}
             data-at={playback.step().map(|step| (step.at_us as f64 / 1e6).to_string())}

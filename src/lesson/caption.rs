@@ -7,7 +7,6 @@ use crate::components::status_line::status_line;
 use crate::context::{Pace, use_run, use_unless_seeking};
 use crate::views::drawing::use_with_picture;
 use partitura_format::time_exact;
-use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Playback, SkippedWait};
@@ -64,17 +63,10 @@ pub fn metric(playback: &Playback) -> Html {
     }
 }
 
-/// Returns the page's `data-question`, if the open step has a question. A phone then keeps the space free that the line
-/// needs after the answer, so that the picture stays where it is.
-pub fn question_kind(playback: &Playback) -> Option<&'static str> {
-    let step = playback
-        .step()
-        .filter(|step| step.ask.is_some() && !playback.is_at_summary())?;
-    // The texts on this path are short, which leaves more room for the picture.
-    if BEFORE_AN_INTERVIEW.contains(&playback.run().scenario().id.as_str()) {
-        return Some("brief");
-    }
-    Some(if step.metric.is_some() { "with-metric" } else { "plain" })
+/// Returns whether the open step has a question. A phone then keeps the space free that the line needs after the answer, so
+/// that the picture stays where it is.
+pub fn has_question(playback: &Playback) -> bool {
+    playback.step().is_some_and(|step| step.ask.is_some()) && !playback.is_at_summary()
 }
 
 /// Returns the status line of the left run, or a default text if there is nothing to report.
