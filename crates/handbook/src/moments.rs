@@ -24,7 +24,7 @@ impl HandbookSteps {
     /// The path on the site of the file that lists the steps.
     pub const PATH: &str = "handbook/moments.toml";
 
-    /// Parses lines such as `"failures#a-clean-stop" = ["three-ways:1"]`. A step of a lesson that was merged into
+    /// Parses lines such as `"failures#a-clean-stop" = ["upgrade:1"]`. A step of a lesson that was merged into
     /// another is mapped to its replacement, as in a link.
     ///
     /// # Errors
