@@ -1,11 +1,12 @@
 //! Test helpers that open runs and lessons at a given virtual time.
 
 use partitura_engine::base::Micros;
-use partitura_lesson::Step;
-use partitura_run::Run;
+use partitura_lesson::{Scenario, Step};
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
+use partitura_run::{Plan, Run};
+use std::rc::Rc;
 
 /// The size of the picture in a window of 1440 × 900, in CSS pixels.
 pub(crate) const WIDE: (f64, f64) = (1050.0, 600.0);
@@ -30,6 +31,25 @@ pub(crate) fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
         Some(at_us),
     );
     playback.enter_lesson();
+    arrive(&mut playback);
+    playback
+}
+
+/// Returns the built-in scenario `id`, or else the one in `crates/lesson/tests/runs`.
+pub(crate) fn scenario(id: &str) -> Rc<Scenario> {
+    Rc::new(Scenario::built_in(id).unwrap_or_else(|| {
+        let path = format!("{}/../lesson/tests/runs/{id}.toml", env!("CARGO_MANIFEST_DIR"));
+        Scenario::parse(&std::fs::read_to_string(&path).expect(&path)).unwrap()
+    }))
+}
+
+/// Opens the run of [`scenario`] at `at_us`, in lesson mode if there is a step. Steps count from 1.
+pub(crate) fn open_scenario(id: &str, step: Option<usize>, at_us: Micros) -> Playback {
+    let run = Run::open(Plan::new(scenario(id))).unwrap();
+    let mut playback = Playback::at(run, step.map(|step| step - 1), Some(at_us));
+    if step.is_some() {
+        playback.enter_lesson();
+    }
     arrive(&mut playback);
     playback
 }

@@ -3,7 +3,7 @@
 use crate::choices::Choices;
 use crate::drawing::Drawing;
 use crate::drawing::tests::{drawing, drawing_with};
-use crate::playing::{SIZES, WIDE, go_to, open, open_step};
+use crate::playing::{SIZES, WIDE, go_to, open, open_scenario, open_step, scenario};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
@@ -129,8 +129,8 @@ fn lost_records_lie_in_a_pile_once_the_question_is_answered() {
 #[test]
 fn a_record_that_was_sent_again_does_not_look_lost_on_the_old_leader() {
     let looks_lost = |step: usize, broker: u8| {
-        let until_us = open_step("clean-restart", step, 0).step().unwrap().until_us();
-        let picture = picture(&open_step("clean-restart", step, until_us - 1));
+        let until_us = scenario("late-handover").steps[step - 1].until_us();
+        let picture = picture(&open_scenario("late-handover", Some(step), until_us - 1));
         assert!(
             picture
                 .hotspot(&format!("cell-P0-B{broker}"))
