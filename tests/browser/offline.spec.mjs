@@ -102,9 +102,9 @@ test("after one visit on bad Wi-Fi, everything works with a silent host and with
   tab,
   host,
 }, info) => {
-  lose(host, "new-disk.toml");
+  lose(host, "all-killed.toml");
   await visit(tab, host.remote);
-  await expect.poll(() => host.asked.join()).toContain("new-disk.toml");
+  await expect.poll(() => host.asked.join()).toContain("all-killed.toml");
   await expect
     .poll(() => tab.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.installing)))
     .toBe(false);
@@ -142,10 +142,10 @@ test("a new release takes over only when it is complete, and an open tab keeps i
   await publishAgain(host);
   host.asked.length = 0;
   host.intercept = (request, response) =>
-    request.url.endsWith("new-disk.toml") &&
+    request.url.endsWith("all-killed.toml") &&
     response.writeHead(200, { "Content-Type": "text/html" }).end("Not here yet");
   await tab.reload();
-  await expect.poll(() => host.asked.join()).toContain("new-disk.toml");
+  await expect.poll(() => host.asked.join()).toContain("all-killed.toml");
   await expect
     .poll(() => tab.evaluate(async () => Boolean((await navigator.serviceWorker.ready).installing)))
     .toBe(false);
