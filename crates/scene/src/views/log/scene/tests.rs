@@ -2,17 +2,16 @@
 
 use super::*;
 use crate::drawing::tests::drawing;
-use crate::playing::{WIDE, open_step};
+use crate::playing::{WIDE, open_step, scenario};
 use crate::views::log::files::rows;
 use crate::views::log::strip::{COLUMNS, ColumnContent, StripColumn};
 use crate::views::log::writers::writers;
 use partitura_engine::setup::Setting;
-use partitura_lesson::{Scenario, ViewId};
+use partitura_lesson::ViewId;
 use partitura_run::{Plan, Run};
-use std::rc::Rc;
 
 fn run(id: &str, settings: &[(&str, &str)]) -> Run {
-    let mut plan = Plan::new(Rc::new(Scenario::built_in(id).unwrap()));
+    let mut plan = Plan::new(scenario(id));
     for (name, value) in settings {
         plan.set(Setting::named(name).unwrap(), value).unwrap();
     }
@@ -311,7 +310,7 @@ fn the_lag_of_a_group_is_left_out_unless_the_step_draws_it_and_does_not_ask() {
 #[test]
 fn bars_show_the_time_that_timestamps_leave() {
     use crate::views::log::lifetimes::Beyond;
-    let mut run = run("wrong-timestamps", &[]);
+    let mut run = run("wrong-clocks", &[]);
     let mut bars = |ms| {
         let scene = at(&mut run, ms, None);
         let bars = scene.topics[0].replicas[0].lifetimes.iter().flatten();
