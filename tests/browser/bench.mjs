@@ -120,7 +120,7 @@ async function measureAll() {
   const { times, keyframes } = await randomJumps(browser, site.url);
   tell("a jump in ten minutes of a million records, p95", `${times.sort((a, b) => a - b)[94].toFixed(0)} ms`, "100 ms");
   tell("the keyframes of that run", `${keyframes.toFixed(1)} MB`, "64 MB");
-  tell("a jump to the last step of Compound keys", told([await lastStep(browser, site.url)], 0), "100 ms");
+  tell("a jump to the last step of Salting", told([await lastStep(browser, site.url)], 0), "100 ms");
   const file = join(folder, "million.csv");
   await writeFile(file, millionRows());
   const imports = await rounds("#v1;scenario=world-cup;room=keys", (page) => importTime(page, file));

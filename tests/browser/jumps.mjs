@@ -106,14 +106,14 @@ export const longChallenge = {
   },
 };
 
-/** Returns the time from a click on the last step of *Compound keys* to its picture, in milliseconds. */
+/** Returns the time from a click on the last step of *Salting* to its picture, in milliseconds. */
 export async function lastStep(browser, url) {
-  const page = await open(browser, `${url}#v1;scenario=compound-keys;at=1.900`);
+  const page = await open(browser, `${url}#v1;scenario=salting;at=15.000`);
   await scouted(page);
   const time = await page.evaluate(() =>
     timed(
       () => [...document.querySelectorAll(".station")].at(-1).click(),
-      (shown) => shown >= "00:31",
+      (shown) => shown >= "00:49",
     ),
   );
   await page.close();

@@ -53,7 +53,11 @@ pub(crate) fn named(name: &str) -> Option<Scenario> {
     let number: u64 = name.strip_prefix("variation-")?.parse().ok()?;
     let mut random = Random::named(number, "variation");
     let (lesson, story) = LESSONS[(number % LESSONS.len() as u64) as usize];
-    let mut scenario = Scenario::built_in(lesson)?;
+    let mut scenario = match lesson {
+        // This is no longer a lesson, but its recording has the same run.
+        "compound-keys" => Scenario::parse(include_str!("../recordings/compound-keys.toml")).ok()?,
+        _ => Scenario::built_in(lesson)?,
+    };
     name.clone_into(&mut scenario.id);
     scenario.until_us = DURATION_S * SECOND;
 

@@ -317,7 +317,8 @@ fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
 
 #[test]
 fn a_clip_stops_at_its_end_with_its_verdict_and_play_repeats_it() {
-    let lesson = Rc::new(Scenario::built_in("compound-keys").unwrap());
+    let file = include_str!("../../../../lesson/tests/runs/compound-key.toml");
+    let lesson = Rc::new(Scenario::parse(file).unwrap());
     let step = &lesson.steps[1];
     let mut page = Page::new(lesson.clone(), 1);
     let is_resting = |page: &Page| page.playback.run().now() == step.until_us() && !page.playback.is_playing();

@@ -83,13 +83,7 @@ fn what_a_step_intends_is_red_nowhere() {
 
 /// Whether the lesson begins with consumers that are too slow, or breaks something before its first step ends.
 fn begins_with_a_fault(lesson: &Scenario) -> bool {
-    const OVERLOADED: [&str; 5] = [
-        "compound-keys",
-        "salting",
-        "slow-not-dead",
-        "twelve-instead-of-six",
-        "stop-the-world",
-    ];
+    const OVERLOADED: [&str; 4] = ["salting", "slow-not-dead", "twelve-instead-of-six", "stop-the-world"];
     let end_us = lesson.steps.first().map_or(0, partitura_lesson::Step::until_us);
     let mut commands = lesson.setup.commands.iter();
     OVERLOADED.contains(&&*lesson.id)

@@ -1,6 +1,7 @@
 //! The steps of the lessons draw what their texts name.
 
 use super::*;
+use crate::playing::open_scenario;
 
 #[test]
 fn what_the_text_names_is_drawn() {
@@ -8,7 +9,6 @@ fn what_the_text_names_is_drawn() {
         ("kafka-in-one-picture", 1, 2_600_000, ["shop", "billing"]),
         ("two-services", 2, 23_250_000, ["Java", "Python"]),
         ("salting", 2, 28_000_000, ["book#0", "book#2"]),
-        ("compound-keys", 2, 18_000_000, ["region-0", "region-2"]),
         ("retry-topics", 3, 17_000_000, ["Service", "down"]),
         ("retry-topics", 3, 19_000_000, ["Service", "up"]),
     ] {
@@ -19,6 +19,14 @@ fn what_the_text_names_is_drawn() {
                 "{lesson} {step} lacks {name}: {drawn:?}"
             );
         }
+    }
+}
+
+#[test]
+fn the_second_field_of_a_compound_key_is_drawn() {
+    let drawn = picture(&open_scenario("compound-key", Some(2), 18_000_000)).texts();
+    for name in ["region-0", "region-2"] {
+        assert!(drawn.iter().any(|text| text == name), "{name} is missing: {drawn:?}");
     }
 }
 
