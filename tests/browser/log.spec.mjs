@@ -8,7 +8,10 @@ const entries = (page, log) => things(page, `entry-${log}`).evaluateAll((all) =>
 
 test("a person aborts a transaction, and only read_uncommitted gets its records", async ({ page }) => {
   const groups = "more.groups=dashboard:1;dashboard/isolation.level=read_uncommitted";
-  await open(page, `./#v1;scenario=bank-transfer;partitions=1;${groups};room=log;at=7.000`);
+  const cluster = "topic=transfers;partitions=1;replica.assignment=3:1:2;group.id=accounts;consumers=1";
+  const bank = "producers=1;transactional.id=bank;transaction.interval.ms=0;isolation.level=read_committed";
+  const transfer = "@5.500=begin:p1;@6.000=send:anna:-10;@6.500=send:dora:%2B10";
+  await open(page, `./#v1;scenario=empty-cluster;${cluster};${bank};${groups};room=log;at=7.000;${transfer}`);
   const writer = id(page, "writer-bank-1");
   await expect(writer).toHaveAccessibleName(/Ongoing.*Open in transfers-0/);
   expect(await paintedTexts(page)).toContain("open");

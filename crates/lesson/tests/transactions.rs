@@ -171,7 +171,7 @@ fn a_note_says_why_no_transaction_begins() {
             "is above transaction.max.timeout.ms",
         ),
     ] {
-        for (lesson, group) in [("bank-transfer", "accounts"), ("topic-to-topic", "billing")] {
+        for (lesson, group) in [("transfer", "accounts"), ("topic-to-topic", "billing")] {
             let run = Played::new(lesson, &[setting], &[]).until(65);
             assert!(notes(run.0.setup()).concat().contains(expected), "{lesson}: {expected}");
             assert_eq!(

@@ -213,7 +213,7 @@ fn an_open_transaction_lies_over_the_later_ones() {
 
 #[test]
 fn a_partition_without_its_marker_says_so() {
-    let scene = at(&mut run("bank-transfer", &[]), 21_000, None);
+    let scene = at(&mut run("transfer", &[]), 21_000, None);
     let copies = scene.topics[0].replicas.iter();
     let states: Vec<_> = copies
         .map(|replica| (replica.brackets[1].outcome.label(), replica.is_in_transaction))
