@@ -17,7 +17,15 @@ test("an alert leads to its cause", async ({ page }) => {
 
 test("on a phone, an exception leads to the missing right and its command", async ({ page }) => {
   await page.setViewportSize(phone);
-  await open(page, "./#v1;scenario=rights;room=security;at=78.000");
+  const parts = [
+    "scenario=empty-cluster;security.protocol=SASL_SSL;topic=orders;partitions=1;rate=1;more.topics=payments",
+    "group.id=billing;consumers=1;group.sasl.username=alice;room=security;at=15.000",
+    "@4.000=alter-configs:users/bob:SCRAM-SHA-256=secret",
+    "@4.000=add-acl:bob:operation=Read,topic=payments",
+    "@4.000=add-acl:bob:operation=Read,group=billing",
+    "@8.000=console-consumer:billing:topic=payments,sasl.username=bob",
+  ];
+  await open(page, `./#v1;${parts.join(";")}`);
   await id(page, "exception-consumers of billing").click();
   await arrive(page);
   await expect(id(page, "why-right")).toContainText("--operation Describe");
