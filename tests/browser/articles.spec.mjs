@@ -202,7 +202,7 @@ test.describe("without scripts", () => {
       "book + the hour: that does not work.",
     ]);
     await expect(seen(step, ".caption")).toContainText("Total lag");
-    await page.goto("./lessons/queue-or-stream/");
+    await page.goto("./lessons/sqs-and-pulsar/");
     await expect(page.getByRole("img", { name: /SQS hides a job/ }).first()).toBeVisible();
   });
 });

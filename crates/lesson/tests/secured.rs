@@ -33,7 +33,7 @@ fn no_client_of_a_lesson_is_refused() {
         "table-join",
         "rebuild-state",
         "schema-registry",
-        "queue-or-stream",
+        "kafka-or-rabbitmq",
         "region-fails",
     ] {
         assert_eq!(refusal(Scenario::built_in(id).unwrap().setup, 15), None, "{id}");

@@ -1,4 +1,5 @@
 use super::*;
+use crate::playing::open_scenario;
 use partitura_engine::setup::parse_action;
 use partitura_run::Run;
 use partitura_run::guess::GivenAnswer;
@@ -219,7 +220,7 @@ fn a_share_group_that_is_stuck_or_loses_dead_letters_is_not_healthy() {
 
 #[test]
 fn beside_a_share_group_it_names_the_consumer_group() {
-    let mut playback = open("v1;scenario=queue-or-stream", None, Some(15_000_000));
+    let mut playback = open_scenario("two-kinds-of-group", None, 15 * SECOND);
     playback.execute(Intent::Show(playback.run().with_group("pickers".to_owned())));
     arrive(&mut playback);
     assert_eq!(
