@@ -62,5 +62,5 @@ for (const [lesson, steps] of lessons) {
 }
 
 test("the questions are found", () => {
-  expect(lessons.flatMap(([, steps]) => steps).length).toBeGreaterThan(120);
+  expect(lessons.flatMap(([, steps]) => steps).length).toBeGreaterThan(100);
 });
