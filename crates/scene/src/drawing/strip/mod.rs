@@ -13,7 +13,7 @@ mod zoom;
 pub(crate) use reader::ReaderLine;
 pub(crate) use records::{LogPicture, StoredRecord};
 pub(crate) use row::RowBounds;
-pub(crate) use writer::{ProducerCard, StuckRecords, turn_into};
+pub(crate) use writer::{ProducerCard, StuckRecords, ribbon_from, turn_into};
 
 use super::captions::{CaptionStyle, LABEL_MS};
 use super::sheet::Sheet;
@@ -35,6 +35,9 @@ const MIN_CELLS: f64 = 7.5;
 const MIN_NAMED_CELLS: f64 = 5.5;
 /// The space around the text of a cell.
 const CELL_PADDING: f64 = 5.0;
+
+/// The width of a ribbon or a line in a picture that is not about rates, in pixels.
+const THIN_WIDTH: f64 = 3.0;
 
 /// A backlog gets a label once it is this long, in pixels.
 const MIN_LABELLED_LENGTH: f64 = 16.0;

@@ -1,11 +1,13 @@
 //! A reader of a strip: a cursor with a line to its consumer, along which copies of the records travel.
 
+use super::THIN_WIDTH;
 use crate::drawing::Sheet;
+use crate::rates::record_flow;
 use partitura_draw::symbols::{cross_symbol, cursor};
 use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, Strip, around, id_of, path_along};
-use partitura_engine::base::PartitionId;
+use partitura_engine::base::{GroupIndex, PartitionId};
 use partitura_run::legs::Stop;
-use partitura_run::projections::system::RecordFlow;
+use partitura_run::projections::system::{Party, RecordFlow};
 use std::rc::Rc;
 
 const MAX_TURN_RADIUS: f64 = 36.0;
@@ -38,6 +40,26 @@ impl ReaderLine {
         Self { lane, x, courses }
     }
 
+    /// Lays out a line like [`Self::new`], for a consumer whose card is above the strip, and ends at `door`.
+    pub(crate) fn upwards(lane: Rect, x: f64, y: f64, door: Point) -> Self {
+        let corners = [
+            Point::new(x, lane.bottom()),
+            Point::new(x, y),
+            Point::new(door.x, y),
+            door,
+        ];
+        let courses = Course::through(&corners, MAX_TURN_RADIUS.min(door.x - lane.right()));
+        Self { lane, x, courses }
+    }
+
+    /// Returns this line, continued to the right by `length`.
+    pub(crate) fn extended_by(mut self, length: f64) -> Self {
+        let end = self.end();
+        self.courses
+            .push(Course::Arc(end, Point::new(end.x + length, end.y), 0.0));
+        self
+    }
+
     /// The point at which the line ends.
     pub(crate) fn end(&self) -> Point {
         self.courses.last().map_or(self.lane.centre(), |last| last.at(1.0))
@@ -62,6 +84,15 @@ impl ReaderLine {
             .path(path_along(&self.courses))
     }
 
+    /// Draws a line whose width shows no rate. It is dashed unless `is_live`.
+    pub(crate) fn thin(&self, is_live: bool) -> Shape {
+        if is_live {
+            self.live(THIN_WIDTH)
+        } else {
+            self.idle(Ink::Edge)
+        }
+    }
+
     /// Draws a line on which nothing passes.
     pub(crate) fn idle(&self, ink: Ink) -> Shape {
         ink.stroke(2.0).dashed().path(path_along(&self.courses))
@@ -82,6 +113,13 @@ impl ReaderLine {
 }
 
 impl Sheet<'_> {
+    /// Draws the records of `partition` that `group` has just read, on a thin `line`.
+    pub(crate) fn records_on_line(&mut self, group: GroupIndex, partition: PartitionId, line: &ReaderLine) {
+        if let Some(read) = record_flow(self.run, Party::Group(group), partition) {
+            self.copies(line, THIN_WIDTH, read, 0, group.0 as u16);
+        }
+    }
+
     /// Draws the followed records that leave the log `partition` along `line`, from their cells in `strip`.
     pub(crate) fn follow_to_consumer(
         &mut self,

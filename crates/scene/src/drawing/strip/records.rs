@@ -79,6 +79,8 @@ pub(crate) struct LogPicture<'a> {
     pub(crate) named: Option<&'a [Offset]>,
     /// Returns the state of a record.
     pub(crate) look: &'a dyn Fn(&StoredRecord) -> RecordLook,
+    /// Returns a text that a record has in place of its key.
+    pub(crate) text: &'a dyn Fn(&StoredRecord) -> Option<String>,
 }
 
 impl<'a> LogPicture<'a> {
@@ -97,6 +99,7 @@ impl<'a> LogPicture<'a> {
             shows_last: false,
             named: None,
             look: &|_| RecordLook::Plain,
+            text: &|_| None,
         }
     }
 
@@ -255,6 +258,9 @@ impl Sheet<'_> {
             ..self.tile(record.id, record.instance(picture.instance), rect)
         };
         let mut tile = self.with_key(tile, record.id.0, picture.shows_keys && record.key.is_some());
+        if let Some(text) = (picture.text)(record) {
+            tile = tile.with_text(&text);
+        }
         tile.title = tile.title.filter(|_| picture.shows_names);
         tile.look = match (picture.look)(record) {
             RecordLook::Read if tile.is_named() => RecordLook::Plain,

@@ -1,10 +1,14 @@
 //! The writers of a strip: their card, the ribbon to the end of the log, and the records that are stuck on it.
 
+use super::THIN_WIDTH;
 use crate::drawing::{CaptionStyle, Sheet};
+use crate::rates::record_flow;
 use crate::real_clients::producer_names;
 use partitura_draw::symbols::{self, no_entry_symbol, striped};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, Strip, text_at};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, Strip, path_along, text_at};
+use partitura_engine::base::PartitionId;
 use partitura_format::grouped;
+use partitura_run::projections::system::Party;
 
 /// The most width of a stuck record, in pixels, and of all of them, as a share of the ribbon.
 const MAX_STUCK_PITCH: f64 = 5.0;
@@ -17,6 +21,14 @@ const TRUNK_RADIUS: f64 = 14.0;
 pub(crate) fn turn_into(start: Point, slot: Rect, aside: f64) -> Vec<Course> {
     let x = slot.centre().x + aside;
     Course::through(&[start, Point::new(x, start.y), Point::new(x, slot.y)], f64::INFINITY)
+}
+
+/// Returns a ribbon that hangs down from `top`, runs to the right at `y`, and turns down into `slot`.
+pub(crate) fn ribbon_from(top: Point, y: f64, slot: Rect) -> Vec<Course> {
+    let start = Point::new((top.x + TRUNK_RADIUS).min(slot.centre().x - 1.0), y);
+    let mut courses = Course::through(&[top, Point::new(top.x, y), start], TRUNK_RADIUS);
+    courses.extend(turn_into(start, slot, 0.0));
+    courses
 }
 
 /// The records for one partition that wait in the producers.
@@ -54,9 +66,16 @@ impl ProducerCard {
         };
         let own_name = producer_names(world).or_else(|| sheet.run.scenario().producer_name.clone());
         let role_line = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
+        Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), role_line)
+    }
 
-        let name = text_at(0.0, 0.0, sheet.font, own_name.unwrap_or_else(|| role.to_owned()));
-        let name = name.strong().fit(0.25 * sheet.size.0);
+    /// Lays out a card of one line, for a producer that is known by `name`.
+    pub(crate) fn named(sheet: &Sheet, corner: Point, name: &str) -> Self {
+        Self::with_lines(sheet, corner, Self::height(sheet.font, false), name, None)
+    }
+
+    fn with_lines(sheet: &Sheet, corner: Point, height: f64, name: &str, role_line: Option<&'static str>) -> Self {
+        let name = text_at(0.0, 0.0, sheet.font, name).strong().fit(0.25 * sheet.size.0);
         let width = name
             .width()
             .max(text_at(0.0, 0.0, sheet.font, role_line.unwrap_or("")).width());
@@ -87,17 +106,36 @@ impl ProducerCard {
 
     /// Returns a ribbon that leaves the card at `x`, runs to the right at `y`, and turns down into `slot`.
     pub(crate) fn ribbon(&self, x: f64, y: f64, slot: Rect) -> Vec<Course> {
-        let start = Point::new((x + TRUNK_RADIUS).min(slot.centre().x - 1.0), y);
-        let mut courses = Course::through(
-            &[Point::new(x, self.rect.bottom()), Point::new(x, y), start],
-            TRUNK_RADIUS,
-        );
-        courses.extend(turn_into(start, slot, 0.0));
-        courses
+        ribbon_from(Point::new(x, self.rect.bottom()), y, slot)
     }
 }
 
 impl Sheet<'_> {
+    /// Draws a thin ribbon that ends in `slot`. It is dashed unless `is_live`.
+    pub(crate) fn thin_ribbon(&self, courses: &[Course], slot: Rect, is_live: bool) -> [Shape; 2] {
+        let paint = if is_live {
+            Ink::Edge.stroke(THIN_WIDTH).faded(0.45)
+        } else {
+            Ink::Edge.stroke(1.2).dashed()
+        };
+        let mut head = PathData::default();
+        self.add_arrowhead(&mut head, slot);
+        [paint.path(path_along(courses)), Ink::Edge.fill().path(head)]
+    }
+
+    /// Draws the records that `writer` sends to `partition`, on the thin ribbon that ends in `slot`.
+    pub(crate) fn records_on_ribbon(&mut self, writer: Party, partition: PartitionId, courses: &[Course], slot: Rect) {
+        let is_shown = Some(partition.topic) == self.world.topic_id();
+        if let Some(arrivals) = self.run.arrivals().filter(|_| is_shown) {
+            let own = Vec::from_iter(arrivals.iter().filter(|one| one.partition == partition.index).copied());
+            let slot = self.follows_each_record.then_some((slot, true));
+            self.arrivals(partition, courses, THIN_WIDTH, &own, slot);
+        } else if let Some(written) = record_flow(self.run, writer, partition) {
+            let from_us = self.now.saturating_sub(self.crossing_us(courses));
+            self.stream(partition, courses, THIN_WIDTH, written.since(from_us));
+        }
+    }
+
     /// Adds the arrowhead with which a ribbon ends in `slot`.
     pub(crate) fn add_arrowhead(&self, path: &mut PathData, slot: Rect) {
         let size = (0.24 * slot.w.min(slot.h)).min(0.7 * self.font);
