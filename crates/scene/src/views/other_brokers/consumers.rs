@@ -1,252 +1,204 @@
-//! The drawing that RabbitMQ, SQS and Pulsar have in common: their consumers, each with its prefetched jobs.
+//! The consumers of RabbitMQ, SQS and Pulsar, each with the jobs that it holds.
 
-use super::MAX_LANES;
-use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, pile_background};
-use super::worker::{Worker, WorkerState, share_passed};
-use crate::drawing::{Click, Sheet};
-use crate::target::{SystemPart, Target};
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape};
-use partitura_engine::apps::systems::{MessageInWork, OtherBroker, OtherConsumer};
-use partitura_engine::base::System;
-use partitura_format::{counted, grouped};
-use partitura_run::Run;
-use partitura_run::projections::other_brokers::OtherBrokerHistory;
+use super::broker::ComparedBroker;
+use super::jobs::{Job, TileRole, TileRoute};
+use super::row::ProductRow;
+use super::{MAX_LANES, kafka};
+use crate::drawing::{Click, ConsumerLook, ReaderLine, RowBounds, Sheet};
+use crate::process::ProcessStatus;
+use partitura_draw::{Ink, Point, RecordLook, Rect};
+use partitura_engine::apps::systems::OtherConsumer;
+use partitura_engine::base::NodeId;
+use partitura_format::{capitalised, counted};
+use partitura_run::projections::other_brokers::ProcessedMessage;
+use partitura_run::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
 /// The maximum number of prefetched jobs drawn in front of a consumer.
 const MAX_PREFETCHED: usize = 24;
 
-/// A broker other than Kafka (RabbitMQ, SQS or Pulsar), with its model and its history.
-pub(super) struct ComparedBroker<'r> {
-    pub(super) product: System,
-    pub(super) model: &'r OtherBroker,
-    pub(super) history: &'r OtherBrokerHistory,
-}
-
-impl<'r> ComparedBroker<'r> {
-    /// Returns the broker `product` of a run, or `None` if the run does not have it.
-    pub(super) fn from_run(run: &'r Run, product: System) -> Option<Self> {
-        let model = run.world().other_broker(product)?;
-        let history = run.projections().other_brokers.of(product)?;
-        Some(Self {
-            product,
-            model,
-            history,
-        })
-    }
-
-    /// Draws the panel of the broker's row. `verb` says what the broker does with a finished job.
-    pub(super) fn draw_panel(&self, sheet: &mut Sheet, row: &ProductRow, verb: &str) {
-        let note = format!("{verb} · {} to do", grouped(self.model.waiting()));
-        row.draw_panel(sheet, self.product.title(), &note);
-    }
-
-    /// Registers `rect` as the broker, so that a step can highlight it. `about` is the first sentence of its
-    /// description.
-    pub(super) fn add_part(&self, sheet: &mut Sheet, rect: Rect, about: &str) {
-        let description = format!("{about} It has {} to do.", counted(self.model.waiting(), "job"));
-        let click = match self.product {
-            System::Pulsar => Click::on(Target::System(SystemPart::System(self.product), None)),
-            _ => Click::NOTHING,
-        };
-        sheet.part(self.product.name(), rect, description, click);
-    }
-
-    /// Returns the number of jobs that the consumer at `index` has received but not begun.
-    pub(super) fn prefetched(&self, index: usize) -> u64 {
-        let work = self.model.consumers().get(index).and_then(OtherConsumer::work);
-        self.model.held_by(index) - u64::from(work.is_some())
-    }
-
-    /// The broker's first consumers, in a column that ends at `right`.
-    pub(super) fn workers(&self, sheet: &Sheet, row: &ProductRow, right: f64) -> Vec<Worker> {
-        let beside = sheet.run.world().beside_other_brokers();
-        let consumers = self.model.consumers();
-        let usual_us = beside.group().application.processing_us;
-        let count = consumers.len().min(MAX_LANES);
-        let worker = |(index, consumer): (usize, &OtherConsumer)| Worker {
-            rect: Worker::card(row, index, count, right),
-            state: match consumer.is_up() {
-                false if was_closed(sheet, index) => WorkerState::Closed,
-                false => WorkerState::Down,
-                true if consumer.is_stuck() => WorkerState::Stuck,
-                true if consumer.processing_us() > usual_us => WorkerState::Slow,
-                true => WorkerState::Usual,
-            },
-            progress: consumer
-                .work()
-                .map(|work| share_passed(work.since_us, work.until_us, sheet.now)),
-        };
-        consumers.iter().take(count).enumerate().map(worker).collect()
+/// Returns the card of the consumer `number` of any broker.
+pub(super) fn card_look(sheet: &Sheet, number: u8, status: ProcessStatus, is_blocked: bool) -> ConsumerLook {
+    let usual_us = sheet.world.group().application.processing_us;
+    let (status, note) = match status {
+        _ if is_blocked => (ProcessStatus::Running, Some(("fails", Severity::Fault))),
+        ProcessStatus::Slow(us) if us > usual_us => (status, Some(("slow", Severity::Warning))),
+        ProcessStatus::Slow(_) => (ProcessStatus::Running, None),
+        _ => (status, None),
+    };
+    ConsumerLook {
+        notes: Vec::from_iter(note.map(|(text, _)| text.to_owned())),
+        severity: note.map(|(_, severity)| severity),
+        ..ConsumerLook::new(Some(NodeId::Consumer(number)), status, true)
     }
 }
 
-/// Whether the consumer at `index` was closed cleanly. The models of other brokers cannot tell that from a crash, so
-/// this checks the Kafka consumer with the same index.
-fn was_closed(sheet: &Sheet, index: usize) -> bool {
+/// Describes a consumer of `broker`. A state other than the usual one also goes into the picture's description.
+pub(super) fn describe(sheet: &mut Sheet, look: &ConsumerLook, broker: &str) -> String {
+    let card = look.card(sheet.font);
+    let name = format!("{} of {broker}", capitalised(&card.name));
+    let Some(note) = card.notes.first() else {
+        return format!("{name}.");
+    };
+    let description = format!("{name}: {note}.");
+    sheet.say(description.clone());
+    description
+}
+
+fn status_of(sheet: &Sheet, index: usize, consumer: &OtherConsumer) -> ProcessStatus {
+    if consumer.is_stuck() {
+        return ProcessStatus::Paused;
+    }
+    if consumer.is_up() {
+        return ProcessStatus::Slow(consumer.processing_us());
+    }
+    // The model cannot tell a crash from a clean stop, but the consumer of Kafka with the same index has had the same fate.
     let view = sheet.run.world().beside_other_brokers().view();
-    let twin = (view.consumers.iter())
-        .filter(|one| *one.group == *view.group.id)
-        .nth(index);
-    twin.is_none_or(|twin| super::kafka::state_of(sheet, twin) != WorkerState::Down)
+    let twin = kafka::members(&view).nth(index).map(ProcessStatus::from_consumer);
+    match twin {
+        Some(ProcessStatus::Crashed) => ProcessStatus::Crashed,
+        _ => ProcessStatus::Closed,
+    }
 }
 
 /// How the jobs of a broker reach its consumers.
 pub(super) struct Deliveries<'d> {
-    pub(super) workers: &'d [Worker],
-    /// The width of the tray for prefetched jobs.
-    pub(super) tray_width: f64,
+    pub(super) broker: &'d ComparedBroker<'d>,
+    /// The lane of the queue or log, and the x of its cursor.
+    pub(super) lane: RowBounds,
+    pub(super) cursor: f64,
+    /// The width of the space in front of a consumer, for the jobs that it holds.
+    pub(super) held_width: f64,
     pub(super) role: TileRole,
-    /// Returns the route of a job from the producer into the broker.
-    pub(super) entry: &'d dyn Fn(Job) -> Vec<Point>,
-    /// Returns the point at which jobs leave the broker for the consumer with the given index.
-    pub(super) exit: &'d dyn Fn(usize) -> Point,
+    /// The route of a job from the producer into the broker.
+    pub(super) entry: &'d [Point],
     /// The maximum number of deliveries of a job, if there is a limit.
     pub(super) limit: Option<u32>,
 }
 
 impl Deliveries<'_> {
-    fn link(&self, index: usize) -> [Course; 2] {
-        let door = self.workers[index].inlet();
-        let tray = Point::new(door.x - self.tray_width, door.y);
-        [
-            Course::Horizontal((self.exit)(index), tray),
-            Course::Arc(tray, door, 0.0),
-        ]
-    }
+    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow) {
+        let mut consumers = Vec::from_iter(self.broker.model.consumers().iter().take(MAX_LANES).enumerate());
+        let count = consumers.len();
+        let mut lines = vec![self.line(None).cursor(Ink::Text)];
+        for (index, consumer) in &consumers {
+            let card = row.card(*index, count);
+            lines.push(self.line(Some(card)).thin(consumer.is_up() && !consumer.is_stuck()));
+        }
+        sheet.layer(row.id("readers"), lines);
 
-    /// Returns the route of a job from the broker to the consumer at `index`.
-    pub(super) fn onward(&self, index: usize) -> Vec<Point> {
-        self.link(index)[0].points().collect()
-    }
-
-    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker) {
-        let consumers = side.model.consumers().iter().take(self.workers.len());
-        let mut tasks: Vec<(usize, MessageInWork)> = consumers
-            .enumerate()
-            .filter_map(|(index, one)| Some((index, one.work()?)))
-            .collect();
         // If two consumers have the same job, the first one keeps its tile.
-        sort_by_key(&mut tasks, |(_, work)| work.since_us);
-        for (index, work) in tasks {
-            self.draw_task(sheet, row, index, &work);
+        sort_by_key(&mut consumers, |(_, consumer)| {
+            consumer.work().map(|work| work.since_us)
+        });
+        for (index, consumer) in consumers {
+            self.draw_held(sheet, row, index, consumer, row.card(index, count));
         }
-        for (index, worker) in self.workers.iter().enumerate() {
-            let is_live = worker.progress.is_some() && worker.state != WorkerState::Stuck;
-            let mut shapes = sheet.edge(&self.link(index), if is_live { 4.0 } else { 0.0 });
-            shapes.extend(self.draw_tray(sheet, row, side, index));
-            shapes.extend(worker.shapes(row));
-            row.layer(sheet, &format!("consumer-{index}"), shapes);
-            describe(sheet, side, index, worker);
+        let done = self.done_jobs(sheet);
+        for (index, consumer) in self.broker.model.consumers().iter().take(count).enumerate() {
+            let own = done.iter().find(|(message, _)| message.consumer_index == index);
+            self.draw_card(sheet, row, index, consumer, own);
         }
     }
 
-    fn draw_task(&self, sheet: &mut Sheet, row: &mut ProductRow, index: usize, work: &MessageInWork) {
-        let job = Job::from(&work.delivery.body);
-        let delivery = work.delivery;
-        let mut onward = self.onward(index);
-        if self.limit.is_some() && delivery.count > 0 {
-            // Each delivery makes the route longer, so the job goes back to the queue and comes again.
-            let door = self.workers[index].inlet();
-            onward.extend(std::iter::repeat_n(door, 2 * delivery.count.min(64) as usize));
-            onward.extend([(self.exit)(index), door]);
-        }
-        let way = TileRoute {
-            entry: &(self.entry)(job),
-            onward: &onward,
-        };
-        let tile = row.tile(sheet, job, self.role, self.workers[index].job_slot(row), way);
-        let tile = match self.limit.filter(|_| delivery.count > 0) {
-            Some(limit) => tile.timed(1.0 - f64::from(delivery.count) / f64::from(limit)),
-            None => tile,
-        };
-        row.put(
-            sheet,
-            if delivery.is_redelivered {
-                tile.with_look(RecordLook::Again)
-            } else {
-                tile
-            },
-        );
+    /// Returns the line to the consumer with `card`. It passes behind the jobs that the consumer holds.
+    fn line(&self, card: Option<Rect>) -> ReaderLine {
+        let tail = card.map(|card| Point::new(card.x - self.held_width, card.centre().y));
+        let line = ReaderLine::new(self.lane.strip, self.cursor, self.lane.line_y(0, 1), tail);
+        line.extended_by(self.held_width)
     }
 
-    /// Adds the tiles of the prefetched jobs, and returns the tray that they stand in.
-    fn draw_tray(&self, sheet: &mut Sheet, row: &mut ProductRow, side: &ComparedBroker, index: usize) -> Vec<Shape> {
-        let count = side.prefetched(index);
-        let door = self.workers[index].inlet();
-        let unit = row.unit;
-        if count == 0 {
-            return Vec::new();
-        }
-        let jobs: Vec<Job> = side
-            .model
-            .prefetched(index)
-            .take(MAX_PREFETCHED)
-            .map(Job::from)
-            .collect();
-        let pitch = row.pitch().min((self.tray_width - 0.4 * unit) / jobs.len() as f64);
-        let right = door.x - 0.25 * unit;
-        let onward = self.onward(index);
-        for (ahead, job) in jobs.iter().enumerate() {
-            let slot = row.slot(Point::new(right - (ahead as f64 + 0.5) * pitch, door.y));
-            let rect = if sheet.is_named(job.id) {
-                slot
-            } else {
-                narrowed(slot, pitch)
+    /// Returns the route of a job from the queue or log to the jobs that the consumer with `card` holds.
+    fn onward(&self, card: Rect) -> Vec<Point> {
+        let line = self.line(Some(card));
+        line.points()
+            .filter(|point| point.x <= card.x - self.held_width)
+            .collect()
+    }
+
+    /// Draws the job that a consumer processes next to its card, and those that it has prefetched behind that.
+    fn draw_held(&self, sheet: &mut Sheet, row: &mut ProductRow, index: usize, consumer: &OtherConsumer, card: Rect) {
+        let delivery = consumer.work().map(|work| work.delivery);
+        let prefetched = self.broker.model.prefetched(index).take(MAX_PREFETCHED);
+        let jobs = Vec::from_iter(delivery.iter().map(|one| &one.body).chain(prefetched).map(Job::from));
+        let pitch = row.cell().min(self.held_width / jobs.len() as f64);
+        let onward = self.onward(card);
+        for (ahead, job) in (0..).zip(jobs) {
+            let centre = Point::new(card.x - 4.0 - (f64::from(ahead) + 0.5) * pitch, card.centre().y);
+            let slot = row.slot(centre, if sheet.is_named(job.id) { row.cell() } else { pitch });
+            let way = TileRoute {
+                entry: self.entry,
+                onward: &onward,
             };
-            let tile = row.tile(
-                sheet,
-                *job,
-                self.role,
-                rect,
-                TileRoute {
-                    entry: &(self.entry)(*job),
-                    onward: &onward,
-                },
-            );
-            row.put(sheet, tile);
-        }
-        let width = pitch * jobs.len() as f64 + 0.2 * unit;
-        let tray = Rect::new(right + 0.1 * unit - width, door.y - 0.64 * unit, width, 1.28 * unit);
-        let rim = [
-            (tray.x, door.y),
-            (tray.x, tray.bottom()),
-            (tray.right(), tray.bottom()),
-            (tray.right(), door.y),
-        ];
-        match count >= MIN_PILE {
-            true => pile_background(tray, Ink::Warn).to_vec(),
-            false => vec![Ink::Soft.stroke(1.5).path(PathData::lines(&rim))],
+            let mut tile = row.jobs.tile(sheet, job, self.role, slot, way);
+            if let Some(delivery) = delivery.filter(|delivery| ahead == 0 && delivery.is_redelivered) {
+                tile.look = RecordLook::Again;
+                tile.timer = self
+                    .limit
+                    .map(|limit| 1.0 - f64::from(delivery.count) / f64::from(limit));
+            }
+            row.jobs.put(sheet, tile);
         }
     }
-}
 
-/// Returns `slot`, narrowed to fit into a line of tiles that are `pitch` apart.
-pub(super) fn narrowed(slot: Rect, pitch: f64) -> Rect {
-    let width = slot.w.min(0.86 * pitch);
-    Rect {
-        x: slot.centre().x - width / 2.0,
-        w: width,
-        ..slot
+    /// Returns the last processings of the job that a step follows, or outside a lesson of the last job that was done
+    /// twice. Each comes with whether it is a duplicate.
+    fn done_jobs(&self, sheet: &Sheet) -> Vec<(ProcessedMessage, bool)> {
+        let processed = &self.broker.history.processed;
+        let is_repeated = |age: usize| processed.iter().skip(age + 1).any(|one| one.id == processed[age].id);
+        let mut shown = processed.iter().position(|message| sheet.is_named(message.id));
+        if shown.is_none() && !sheet.style.is_simplified {
+            shown = (0..processed.len()).find(|age| is_repeated(*age));
+        }
+        let Some(age) = shown else { return Vec::new() };
+        let same = (age..processed.len()).filter(|other| processed[*other].id == processed[age].id);
+        same.map(|age| (processed[age], is_repeated(age))).collect()
     }
-}
 
-fn describe(sheet: &mut Sheet, side: &ComparedBroker, index: usize, worker: &Worker) {
-    let name = side.product.name();
-    let prefetched = side.prefetched(index);
-    let mut description = format!(
-        "Consumer {} of {} {}.",
-        index + 1,
-        side.product.title(),
-        worker.state_phrase()
-    );
-    if prefetched > 0 {
-        description += &format!(" It has got {} in advance.", counted(prefetched, "job"));
+    /// Draws the card of the consumer at `index`. A job that it has `done` lies right of it.
+    fn draw_card(
+        &self,
+        sheet: &mut Sheet,
+        row: &mut ProductRow,
+        index: usize,
+        consumer: &OtherConsumer,
+        done: Option<&(ProcessedMessage, bool)>,
+    ) {
+        let product = self.broker.product;
+        let mut rect = row.card(index, self.broker.model.consumers().len().min(MAX_LANES));
+        if let Some(&(message, is_duplicate)) = done {
+            let centre = Point::new(rect.right() - 0.5 * row.cell() - 2.0, rect.centre().y);
+            rect.w -= row.cell() + 7.0;
+            let way = TileRoute {
+                entry: self.entry,
+                onward: &[self.onward(rect), vec![Point::new(rect.x, centre.y)]].concat(),
+            };
+            let mut tile = row
+                .jobs
+                .tile(sheet, message.id.into(), self.role, row.slot(centre, row.cell()), way);
+            if is_duplicate {
+                let count = self.broker.model.metrics().repeated();
+                let description = format!("{} has delivered {} again.", product.title(), counted(count, "job"));
+                sheet.say(description.clone());
+                let id = format!("twice-{}-{}", product.name(), index + 1);
+                sheet.hotspot(id, tile.rect, description, Click::NOTHING).value = Some(count);
+                tile.look = RecordLook::Again;
+            }
+            if tile.is_named() {
+                tile.title = Some(if is_duplicate { "done again" } else { "done" }.to_owned());
+            }
+            row.jobs.put(sheet, tile);
+        }
+
+        let id = format!("{}-consumer-{}", product.name(), index + 1);
+        let look = card_look(sheet, index as u8 + 1, status_of(sheet, index, consumer), false);
+        sheet.consumer(&id, &look, rect);
+        sheet.part_bounds(&format!("consumers of {}", product.name()), rect);
+        let prefetched = self.broker.model.held_by(index) - u64::from(consumer.work().is_some());
+        let mut description = describe(sheet, &look, product.title());
+        if prefetched > 0 {
+            description += &format!(" It has prefetched {}.", counted(prefetched, "job"));
+        }
+        sheet.hotspot(id, rect, description, Click::NOTHING).value = Some(prefetched);
     }
-    if worker.state != WorkerState::Usual {
-        sheet.say(description.clone());
-    }
-    sheet.part_bounds(&format!("consumers of {name}"), worker.rect);
-    let id = format!("{name}-consumer-{}", index + 1);
-    sheet.hotspot(id, worker.rect, description, Click::NOTHING).value = Some(prefetched);
 }

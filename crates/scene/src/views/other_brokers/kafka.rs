@@ -1,324 +1,174 @@
-//! Kafka's row: a log for each partition, the marker of its reader, and the consumers.
+//! Kafka's row: a strip for each partition, and the consumers of the group.
 
-use super::log_strip::{LogStrip, StoredState};
-use super::row::{Job, MIN_PILE, ProductRow, TileRole, TileRoute, pile_background};
-use super::worker::{Worker, WorkerState, share_passed};
-use super::{MAX_LANES, producer};
-use crate::drawing::{Click, Sheet};
+use super::MAX_LANES;
+use super::consumers::card_look;
+use super::row::ProductRow;
+use crate::drawing::{Click, LogPicture, ReaderLine, Sheet, StripContent, ribbon_from};
 use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use crate::worst_first::{rank, sort_by_cached_key};
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at};
-use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, Strip};
+use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_format::{counted, grouped};
-use partitura_run::projections::failed_records::BlockingRecord;
-use partitura_run::projections::traffic::Handler;
+use partitura_run::projections::system::Party;
 use partitura_run::symptom::SymptomArea;
 use tiny_sort::stable::sort_by_key;
 
-/// The lane of one Kafka partition, with its bounds on screen.
+/// A partition with its log.
 struct Lane<'r> {
-    index: u16,
-    rect: Rect,
+    id: PartitionId,
     log: &'r Log,
-    strip: LogStrip,
     /// The offset of the first record that the group has not processed.
-    position: u64,
-    /// The first unprocessed record, if it has failed and blocks the partition.
-    blocking: Option<&'r BlockingRecord>,
-    /// The route from the producer to the left end of the lane.
-    entry: Course,
+    position: Offset,
+    is_blocked: bool,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow) {
+/// Returns the number of lanes in Kafka's row.
+pub(super) fn lanes(sheet: &Sheet) -> usize {
     let view = sheet.shown.own_view(sheet.run);
-    let partitions = shown_partitions(sheet, &view);
+    view.partitions.len().max(members(&view).count()).clamp(1, MAX_LANES)
+}
+
+pub(super) fn members(view: &ClusterView) -> impl Iterator<Item = &ConsumerView> {
+    view.consumers.iter().filter(|one| *one.group == *view.group.id)
+}
+
+pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
+    let view = sheet.shown.own_view(sheet.run);
+    let lanes = shown_lanes(sheet, &view);
     let waiting: u64 = view.partitions.iter().map(|partition| partition.unprocessed).sum();
-    let note = match view.partitions.len() {
-        all if all > partitions.len() => {
-            format!("{} of {all} partitions · {} to do", partitions.len(), grouped(waiting))
-        }
-        _ if view.groups.len() > 1 => format!("group {} · {} to do", view.group.id, grouped(waiting)),
-        _ => format!("keeps all jobs · {} to do", grouped(waiting)),
+    let note = if view.partitions.len() > MAX_LANES {
+        format!("{MAX_LANES} of {} partitions", view.partitions.len())
+    } else if view.groups.len() > 1 {
+        format!("group {}", view.group.id)
+    } else {
+        "keeps all jobs".to_owned()
     };
-    row.draw_panel(sheet, "Kafka", &note);
-    let right = row.body.right() - Worker::width(row) - 1.2 * row.unit;
-    let topic = Rect {
-        w: right - row.body.x,
-        ..row.body
-    };
-    let description = format!(
-        "Kafka keeps each job in its log. Its group has {} to do.",
-        counted(waiting, "job")
-    );
+    row.draw_title(sheet, "Kafka", waiting, &note);
+    let topic = row.lane(0).strip.union(&row.lane(lanes.len().max(1) - 1).strip);
+    let jobs = counted(waiting, "job");
+    let description = format!("Kafka keeps each job in its log. Its group has {jobs} to do.");
     let name = sheet.world.topic().name.clone();
     sheet.part(&name, topic, description, Click::NOTHING);
 
-    let indexed = partitions.iter().enumerate();
-    let lanes: Vec<Lane> = indexed
-        .filter_map(|(index, partition)| Lane::new(sheet, row, partition, row.lane(index, partitions.len()), right))
-        .collect();
-    lanes.iter().for_each(|lane| lane.draw(sheet, row));
-
-    let mut consumers: Vec<&ConsumerView> = view
-        .consumers
-        .iter()
-        .filter(|one| *one.group == *view.group.id)
-        .collect();
-    // If not all consumers fit, prefer those that read a partition that is drawn.
+    let mut consumers = Vec::from_iter(members(&view));
+    // If not all consumers fit, those come first that read a partition that is drawn.
     if consumers.len() > MAX_LANES {
-        sort_by_key(&mut consumers, |consumer| {
-            lanes
-                .iter()
-                .position(|lane| lane.is_read_by(consumer))
-                .unwrap_or(usize::MAX)
-        });
+        let first_lane = |consumer: &ConsumerView| lanes.iter().position(|lane| lane.is_read_by(consumer));
+        sort_by_key(&mut consumers, |consumer| first_lane(consumer).unwrap_or(usize::MAX));
         consumers.truncate(MAX_LANES);
     }
+    let per_s = f64::from(sheet.world.rate()) / view.partitions.len() as f64;
+    let contents = Vec::from_iter(lanes.iter().map(|lane| StripContent {
+        offsets: lane.log.start()..lane.log.end(),
+        cursor: Some(lane.position),
+        per_s,
+    }));
+    let pitch = sheet.zoom("kafka", row.cells(), &contents, None);
+    for (index, (lane, content)) in lanes.iter().zip(contents).enumerate() {
+        let reader = consumers.iter().position(|consumer| lane.is_read_by(consumer));
+        let card = reader.map(|reader| row.card(reader, consumers.len()));
+        lane.draw(
+            sheet,
+            row,
+            index,
+            &Strip::new(row.lane(index).strip, pitch, content.offsets),
+            card,
+        );
+    }
     for (index, consumer) in consumers.iter().enumerate() {
-        let card = Worker::card(row, index, consumers.len(), row.body.right());
-        draw_consumer(sheet, row, consumer, card, &lanes);
+        let is_blocked = lanes.iter().any(|lane| lane.is_blocked && lane.is_read_by(consumer));
+        draw_consumer(sheet, consumer, row.card(index, consumers.len()), is_blocked);
     }
 }
 
-/// Returns all partitions, or the worst ones if not all fit.
-fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v PartitionView> {
+/// Returns all partitions that have a replica, or the worst ones if not all fit.
+fn shown_lanes<'r>(sheet: &Sheet<'r>, view: &ClusterView) -> Vec<Lane<'r>> {
     let symptoms = sheet.shown.marked_symptoms();
-    let mut partitions: Vec<&PartitionView> = view.partitions.iter().collect();
+    let mut partitions = Vec::from_iter(&view.partitions);
     sort_by_cached_key(&mut partitions, |partition| rank(partition, &symptoms));
     partitions.truncate(MAX_LANES);
     sort_by_key(&mut partitions, |partition| partition.index);
-    partitions
-}
 
-/// Returns the job at `offset`, or `None` for a transaction marker or a deleted record.
-pub(super) fn job_at(log: &Log, offset: u64) -> Option<Job> {
-    let entry = log.entries_from(offset).next()?;
-    let (index, record) = entry.record_at(offset)?;
-    Some(Job {
-        id: (record.subject, record.sequence),
-        sent_us: Some(entry.batch.sent_us(index)),
-    })
-}
-
-impl<'r> Lane<'r> {
-    /// Lays out the lane of a partition. Returns `None` if no broker has a replica of it.
-    fn new(
-        sheet: &mut Sheet<'r>,
-        row: &ProductRow,
-        partition: &PartitionView,
-        (height, y): (f64, f64),
-        right: f64,
-    ) -> Option<Self> {
-        let index = partition.index;
-        let unit = row.unit;
-        let run = sheet.run;
-        let id = sheet.world.topic_id()?.partition_at(index);
-        let log = run.world().log_of(id)?;
-        let position = partition.position.or(partition.committed).unwrap_or(0);
+    let lane = |partition: &PartitionView| {
+        let id = sheet.world.topic_id()?.partition_at(partition.index);
+        let log = sheet.run.world().log_of(id)?;
+        // A group that has not read yet has all records before it.
+        let position = partition.position.or(partition.committed).unwrap_or(log.start());
         let position = position.min(log.end()).max(log.start());
-        let height = (height - 3.0).min(1.6 * unit);
-        let rect = Rect::new(
-            row.body.x + 0.4 * unit,
-            y - height / 2.0,
-            right - row.body.x - 0.4 * unit,
-            height,
-        );
-        let indent = if sheet.is_narrow() {
-            0.3 * unit
-        } else {
-            2.7 * sheet.font
-        };
-        let strip_bounds = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
-        let id_at = |offset| Some(job_at(log, offset)?.id);
-        Some(Self {
-            index,
-            rect,
+        Some(Lane {
+            id,
             log,
-            strip: LogStrip::new(sheet, row, strip_bounds, log.start()..log.end(), position, &id_at),
             position,
-            blocking: run.record_that_blocks(id, position),
-            entry: Course::Horizontal(row.source, Point::new(rect.x, y)),
+            is_blocked: sheet.run.record_that_blocks(id, position).is_some(),
         })
-    }
+    };
+    partitions.into_iter().filter_map(lane).collect()
+}
 
-    fn waiting(&self) -> u64 {
-        self.log.end() - self.position
-    }
-
+impl Lane<'_> {
     fn is_read_by(&self, consumer: &ConsumerView) -> bool {
-        consumer.owned.iter().any(|owned| owned.partition == self.index)
+        consumer.owned.iter().any(|owned| owned.partition == self.id.index)
     }
 
-    /// The lower end of the marker for the group's position.
-    fn marker(&self) -> Point {
-        Point::new(self.strip.x(self.position), self.rect.bottom() - 0.08 * self.rect.h)
-    }
-
-    fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow) {
-        let rect = self.rect;
-        let index = self.index;
-        let mut ground = producer::edge(sheet, &[self.entry], true, Some(index));
-        ground.extend(symbols::lane(rect, None));
-        if !sheet.is_narrow() {
-            let name = text_at(
-                rect.x + 1.35 * sheet.font,
-                rect.centre().y,
-                sheet.font,
-                format!("P{index}"),
-            );
-            ground.push(Ink::Soft.text(name.middle()));
-        }
-        row.layer(sheet, &format!("lane-{index}"), ground);
-
-        let mut shapes = Vec::new();
+    /// Draws the partition in the lane `place` of `row`. `card` is that of its consumer.
+    fn draw(&self, sheet: &mut Sheet, row: &ProductRow, place: usize, strip: &Strip, card: Option<Rect>) {
+        let index = self.id.index;
+        let id = format!("lane-{index}");
+        let bounds = row.lane(place);
+        let waiting = self.log.end() - self.position;
         let symptoms = sheet.shown.marked_symptoms();
         let symptom = symptoms.of_partition_in(index, SymptomArea::Reading);
-        if self.waiting() >= MIN_PILE || symptom.is_some() && self.waiting() > 0 {
-            let left = self.marker().x;
-            let right = self.strip.x(self.log.end()) + 3.0;
-            let ink = symptom.map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
-            shapes.extend(pile_background(Rect::new(left, rect.y, right - left, rect.h), ink));
-        }
-        let state = |offset: u64| match self.blocking {
-            Some(blocking) if blocking.offset == offset => StoredState::Failed(None),
-            _ if offset < self.position => StoredState::Done,
-            _ => StoredState::Waiting,
+        let picture = LogPicture {
+            symptom: symptom.map(|symptom| severity_ink(symptom.severity)),
+            look: &|record| {
+                if self.is_blocked && record.offset == self.position {
+                    RecordLook::Failed
+                } else {
+                    RecordLook::read_if(record.offset < self.position)
+                }
+            },
+            ..LogPicture::new(&id, self.log, strip)
         };
-        let entry: Vec<Point> = self.entry.points().collect();
-        shapes.extend(self.strip.draw(sheet, row, &entry, |offset| {
-            Some((job_at(self.log, offset)?, state(offset)))
-        }));
-        shapes.extend(self.marker_shapes());
-        shapes.extend(self.rewind_arrow(sheet, row));
-        row.layer(sheet, &format!("log-{index}"), shapes);
+        let slot = picture.next_slot();
+        sheet.log(&picture);
+
+        let ribbon = ribbon_from(row.source, bounds.ribbon_y(0.0), slot);
+        let door = card.map(|card| Point::new(card.x, card.centre().y));
+        let line = ReaderLine::new(strip.rect, strip.border(self.position), bounds.line_y(0, 1), door);
+        let name = sheet.text(
+            strip.rect.x - 5.0,
+            strip.rect.centre().y,
+            Ink::Soft,
+            format!("P{index}"),
+        );
+        let mut shapes = sheet.thin_ribbon(&ribbon, slot, sheet.world.rate() > 0).to_vec();
+        shapes.push(line.thin(card.is_some() && !self.is_blocked));
+        shapes.extend([line.cursor(Ink::Text), Shape::Text(name.end())]);
+        sheet.layer(format!("{id}-lines"), shapes);
+        sheet.records_on_ribbon(Party::Producers, self.id, &ribbon, slot);
+        sheet.records_on_line(sheet.world.group, self.id, &line);
 
         let kept = counted(self.log.end() - self.log.start(), "job");
-        let description = format!("P{index} keeps {kept}, of which {} not processed.", are(self.waiting()));
-        sheet.target(Target::Partition(index), rect);
-        sheet
-            .hotspot(
-                format!("lane-{index}"),
-                rect,
-                description,
-                Click::on(Target::Partition(index)),
-            )
-            .value = Some(self.waiting());
-    }
-
-    /// A pin between the records that are processed and those that wait.
-    fn marker_shapes(&self) -> [Shape; 1] {
-        [symbols::cursor(self.marker().x, self.rect, Ink::Text)]
-    }
-
-    /// Draws an arrow from the group's furthest position back to its current one, if it reads records again.
-    fn rewind_arrow(&self, sheet: &Sheet, row: &ProductRow) -> Option<Shape> {
-        let reached = sheet.run.projections().traffic.work.reached(self.index);
-        let at = |x: f64| Point::new(x, self.rect.y);
-        let from = at(self.strip.x(reached));
-        let to = at(self.marker().x + 0.35 * row.unit);
-        (from.x > to.x + row.unit).then(|| {
-            let mut path = PathData::lines(&[(from.x, self.marker().y), (from.x, from.y), (to.x, to.y)]);
-            path.add_arrow(from, to, 0.25 * row.unit);
-            Ink::Text.stroke(2.5).path(path)
-        })
-    }
-
-    /// The route from the group's position marker to a consumer.
-    fn link(&self, worker: &Worker) -> [Course; 2] {
-        let foot = self.marker();
-        let end = Point::new(self.rect.right(), self.marker().y);
-        [Course::Arc(foot, end, 0.0), Course::Horizontal(end, worker.inlet())]
+        let description = format!("P{index} keeps {kept}. Not processed: {}.", grouped(waiting));
+        let target = Target::Partition(index);
+        sheet.target(target, strip.rect);
+        sheet.hotspot(id, strip.rect, description, Click::on(target)).value = Some(waiting);
     }
 }
 
-fn are(count: u64) -> String {
-    format!("{} {}", grouped(count), if count == 1 { "is" } else { "are" })
-}
-
-fn draw_consumer(sheet: &mut Sheet, row: &mut ProductRow, consumer: &ConsumerView, rect: Rect, lanes: &[Lane]) {
+fn draw_consumer(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect, is_blocked: bool) {
     let number = consumer.node.number();
-    let work = &sheet.run.projections().traffic.work;
-    let own: Vec<&Lane> = lanes.iter().filter(|lane| lane.is_read_by(consumer)).collect();
-    let open: Vec<&Lane> = own.iter().copied().filter(|lane| lane.waiting() > 0).collect();
-    let each_us = sheet.world.consumer_app(number).map_or(0, ConsumerApp::processing_us);
-    let handled_us = work
-        .last(Handler::Node(consumer.node))
-        .next()
-        .map(|record| record.at_us);
-    let tried_us = open
-        .iter()
-        .filter_map(|lane| lane.blocking)
-        .map(|blocking| blocking.tried_us);
-    let since_us = tried_us.chain(handled_us).fold(work.polled_us(consumer.node), u64::max);
-    let worker = Worker {
-        rect,
-        state: state_of(sheet, consumer),
-        progress: consumer
-            .busy
-            .then(|| share_passed(since_us, since_us + each_us, sheet.now)),
-    };
-    let mut links = PathData::default();
-    own.iter()
-        .flat_map(|lane| lane.link(&worker))
-        .for_each(|course| course.add_to(&mut links));
-    let mut shapes = vec![Ink::Text.stroke(1.5).faded(0.75).path(links)];
-    shapes.extend(worker.shapes(row));
-    row.layer(sheet, &format!("consumer-{number}"), shapes);
-
-    // The run does not say which record a consumer is processing. If only one of its partitions has unprocessed
-    // records, it is the first of those.
-    if let [lane] = open[..]
-        && (consumer.busy || lane.blocking.is_some())
-        && let Some(job) = job_at(lane.log, lane.position)
-    {
-        let entry: Vec<Point> = lane.entry.points().collect();
-        let stored = lane.strip.centre(lane.position);
-        let onward = [stored, Point::new(lane.rect.right(), stored.y), worker.inlet()];
-        let tile = row.tile(
-            sheet,
-            job,
-            TileRole::Copy,
-            worker.job_slot(row),
-            TileRoute {
-                entry: &entry,
-                onward: &onward,
-            },
-        );
-        row.put(
-            sheet,
-            match lane.blocking {
-                Some(_) => tile.with_look(RecordLook::Failed),
-                None if lane.position < work.reached(lane.index) => tile.with_look(RecordLook::Again),
-                None => tile,
-            },
-        );
-    }
-    sheet.target(Target::Consumer(number), rect);
+    let id = format!("consumer-{number}");
+    let look = card_look(sheet, number, ProcessStatus::from_consumer(consumer), is_blocked);
+    sheet.consumer(&id, &look, rect);
+    let target = Target::Consumer(number);
+    sheet.target(target, rect);
     sheet.target(Target::Group, rect);
     sheet.part_bounds(&consumer.group, rect);
-    let description = format!("Consumer {number} of Kafka {}.", worker.state_phrase());
-    if worker.state != WorkerState::Usual {
-        sheet.say(description.clone());
-    }
-    sheet.hotspot(
-        format!("consumer-{number}"),
-        rect,
-        description,
-        Click::on(Target::Consumer(number)),
-    );
-}
-
-pub(super) fn state_of(sheet: &Sheet, consumer: &ConsumerView) -> WorkerState {
-    let usual_us = sheet.world.group().application.processing_us;
-    match ProcessStatus::from_consumer(consumer) {
-        ProcessStatus::Crashed | ProcessStatus::DiskLost => WorkerState::Down,
-        ProcessStatus::Closed | ProcessStatus::Stopped => WorkerState::Closed,
-        ProcessStatus::Paused | ProcessStatus::Stalled => WorkerState::Stuck,
-        _ if consumer.slow_us.is_some_and(|slow_us| slow_us > usual_us) => WorkerState::Slow,
-        _ => WorkerState::Usual,
-    }
+    let description = super::consumers::describe(sheet, &look, "Kafka");
+    sheet.hotspot(id, rect, description, Click::on(target));
 }

@@ -1,43 +1,40 @@
 //! The picture *Other brokers*: the same jobs in Kafka and in RabbitMQ, SQS or Pulsar, each in a row of its own.
 //!
-//! A queue deletes its jobs: a job leaves it, goes to a consumer, and then into a bin. A log keeps them: it grows, a
-//! marker moves along it, and the consumer gets a copy. A migration has another layout, with a column for each job.
+//! A queue is drawn like a log: the oldest job is at the left, new ones come from above, and consumers read from below.
+//! The difference is that a job leaves its queue, while a log keeps it. A migration has a column for each job instead.
 //!
 //! A lesson's step chooses the brokers by the parts that it highlights. If it highlights none, all brokers of the run
 //! are drawn.
 
-mod bin;
+mod broker;
 mod consumers;
-mod icons;
+mod jobs;
 mod kafka;
-mod log_strip;
 mod migration;
-mod producer;
 mod pulsar;
-mod rabbitmq;
+mod queue;
 mod row;
-mod sqs;
-mod stack;
 #[cfg(test)]
 mod tests;
-mod worker;
 
-use crate::drawing::Sheet;
-use consumers::ComparedBroker;
+use crate::drawing::{Click, ProducerCard, Sheet};
+use crate::target::Target;
+use broker::ComparedBroker;
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
-use partitura_lesson::Target;
+use partitura_format::counted;
 use row::ProductRow;
 
 /// The maximum number of partitions, and of consumers, drawn in a row.
 const MAX_LANES: usize = 6;
-/// The minimum height for one partition or consumer in a row.
-const MIN_LANE: f64 = 24.0;
+/// The limits of the height of one partition or consumer in a row.
+const MIN_LANE: f64 = 23.0;
+const MAX_LANE: f64 = 110.0;
 /// The minimum height of the picture of a migration.
-const MIN_MIGRATION: f64 = 240.0;
-/// The space around the picture, and between its rows.
-const GAP: f64 = 6.0;
+const MIN_MIGRATION: f64 = 200.0;
+/// The space around the picture.
+const MARGIN: f64 = 5.0;
 
 /// Whether the run has a broker other than Kafka: RabbitMQ, SQS or Pulsar.
 pub(crate) fn applies(world: &World) -> bool {
@@ -48,90 +45,88 @@ pub(crate) fn applies(world: &World) -> bool {
 
 pub(crate) fn draw(sheet: &mut Sheet) {
     let world = sheet.run.world();
-    let beside = sheet.run.world().beside_other_brokers();
+    let beside = world.beside_other_brokers();
     if !applies(world) {
         return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
     }
     if beside.topic != sheet.world.topic {
         return sheet.nothing_to_show(&format!("Choose the topic “{}”.", beside.topic().name));
     }
-    let mut sides = chosen_sides(sheet);
-    let is_migrated = |side: &ComparedBroker| side.product == System::RabbitMq && world.migration().is_some();
-    let bounds = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(GAP);
-    match sides.iter().position(is_migrated).map(|index| sides.remove(index)) {
-        None => draw_rows(sheet, bounds, true, &sides),
-        Some(queue) => {
-            let height = (bounds.h / (1 + sides.len()) as f64).max(MIN_MIGRATION);
-            sheet.grow_to(height + 2.0 * GAP);
-            migration::draw(sheet, Rect { h: height, ..bounds }, &queue);
-            if !sides.is_empty() {
-                let rest = Rect::new(
-                    bounds.x,
-                    bounds.y + height + GAP,
-                    bounds.w,
-                    (bounds.h - height - GAP).max(0.0),
-                );
-                draw_rows(sheet, rest, false, &sides);
-            }
-        }
+    sheet.focus_on_logs();
+    sheet.lists_keys = true;
+
+    let mut brokers = chosen_brokers(sheet);
+    let bounds = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(MARGIN);
+    let is_migrated = |broker: &ComparedBroker| broker.product == System::RabbitMq && world.migration().is_some();
+    let Some(index) = brokers.iter().position(is_migrated) else {
+        let rows = std::iter::once(None).chain(brokers.iter().map(Some));
+        return draw_rows(sheet, bounds, &Vec::from_iter(rows));
+    };
+
+    let queue = brokers.remove(index);
+    let h = (bounds.h / (1 + brokers.len()) as f64).max(MIN_MIGRATION);
+    sheet.grow_to(h + 2.0 * MARGIN);
+    migration::draw(sheet, Rect { h, ..bounds }, &queue);
+    if !brokers.is_empty() {
+        let rest = Rect::new(bounds.x, bounds.y + h + MARGIN, bounds.w, bounds.h - h - MARGIN);
+        draw_rows(sheet, rest, &Vec::from_iter(brokers.iter().map(Some)));
     }
 }
 
 /// Returns the other brokers that the open step highlights at any time, or all of them if it highlights none.
-fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<ComparedBroker<'r>> {
-    let is_marked = |side: &ComparedBroker| {
-        let mut targets = sheet.style.highlights.iter().map(|pointer| &pointer.target);
-        targets.any(|target| {
-            matches!(target, Target::Part(name) if name.trim_start_matches("consumers of ") == side.product.name())
+fn chosen_brokers<'r>(sheet: &Sheet<'r>) -> Vec<ComparedBroker<'r>> {
+    let is_marked = |broker: &ComparedBroker| {
+        sheet.style.highlights.iter().any(|pointer| match &pointer.target {
+            partitura_lesson::Target::Part(name) => name.trim_start_matches("consumers of ") == broker.product.name(),
+            _ => false,
         })
     };
     let all = System::OTHER_BROKERS.into_iter();
-    let mut sides: Vec<ComparedBroker> = all
-        .filter_map(|product| ComparedBroker::from_run(sheet.run, product))
-        .collect();
-    if sides.iter().any(is_marked) {
-        sides.retain(is_marked);
+    let mut brokers = Vec::from_iter(all.filter_map(|product| ComparedBroker::from_run(sheet.run, product)));
+    if brokers.iter().any(is_marked) {
+        brokers.retain(is_marked);
     }
-    sides
+    brokers
 }
 
-/// Draws the producer at the left, a row for Kafka if `has_kafka` is set, and a row for each broker in `sides`.
-fn draw_rows(sheet: &mut Sheet, bounds: Rect, has_kafka: bool, sides: &[ComparedBroker]) {
-    let consumers = sides.iter().map(|side| side.model.consumers().len()).max();
-    let lanes = consumers.unwrap_or(0).max(sheet.shown.view.partitions.len());
-    let lanes = lanes.clamp(2, MAX_LANES) as f64;
-    let kafka = has_kafka.then_some(None).into_iter();
-    let rows: Vec<Option<&ComparedBroker>> = kafka.chain(sides.iter().map(Some)).collect();
-    // Pulsar's row is taller, because it has two tiers: the brokers and BookKeeper.
-    let weight = |side: Option<&ComparedBroker>| match side {
-        Some(side) if side.product == System::Pulsar => 1.35,
-        _ => 1.0,
+/// Draws the producer, and below it a row for each of `brokers`. `None` stands for Kafka.
+fn draw_rows(sheet: &mut Sheet, bounds: Rect, brokers: &[Option<&ComparedBroker>]) {
+    let producer = ProducerCard::new(
+        sheet,
+        Point::new(bounds.x, bounds.y),
+        ProducerCard::height(sheet.font, false),
+    );
+    let lanes = |broker: &Option<&ComparedBroker>| match broker {
+        Some(broker) => broker.lanes(),
+        None => kafka::lanes(sheet),
     };
-    let weights: f64 = rows.iter().copied().map(weight).sum();
+    let lanes = Vec::from_iter(brokers.iter().map(lanes));
     let title = ProductRow::title_height(sheet);
-    let gaps = GAP * (rows.len() - 1) as f64;
-    let height = ((bounds.h - gaps) / weights).max(title + lanes * MIN_LANE);
-    let whole = Rect {
-        h: height * weights + gaps,
-        ..bounds
-    };
-    sheet.grow_to((whole.bottom() + GAP).round());
-    let unit = (bounds.w / 21.0).min(0.58 * (height - title) / lanes).clamp(14.0, 48.0);
-    let card = Rect::new(bounds.x, whole.centre().y - 0.8 * unit, 1.6 * unit, 1.6 * unit);
-    producer::draw(sheet, "producer", card);
-    let source = Point::new(card.right(), card.centre().y);
-    let left = card.right() + (0.035 * bounds.w).min(unit);
-    let mut top = bounds.y;
-    for (number, side) in (1..).zip(rows) {
-        let panel = Rect::new(left, top, bounds.right() - left, height * weight(side));
-        top = panel.bottom() + GAP;
-        let mut row = ProductRow::new(sheet, number, panel, source, unit);
-        match side.map(|side| (side.product, side)) {
-            None => kafka::draw(sheet, &mut row),
-            Some((System::Sqs, side)) => sqs::draw(sheet, &mut row, side),
-            Some((System::Pulsar, side)) => pulsar::draw(sheet, &mut row, side),
-            Some((_, side)) => rabbitmq::draw(sheet, &mut row, side),
+    let space = bounds.h - title * brokers.len() as f64;
+    let lane = (space / lanes.iter().sum::<usize>() as f64).clamp(MIN_LANE, MAX_LANE);
+
+    let mut y = bounds.y;
+    for (number, (broker, lanes)) in (1..).zip(brokers.iter().zip(lanes)) {
+        let h = title + lane * lanes as f64;
+        let mut row = ProductRow::new(sheet, number, Rect { y, h, ..bounds }, lane, &producer);
+        match broker {
+            None => kafka::draw(sheet, &row),
+            Some(broker) if broker.product == System::Pulsar => pulsar::draw(sheet, &mut row, broker),
+            Some(broker) => queue::draw(sheet, &mut row, broker),
         }
-        row.finish(sheet);
+        row.jobs.finish(sheet);
+        y += h;
     }
+    sheet.grow_to(y.floor());
+    draw_producer(sheet, "producer", &producer);
+}
+
+/// Draws the producer, which gives each job to all brokers.
+fn draw_producer(sheet: &mut Sheet, id: &str, card: &ProducerCard) {
+    sheet.layer(id, card.shapes(None));
+    let jobs = counted(sheet.world.rate().into(), "job");
+    sheet.target(Target::Producers, card.rect);
+    sheet.part_bounds(&format!("producers of {}", sheet.world.topic().name), card.rect);
+    let description = format!("The producer sends {jobs} a second.");
+    sheet.hotspot(id.to_owned(), card.rect, description, Click::NOTHING);
 }

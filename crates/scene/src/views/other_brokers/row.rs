@@ -1,184 +1,209 @@
-//! The row of one broker: its panel, its dimensions, and the tiles in it.
+//! The row of one broker: a title, lanes for its logs or its queue, and a column for its consumers.
 
-use super::producer;
-use crate::drawing::Sheet;
-use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, draw_tiles, text_at};
-use partitura_engine::base::Micros;
-use partitura_engine::base::ShortMap;
-use partitura_engine::wire::WorkItem;
-use partitura_run::projections::traffic::RecordId;
+use super::jobs::{Job, JobTiles, TileRole, TileRoute};
+use crate::drawing::{CaptionStyle, Click, ProducerCard, RowBounds, Sheet};
+use partitura_draw::symbols::{card, empty_card};
+use partitura_draw::{Course, Ink, Label, PathData, Pitch, Point, RecordLook, Rect, Shape, around, path_along};
+use partitura_format::grouped;
 
-/// The number of waiting jobs from which they are drawn as a pile.
-pub(super) const MIN_PILE: u64 = 3;
-/// The maximum age of a job, in wall-clock time, at which its new tile still flies in from the producer.
-const NEW_US: f64 = 500_000.0;
-/// The minimum width of a tile with a letter. A line of narrower tiles is easier to read without letters.
-const MIN_LETTERED: f64 = 11.5;
-/// The number of tile ids that each row reserves per job. No row has that many tiles of one job.
-const TILES_PER_JOB: u16 = 1_024;
+/// The width of a consumer's card, in multiples of the font size, on a phone and elsewhere.
+const NARROW_CARD_EMS: f64 = 7.2;
+const CARD_EMS: f64 = 11.0;
+const MAX_CARD_HEIGHT: f64 = 56.0;
+/// The distance from the left edge of a row to the producer's trunk, and from there to the strips.
+const TRUNK_INDENT: f64 = 6.0;
+const STRIP_INDENT_EMS: f64 = 2.1;
+/// The space between the strips and the consumers, in which the readers' lines turn.
+const LINE_GAP: f64 = 14.0;
 
-/// A record of the run, which each broker gets as a message.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Job {
-    pub(super) id: RecordId,
-    /// The time at which the job was sent, or `None` if the run no longer knows it.
-    pub(super) sent_us: Option<Micros>,
+/// Jobs that are set aside, such as dead letters. They lie in a line below the queue or log.
+pub(super) struct SideJobs {
+    pub(super) id: String,
+    pub(super) label: String,
+    pub(super) ink: Ink,
+    pub(super) look: RecordLook,
+    /// The jobs that are drawn, each with the share of its timeout that is left, if it has one.
+    pub(super) jobs: Vec<(Job, Option<f64>)>,
+    pub(super) count: u64,
+    pub(super) description: String,
 }
 
-impl From<&WorkItem> for Job {
-    fn from(item: &WorkItem) -> Self {
-        Self {
-            id: (item.subject, item.sequence),
-            sent_us: Some(item.sent_us),
-        }
-    }
-}
-
-impl From<RecordId> for Job {
-    fn from(id: RecordId) -> Self {
-        Self { id, sent_us: None }
-    }
-}
-
-/// Whether a tile stands for the stored job or for a consumer's copy of it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum TileRole {
-    /// The job itself. It stays in a log, and leaves a queue.
-    Original,
-    /// The copy that a consumer gets from a log, or the effect of the job.
-    Copy,
-}
-
-/// The route of a tile: the points that it has passed.
-#[derive(Debug, Clone, Copy, Default)]
-pub(super) struct TileRoute<'p> {
-    /// The points from the producer into the broker.
-    pub(super) entry: &'p [Point],
-    /// The points from the broker onwards.
-    pub(super) onward: &'p [Point],
-}
-
-/// The row of one broker in the picture. All dimensions are in CSS pixels.
+/// The layout of a broker's row, and its tiles. All lengths are in CSS pixels.
 pub(super) struct ProductRow {
-    /// Distinguishes the row's layers, tiles and animations from those of other rows.
-    pub(super) number: u16,
-    pub(super) panel: Rect,
-    /// The panel below its title.
-    pub(super) body: Rect,
+    number: u16,
+    /// The line of the title.
+    title: Rect,
+    /// The space for the strips.
+    lanes: Rect,
+    lane_height: f64,
+    /// The space for the consumers' cards.
+    cards: Rect,
     /// The point at which jobs leave the producer.
     pub(super) source: Point,
-    /// The height of a tile. All other sizes follow from it.
-    pub(super) unit: f64,
-    taken: ShortMap<(RecordId, u16), ()>,
-    /// The tiles that are drawn without animation.
-    still: Vec<Tile>,
+    pub(super) jobs: JobTiles,
 }
 
 impl ProductRow {
     pub(super) fn title_height(sheet: &Sheet) -> f64 {
-        1.5 * sheet.font + 3.0
+        ProducerCard::height(sheet.font, false)
     }
 
-    pub(super) fn new(sheet: &Sheet, number: u16, panel: Rect, source: Point, unit: f64) -> Self {
-        let title = Self::title_height(sheet);
-        let side = 0.3 * unit;
-        let body = Rect::new(
-            panel.x + side,
-            panel.y + title,
-            panel.w - 2.0 * side,
-            panel.h - title - 0.2 * unit,
-        );
+    pub(super) fn new(sheet: &Sheet, number: u16, bounds: Rect, lane_height: f64, producer: &ProducerCard) -> Self {
+        let source = Point::new(bounds.x + TRUNK_INDENT, producer.rect.bottom());
+        let left = source.x + STRIP_INDENT_EMS * sheet.font;
+        // The producer's card shares the line of the first title.
+        let indent = if number == 1 { producer.rect.right() + 8.0 } else { left };
+        let title = Rect::new(indent, bounds.y, bounds.right() - indent, Self::title_height(sheet));
+        let width = sheet.font * if sheet.is_narrow() { NARROW_CARD_EMS } else { CARD_EMS };
+        let cards = Rect::new(bounds.right() - width, title.bottom(), width, bounds.h - title.h);
         Self {
             number,
-            panel,
-            body,
+            title,
+            lanes: Rect::new(left, cards.y, cards.x - LINE_GAP - left, cards.h),
+            lane_height,
+            cards,
             source,
-            unit,
-            taken: ShortMap::new(),
-            still: Vec::new(),
+            jobs: JobTiles::new(number),
         }
     }
 
-    pub(super) fn layer(&self, sheet: &mut Sheet, name: &str, shapes: Vec<Shape>) {
-        sheet.layer(format!("row-{}-{name}", self.number), shapes);
+    /// Takes `width` from the right end of the lanes, for the jobs that the consumers hold.
+    pub(super) fn reserve(&mut self, width: f64) {
+        self.lanes.w -= width;
     }
 
-    /// The row's frame, with the broker's name and a note.
-    pub(super) fn draw_panel(&self, sheet: &mut Sheet, name: &str, note: &str) {
-        let mut shapes = vec![Ink::Line.stroke(1.5).rect(self.panel, 12.0)];
-        let start = Point::new(self.body.x + 3.0, self.panel.y + Self::title_height(sheet) / 2.0 + 2.0);
-        shapes.extend(title(sheet, start, self.body.w - 6.0, name, note));
-        self.layer(sheet, "panel", shapes);
+    pub(super) fn id(&self, name: &str) -> String {
+        format!("row-{}-{name}", self.number)
     }
 
-    /// The distance between the centres of two neighbouring tiles in a line.
-    pub(super) fn pitch(&self) -> f64 {
-        0.88 * self.unit
-    }
-
-    /// Returns the bounds of a tile centred on `centre`.
-    pub(super) fn slot(&self, centre: Point) -> Rect {
-        around(centre, 0.78 * self.unit, self.unit)
-    }
-
-    /// Divides the row's body into `count` lanes. Returns the height of a lane, and the centre y of the lane at
-    /// `index`.
-    pub(super) fn lane(&self, index: usize, count: usize) -> (f64, f64) {
-        let height = self.body.h / count.max(1) as f64;
-        (height, self.body.y + (index as f64 + 0.5) * height)
-    }
-
-    /// Creates a tile for a job. Several tiles of a job in one role keep their identity by the order of the calls. Only
-    /// the first original shows the job's name.
-    pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: TileRoute) -> Tile {
-        let mut instance = role as u16;
-        while self.taken.insert((job.id, instance), ()).is_some() {
-            instance += 2;
+    /// Draws the broker's name, the number of jobs that it has `to_do`, and a `note`.
+    pub(super) fn draw_title(&self, sheet: &mut Sheet, name: &str, to_do: u64, note: &str) {
+        let start = Point::new(self.title.x, self.title.centre().y + 1.0);
+        let note = format!("{} to do · {note}", grouped(to_do));
+        let [name, note] = title(sheet, start, self.title.w, name, &note);
+        let mut shapes = vec![Shape::Text(name)];
+        if self.number > 1 {
+            let y = self.title.y + 1.0;
+            let rule = PathData::lines(&[(self.title.x, y), (self.title.right(), y)]);
+            shapes.push(Ink::Line.stroke(1.0).path(rule));
         }
-        let tile = sheet.tile(job.id, self.number * TILES_PER_JOB + instance, rect);
-        let tile = if instance == 0 { tile } else { tile.without_name() };
-        let tile = if rect.w < MIN_LETTERED {
-            tile.with_text("")
-        } else {
-            tile
-        };
-        if !producer::is_slow(sheet) {
-            return tile;
-        }
-        // The route of an older job has as many points as that of a new one, so that a tile knows which ones it has
-        // passed.
-        let is_new = job
-            .sent_us
-            .is_some_and(|at_us| sheet.now.saturating_sub(at_us) as f64 <= NEW_US * sheet.speed);
-        let inside = way.onward.first().copied().unwrap_or(rect.centre());
-        let entry = way.entry.iter().map(|point| if is_new { *point } else { inside });
-        tile.along(entry.chain(way.onward.iter().copied()))
+        sheet.layer(self.id("title"), shapes);
+        // The note makes way for a step's tag, which would otherwise have to lie on the records.
+        let count = note.clone().text(format!("{} to do", grouped(to_do)));
+        sheet.caption(CaptionStyle::Plain, [note, count]);
     }
 
-    /// Adds a tile. If jobs come too fast for the eye, only tiles with a name are animated.
-    pub(super) fn put(&mut self, sheet: &mut Sheet, tile: Tile) {
-        if producer::is_slow(sheet) || tile.is_named() {
-            sheet.record(tile);
-        } else {
-            self.still.push(tile);
-        }
+    /// Returns the bounds of the lane at `index`, and of a strip in it.
+    pub(super) fn lane(&self, index: usize) -> RowBounds {
+        RowBounds::new(Rect {
+            y: self.lanes.y + self.lane_height * index as f64,
+            h: self.lane_height,
+            ..self.lanes
+        })
     }
 
-    /// Draws the tiles that are not animated, in front of everything else in the row.
-    pub(super) fn finish(self, sheet: &mut Sheet) {
-        self.layer(sheet, "tiles", draw_tiles(self.still.iter()));
+    /// The distance between two jobs in a line that is not crowded.
+    pub(super) fn cell(&self) -> f64 {
+        self.lane(0).strip.h
     }
+
+    /// The measures of a strip that is not zoomed out.
+    pub(super) fn cells(&self) -> Pitch {
+        Pitch::of_cells(self.lanes.w, self.cell())
+    }
+
+    /// Returns the bounds of a job in a line whose jobs are `pitch` apart.
+    pub(super) fn slot(&self, centre: Point, pitch: f64) -> Rect {
+        around(centre, 0.88 * pitch.min(self.cell()), 0.88 * self.cell())
+    }
+
+    /// Returns the bounds of the card of the consumer at `index` of `count`.
+    pub(super) fn card(&self, index: usize, count: usize) -> Rect {
+        let each = self.cards.h / count as f64;
+        let centre = Point::new(self.cards.centre().x, self.cards.y + (index as f64 + 0.5) * each);
+        around(centre, self.cards.w, (each - 3.0).min(MAX_CARD_HEIGHT))
+    }
+
+    /// Returns the bounds of the station at `index` in the first lane. A station is a part of the broker that a job passes
+    /// before it is stored.
+    pub(super) fn station(&self, sheet: &Sheet, index: usize) -> Rect {
+        let width = 6.4 * sheet.font;
+        let lane = self.lane(0).all;
+        let x = lane.x + (width + 8.0) * index as f64;
+        around(
+            Point::new(x + width / 2.0, lane.centre().y),
+            width,
+            (lane.h - 4.0).min(2.0 * sheet.font),
+        )
+    }
+
+    /// Returns the line from the producer to `station`.
+    pub(super) fn line_to(&self, station: Rect) -> Vec<Course> {
+        let y = station.centre().y;
+        Course::through(
+            &[self.source, Point::new(self.source.x, y), Point::new(station.x, y)],
+            LINE_GAP,
+        )
+    }
+
+    /// Draws `groups` of jobs side by side, in the lane at `index`.
+    pub(super) fn draw_aside(&mut self, sheet: &mut Sheet, index: usize, groups: Vec<SideJobs>) {
+        let lane = self.lane(index).all;
+        let w = lane.w / groups.len() as f64;
+        for (place, group) in (0..).zip(groups) {
+            let rect = Rect::new(lane.x + w * f64::from(place), lane.y, w, lane.h);
+            let y = rect.centre().y;
+            let label = sheet
+                .text(rect.x, y, group.ink, group.label)
+                .strong()
+                .fit_parts(w - 4.0);
+            let left = label.bounds().right() + 0.7 * sheet.font;
+            let space = (rect.right() - 4.0 - left).max(0.0);
+            sheet.layer(&group.id, vec![Shape::Text(label)]);
+
+            // A timeout is a ring around the tile.
+            let has_rings = group.jobs.iter().any(|(_, timer)| timer.is_some());
+            let pitch = if has_rings {
+                1.25 * self.cell() + 9.0
+            } else {
+                self.cell()
+            };
+            let shown = (space / pitch) as usize;
+            for (place, (job, timer)) in (0..).zip(group.jobs.into_iter().take(shown)) {
+                let slot = self.slot(Point::new(left + (f64::from(place) + 0.5) * pitch, y), pitch);
+                // A job with a timeout is also at the consumer that has it.
+                let role = if has_rings { TileRole::Copy } else { TileRole::Original };
+                let mut tile = self.jobs.tile(sheet, job, role, slot, TileRoute::default());
+                tile.timer = timer;
+                self.jobs.put(sheet, tile.with_look(group.look));
+            }
+            sheet.say(group.description.clone());
+            sheet.hotspot(group.id, rect, group.description, Click::NOTHING).value = Some(group.count);
+        }
+    }
+}
+
+/// Draws a station with its `name`. `ink` is the colour of its state, or `None` if it is idle.
+pub(super) fn station(sheet: &Sheet, rect: Rect, name: &str, ink: Option<Ink>) -> Vec<Shape> {
+    let mut shapes = match ink {
+        Some(ink) => card(rect, ink == Ink::Bad, Some(ink).filter(|ink| *ink != Ink::Text)),
+        None => vec![empty_card(rect)],
+    };
+    let centre = rect.centre();
+    let label = sheet.text(centre.x, centre.y, ink.unwrap_or(Ink::Soft), name);
+    shapes.push(Shape::Text(label.middle()));
+    shapes
+}
+
+/// Draws the line from the producer to a station.
+pub(super) fn trunk(courses: &[Course]) -> Shape {
+    Ink::Edge.stroke(3.0).faded(0.45).path(path_along(courses))
 }
 
 /// Draws a title: `name` in bold, followed by `note`.
-pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &str) -> [Shape; 2] {
-    let name = text_at(start.x, start.y, 1.12 * sheet.font, name).strong();
+pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &str) -> [Label; 2] {
+    let name = sheet.text(start.x, start.y, Ink::Text, name).strong();
     let indent = name.width() + sheet.font;
-    let note = text_at(start.x + indent, start.y, sheet.font, note).fit_parts(width - indent);
-    [Ink::Text.text(name), Ink::Soft.text(note)]
-}
-
-/// Draws the background of a pile of jobs.
-pub(super) fn pile_background(rect: Rect, ink: Ink) -> [Shape; 2] {
-    [ink.fill().faded(0.14).rect(rect, 6.0), ink.stroke(1.5).rect(rect, 6.0)]
+    let note = sheet.text(start.x + indent, start.y, Ink::Soft, note);
+    [name, note.fit_parts(width - indent)]
 }

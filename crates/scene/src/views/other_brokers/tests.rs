@@ -4,7 +4,7 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
-use partitura_draw::{Ink, Shape};
+use partitura_draw::{Ink, RecordLook, Shape};
 use partitura_engine::base::{Micros, System};
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
@@ -61,7 +61,8 @@ fn a_slow_consumer_holds_up_its_partition_but_only_its_prefetch() {
         [3, 0]
     );
     let rabbitmq = playback.run().world().other_broker(System::RabbitMq).unwrap();
-    assert_eq!(value(&drawing, "bin-rabbitmq"), rabbitmq.metrics().processed());
+    let deleted = format!("{} deleted", rabbitmq.metrics().processed());
+    assert!(drawing.texts().iter().any(|text| text.ends_with(&deleted)));
     let unlimited = picture(&open("kafka-or-rabbitmq;rabbitmq.prefetch=0", 18 * SECOND));
     assert!(value(&unlimited, "rabbitmq-consumer-1") >= 8);
 }
@@ -70,10 +71,11 @@ fn a_slow_consumer_holds_up_its_partition_but_only_its_prefetch() {
 fn a_failing_job_stays_in_the_log_and_leaves_the_queue() {
     let playback = open("kafka-or-rabbitmq", 52 * SECOND);
     let drawing = picture(&playback);
-    assert_eq!(
-        places_of(&drawing, &playback, "broken"),
-        ["lane-0", "consumer-1", "dead-rabbitmq"]
-    );
+    let log = drawing.log("lane-0");
+    let failed = log.looks.iter().position(|look| *look == RecordLook::Failed).unwrap();
+    let broken = playback.run().world().dictionary().find_key("broken");
+    assert_eq!(log.cells[failed].0.key, broken);
+    assert_eq!(places_of(&drawing, &playback, "broken"), ["dead-rabbitmq"]);
 }
 
 #[test]
@@ -81,14 +83,24 @@ fn the_ring_of_a_hidden_job_runs_down_and_the_job_is_done_twice() {
     let mut playback = open("sqs-and-pulsar", 13 * SECOND);
     let mut left_at = |at_us| {
         go_to(&mut playback, at_us);
-        value(&picture(&playback), "sqs-hidden-1")
+        let movie = playback
+            .run()
+            .world()
+            .dictionary()
+            .find_key("movie")
+            .map(|key| (key, 1));
+        let tiles = picture(&playback).tiles;
+        tiles
+            .iter()
+            .filter(|tile| record_of(tile) == movie)
+            .find_map(|tile| tile.timer)
     };
-    assert_eq!(left_at(13 * SECOND) - left_at(15 * SECOND), 2 * SECOND);
-    assert_eq!(left_at(17 * SECOND), 0);
+    // The visibility timeout is 4 s.
+    assert!((left_at(13 * SECOND).unwrap() - left_at(15 * SECOND).unwrap() - 0.5).abs() < 1e-6);
     go_to(&mut playback, 19 * SECOND);
     let drawing = picture(&playback);
-    assert_eq!(value(&drawing, "twice-sqs"), 1);
-    assert!(places_of(&drawing, &playback, "movie").contains(&"twice-sqs"));
+    assert_eq!(value(&drawing, "twice-sqs-1"), 1);
+    assert!(places_of(&drawing, &playback, "movie").contains(&"twice-sqs-1"));
 }
 
 #[test]

@@ -2,30 +2,25 @@
 
 use super::MigrationLayout;
 use super::model::{Column, Columns};
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{CaptionStyle, Click, Sheet};
 use crate::target::{SystemPart, Target};
-use crate::views::other_brokers::row::{Job, ProductRow, TileRole, TileRoute, pile_background};
+use crate::views::other_brokers::jobs::{Job, JobTiles, TileRole, TileRoute, frame};
 use partitura_draw::symbols::{cross_symbol, cylinder};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_format::{counted, grouped};
 
 pub(super) fn draw(
     sheet: &mut Sheet,
-    rows: &mut [ProductRow; 2],
+    rows: &mut [JobTiles; 2],
     board: &MigrationLayout,
     columns: &Columns,
     migration: &Migration,
 ) {
-    let (mut shapes, inside) = cylinder(board.effects, false);
-    let name = text_at(
-        board.effects.right() - 8.0,
-        inside.y + 0.25 * sheet.font,
-        sheet.font,
-        "effects",
-    );
-    shapes.extend((!sheet.is_narrow()).then(|| Ink::Soft.text(name.end())));
+    let (shapes, inside) = cylinder(board.effects, false);
     sheet.layer("database", shapes);
+    let name = sheet.text(board.effects.right() - 4.0, inside.y - 2.0, Ink::Soft, "database");
+    sheet.caption(CaptionStyle::Patched, [name.end()]);
     let effects = migration.effects();
     let description = format!(
         "{} had an effect. Lost: {}. Done twice: {}.",
@@ -69,7 +64,7 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, board: &MigrationLayout, columns: &Co
 /// Adds the tiles of a job's effects. Returns their arrows, or the job's empty slot.
 fn draw_column(
     sheet: &mut Sheet,
-    rows: &mut [ProductRow; 2],
+    rows: &mut [JobTiles; 2],
     board: &MigrationLayout,
     column: &Column,
     slot: Rect,
@@ -86,7 +81,7 @@ fn draw_column(
         column.is_lost.then_some((slot, "lost", "is lost"))
     };
     if let Some((rect, kind, description)) = fault {
-        shapes.extend(pile_background(rect, Ink::Bad));
+        shapes.extend(frame(rect, Ink::Bad));
         let subject = sheet.shown.palette.text(column.message.id.0);
         let sequence = column.message.id.1;
         let id = format!("{kind}-{subject}-{sequence}");

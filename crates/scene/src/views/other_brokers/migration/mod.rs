@@ -6,10 +6,11 @@ mod effects;
 mod model;
 mod sides;
 
-use super::consumers::ComparedBroker;
-use super::producer;
+use super::broker::ComparedBroker;
+use super::draw_producer;
+use super::jobs::JobTiles;
 use super::row::ProductRow;
-use crate::drawing::Sheet;
+use crate::drawing::{ProducerCard, Sheet};
 use model::{Column, Columns};
 use partitura_draw::{Point, Rect, around};
 use partitura_engine::apps::application::MigrationSide;
@@ -39,33 +40,37 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
     };
     let columns = Columns::new(sheet, migration, queue);
     let board = MigrationLayout::new(sheet, bounds, &columns);
-    let size = (1.3 * board.tile.1).min(bounds.right() - board.effects.right() - 4.0);
-    let card = Rect::new(bounds.right() - size, bounds.centre().y - size / 2.0, size, size);
-    producer::draw(sheet, "migration-producer", card);
-    let mut rows = ROWS.map(|number| ProductRow::new(sheet, number, bounds, card.centre(), board.tile.1));
+    let mut card = ProducerCard::new(
+        sheet,
+        Point::new(0.0, bounds.y),
+        ProducerCard::height(sheet.font, false) - 2.0,
+    );
+    card.rect.x = bounds.right() - card.rect.w;
+    let mut rows = ROWS.map(JobTiles::new);
     effects::draw(sheet, &mut rows, &board, &columns, migration);
     for (side, row) in MigrationSide::BOTH.into_iter().zip(&mut rows) {
-        sides::draw(sheet, row, &board, &columns, (side, migration), card);
+        sides::draw(sheet, row, &board, &columns, (side, migration), card.rect);
     }
     rows.into_iter().for_each(|row| row.finish(sheet));
+    draw_producer(sheet, "migration-producer", &card);
     effects::draw_cuts(sheet, &board, &columns);
     queue.add_part(sheet, board.lanes[0], "RabbitMQ is the old side.");
 }
 
 impl MigrationLayout {
     fn new(sheet: &mut Sheet, bounds: Rect, columns: &Columns) -> Self {
-        let count: usize = if sheet.is_narrow() { 17 } else { 19 };
-        // The bin and the producer take the space of some columns.
-        let pitch = bounds.w / (count as f64 + 3.6);
+        let count: usize = if sheet.is_narrow() { 16 } else { 19 };
+        // The producer's trunk takes the space of a column at the right.
+        let pitch = bounds.w / (count as f64 + 1.8);
         let title = ProductRow::title_height(sheet);
-        let left = bounds.x + 1.4 * pitch;
+        let left = bounds.x + 0.4 * pitch;
         let width = pitch * count as f64;
-        let height = (1.15 * pitch).min((bounds.h - 2.0 * title) / 9.0);
+        let height = (1.15 * pitch).min((bounds.h - 2.0 * title) / 8.4);
         let lane = |y: f64| Rect::new(left - 4.0, y, width + 8.0, 1.35 * height);
         let effects = around(
             Point::new(left + width / 2.0, bounds.centre().y),
             width + 0.6 * pitch,
-            3.3 * height,
+            2.9 * height,
         );
 
         // The newest job is at the right end, unless that would push both readers out of view.

@@ -1,8 +1,7 @@
 //! The jobs of a migration around its two readers, in the order in which they were sent.
 
-use crate::drawing::Sheet;
-use crate::views::other_brokers::consumers::ComparedBroker;
-use crate::views::other_brokers::kafka;
+use crate::drawing::{Sheet, StoredRecord};
+use crate::views::other_brokers::broker::ComparedBroker;
 use partitura_engine::apps::application::{MigratedMessage, Migration, MigrationOutcome, MigrationSide};
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::wire::WorkItem;
@@ -103,15 +102,10 @@ fn in_kafka(sheet: &Sheet) -> Vec<MigratedMessage> {
             continue;
         };
         let position = partition.position.or(partition.committed).unwrap_or(0).max(log.start());
-        let jobs = (position..log.end())
+        let records = (position..log.end())
             .take(MAX_WAITING)
-            .filter_map(|offset| kafka::job_at(log, offset));
-        messages.extend(jobs.filter_map(|job| {
-            Some(MigratedMessage {
-                sent_us: job.sent_us?,
-                id: job.id,
-            })
-        }));
+            .filter_map(|offset| StoredRecord::at(log, offset));
+        messages.extend(records.map(|StoredRecord { sent_us, id, .. }| MigratedMessage { sent_us, id }));
     }
     messages
 }

@@ -1,0 +1,123 @@
+//! The tiles of the jobs in one broker.
+
+use crate::drawing::Sheet;
+use partitura_draw::{Ink, Point, Rect, Shape, Tile, Travel, draw_tiles};
+use partitura_engine::base::{Micros, ShortMap};
+use partitura_engine::wire::WorkItem;
+use partitura_run::projections::traffic::RecordId;
+
+/// The highest rate at which the eye can follow single jobs, in jobs per second on the screen.
+const MAX_FOLLOWED: f64 = 14.0;
+/// The number of tile ids that each broker reserves per job. None has that many tiles of one job.
+const TILES_PER_JOB: u16 = 1_024;
+
+/// A record of the run, which each broker gets as a message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Job {
+    pub(super) id: RecordId,
+    /// The time at which the job was sent, or `None` if the run no longer knows it.
+    pub(super) sent_us: Option<Micros>,
+}
+
+impl From<&WorkItem> for Job {
+    fn from(item: &WorkItem) -> Self {
+        Self {
+            id: (item.subject, item.sequence),
+            sent_us: Some(item.sent_us),
+        }
+    }
+}
+
+impl From<RecordId> for Job {
+    fn from(id: RecordId) -> Self {
+        Self { id, sent_us: None }
+    }
+}
+
+/// Whether a tile stands for the stored job or for a copy of it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum TileRole {
+    /// The job itself. It stays in a log, and leaves a queue.
+    Original,
+    /// The copy that a consumer gets from a log, or the effect of the job.
+    Copy,
+}
+
+/// The route of a tile: the points that it has passed.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct TileRoute<'p> {
+    /// The points from the producer into the broker.
+    pub(super) entry: &'p [Point],
+    /// The points from the broker onwards.
+    pub(super) onward: &'p [Point],
+}
+
+/// The tiles of one broker's jobs.
+pub(super) struct JobTiles {
+    /// Tells the tiles from those of other brokers.
+    number: u16,
+    taken: ShortMap<(RecordId, u16), ()>,
+    /// The tiles that do not travel.
+    still: Vec<Tile>,
+}
+
+impl JobTiles {
+    pub(super) fn new(number: u16) -> Self {
+        Self {
+            number,
+            taken: ShortMap::new(),
+            still: Vec::new(),
+        }
+    }
+
+    /// The instance of a job's first tile.
+    pub(super) fn first_instance(&self) -> u16 {
+        self.number * TILES_PER_JOB
+    }
+
+    /// Creates a tile for a job. Several tiles of a job in one role keep their identity by the order of the calls. Only
+    /// the first original shows the job's name.
+    pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: TileRoute) -> Tile {
+        let mut instance = role as u16;
+        while self.taken.insert((job.id, instance), ()).is_some() {
+            instance += 2;
+        }
+        let tile = sheet.keyed_tile(job.id, self.first_instance() + instance, rect, true);
+        let mut tile = if instance == 0 { tile } else { tile.without_name() };
+        if !are_followed(sheet) {
+            return tile;
+        }
+
+        // A job that was sent long ago has no way left to go.
+        let sent_us = job.sent_us.filter(|_| !way.entry.is_empty());
+        tile.travel = Some(Travel {
+            route: [way.entry, way.onward].concat(),
+            age_ms: sent_us.map_or(0.0, |at_us| sheet.age_ms(at_us)),
+            schedule: None,
+        });
+        tile
+    }
+
+    /// Adds a tile. If jobs come too fast for the eye, only tiles with a name travel.
+    pub(super) fn put(&mut self, sheet: &mut Sheet, tile: Tile) {
+        if are_followed(sheet) || tile.is_named() {
+            sheet.record(tile);
+        } else {
+            self.still.push(tile);
+        }
+    }
+
+    /// Draws the tiles that do not travel.
+    pub(super) fn finish(self, sheet: &mut Sheet) {
+        sheet.layer(format!("jobs-{}", self.number), draw_tiles(self.still.iter()));
+    }
+}
+
+fn are_followed(sheet: &Sheet) -> bool {
+    f64::from(sheet.world.rate()) * sheet.speed <= MAX_FOLLOWED
+}
+
+/// Draws a tinted frame behind some jobs.
+pub(super) fn frame(rect: Rect, ink: Ink) -> [Shape; 2] {
+    [ink.fill().faded(0.14).rect(rect, 6.0), ink.stroke(1.5).rect(rect, 6.0)]
+}
