@@ -1,100 +1,65 @@
-//! The layout of the *Schemas* view: the registry on top, and below it the service, the topic and the reader.
+//! The layout of the *Schemas* view: three columns, and the topic below them.
 
-use super::fields::Slots;
-use super::model::SchemasModel;
-use crate::drawing::Sheet;
+use crate::drawing::{ProducerCard, Sheet};
 use partitura_draw::Rect;
-use partitura_engine::wire::Schema;
 
-const MARGIN: f64 = 7.0;
-/// The minimum height of the picture, in pixels. With less, the field names would not fit.
-const MIN_HEIGHT: f64 = 206.0;
+const MARGIN: f64 = 5.0;
+/// The lines of a column below its title: a heading, three fields, and a last line for a cache or a setting.
+const LINES: f64 = 5.0;
+/// The least height of the topic, in pixels.
+const MIN_TOPIC_HEIGHT: f64 = 70.0;
+const MAX_TOPIC_HEIGHT: f64 = 260.0;
 
 pub(super) struct SchemasLayout {
-    pub(super) registry: Rect,
     pub(super) service: Rect,
-    /// The gate of the service's serializer.
-    pub(super) gate: Rect,
-    /// The bin for the records that could not be sent.
-    pub(super) bin: Rect,
-    pub(super) lane: Rect,
-    pub(super) reader: Rect,
-    /// The field slots of the records in the topic's lane.
-    pub(super) slots: Slots,
-    /// The height of a card's title.
-    pub(super) title: f64,
-    /// The space between the edge of a card and its content.
-    pub(super) padding: f64,
+    pub(super) registry: Rect,
+    pub(super) consumer: Rect,
+    pub(super) topic: Rect,
+    /// The height of a column's title, and of each line below it.
+    title: f64,
+    pub(super) line: f64,
 }
 
 impl SchemasLayout {
-    pub(super) fn new(sheet: &mut Sheet, model: &SchemasModel) -> Self {
-        let width = sheet.size.0;
-        let height = sheet.size.1.max(MIN_HEIGHT);
-        let is_narrow = sheet.is_narrow();
-        if height > sheet.size.1 {
-            sheet.grow_to(height);
-        }
-        let title = 1.9 * sheet.font;
-        let padding = (0.011 * width).clamp(4.0, 12.0);
-        let side = if is_narrow { 0.12 } else { 0.2 } * width;
-        let registry = Rect::new(side, MARGIN, width - 2.0 * side, 0.39 * height);
-        let top = registry.bottom() + (0.05 * height).max(12.0);
-        let card = |x: f64, w: f64| Rect::new(x, top, w, height - MARGIN - top);
-        let (own, readers) = if is_narrow { (0.255, 0.28) } else { (0.18, 0.21) };
-        let service = card(MARGIN, own * width);
-        let reader = card(width - MARGIN - readers * width, readers * width);
-        let below = 0.28 * service.h;
-        let record_bounds = Rect::new(
-            0.0,
-            top + title + padding,
-            0.058 * width,
-            service.h - title - below - 2.0 * padding,
-        );
+    pub(super) fn new(sheet: &mut Sheet) -> Self {
+        let (width, height) = sheet.size;
+        let title = ProducerCard::height(sheet.font, false) + 2.0;
+        let line = (height / 14.0).clamp(1.25 * sheet.font, 1.9 * sheet.font);
+        let columns = title + LINES * line + 6.0;
+        let topic = (height - columns - 2.0 * MARGIN).clamp(MIN_TOPIC_HEIGHT, MAX_TOPIC_HEIGHT);
+        let top = ((height - columns - topic) / 2.0).max(MARGIN);
+        sheet.grow_to((top + columns + topic).floor());
 
-        let records = model
-            .reader
-            .waiting
-            .iter()
-            .chain(&model.reader.read)
-            .map(|(_, schema)| *schema);
-        let schemas: Vec<Schema> = records.chain([model.writer.schema, model.reader.schema]).collect();
-        let slots = Slots::new(&schemas, record_bounds);
-        let gate_x = service.right() + record_bounds.w + 2.0 * padding;
-        let gate_width = (0.014 * width).max(7.0);
-        let lane_x = gate_x + gate_width + padding;
-        let lane = Rect::new(
-            lane_x,
-            record_bounds.y - padding,
-            reader.x - lane_x,
-            record_bounds.h + 2.0 * padding,
-        );
+        let (side, gap) = if sheet.is_narrow() { (0.26, 0.027) } else { (0.21, 0.07) };
+        let column = |x: f64, w: f64| Rect::new(x, top, w, columns);
+        let service = column(MARGIN, side * width);
+        let left = service.right() + gap * width;
         Self {
-            registry,
             service,
-            gate: Rect::new(gate_x, lane.y - gate_width, gate_width, lane.h + gate_width),
-            bin: Rect::new(
-                service.right() + 6.0,
-                lane.bottom() + 6.0,
-                1.5 * record_bounds.w + padding,
-                below - 6.0,
-            ),
-            lane,
-            reader,
-            slots,
+            registry: column(left, width - 2.0 * left),
+            consumer: column(width - service.right(), service.w),
+            topic: Rect::new(MARGIN, service.bottom(), width - 2.0 * MARGIN, topic),
             title,
-            padding,
+            line,
         }
     }
 
-    /// Returns the bounds of a client's schema cache, at the bottom of its card.
-    pub(super) fn cache(&self, card: Rect) -> Rect {
-        let top = self.lane.bottom() + 2.0;
-        Rect::new(
-            card.x + self.padding,
-            top,
-            card.w - 2.0 * self.padding,
-            card.bottom() - self.padding - top,
-        )
+    /// Returns the bounds of the title of `column`.
+    pub(super) fn title(&self, column: Rect) -> Rect {
+        Rect {
+            h: self.title,
+            ..column
+        }
+    }
+
+    /// Returns the bounds of the line at `index` below the title of `column`.
+    pub(super) fn line(&self, column: Rect, index: usize) -> Rect {
+        const PADDING: f64 = 6.0;
+        let y = column.y + self.title + 3.0 + self.line * index as f64;
+        Rect::new(column.x + PADDING, y, column.w - 2.0 * PADDING, self.line)
+    }
+
+    pub(super) fn last_line(&self, column: Rect) -> Rect {
+        self.line(column, LINES as usize - 1)
     }
 }

@@ -1,18 +1,16 @@
-//! The *Schemas* view. Each field of a record is drawn as a peg, and each field of a reader schema as a socket. A field
-//! with a default is a filled socket, which needs no peg. The registry checks a new schema against the latest one, and
-//! opens its gate if they are compatible.
+//! The *Schemas* view. A schema is a list of fields, in which those that do not fit are marked. The service, the registry
+//! and the consumer stand side by side, each with its schemas. Below them is the topic, whose records show their schema ids.
 //!
 //! **Invariant:** the engine's `Schema` defines the fields, and decides which of them are compatible.
 
+mod clients;
 mod fields;
-mod gate;
 mod layout;
 mod model;
-mod reader;
 mod registry;
 #[cfg(test)]
 mod tests;
-mod writer;
+mod topic;
 
 use crate::drawing::Sheet;
 use layout::SchemasLayout;
@@ -23,8 +21,10 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         Ok(model) => model,
         Err(why) => return sheet.nothing_to_show(&why),
     };
-    let layout = SchemasLayout::new(sheet, &model);
+    sheet.focus_on_logs();
+    let layout = SchemasLayout::new(sheet);
+    topic::draw(sheet, &model, &layout);
     registry::draw(sheet, &model, &layout);
-    writer::draw(sheet, &model, &layout);
-    reader::draw(sheet, &model, &layout);
+    clients::draw_service(sheet, &model, &layout);
+    clients::draw_consumer(sheet, &model, &layout);
 }

@@ -1,24 +1,17 @@
 //! The data of the *Schemas* view at one moment.
 
-use crate::drawing::Sheet;
+use crate::drawing::{Sheet, StoredRecord};
+use partitura_draw::Ink;
 use partitura_engine::apps::consumer_app::ConsumerApp;
-use partitura_engine::base::{Micros, NodeId, System};
-use partitura_engine::log::Record;
+use partitura_engine::base::{Micros, NodeId, Offset, System};
+use partitura_engine::log::Log;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Schema;
 use partitura_run::projections::requests::ServiceRequests;
 use partitura_run::projections::traffic::RecordId;
-use tiny_sort::stable::sort_by_key;
 
-/// The maximum number of waiting records that are drawn.
-const MAX_WAITING: usize = 24;
-/// The maximum number of unsent records that are drawn in the bin.
+/// The maximum number of unsent records that are drawn.
 const MAX_UNSENT: usize = 6;
-/// The wall-clock time that a record takes to move to the reader. The previous record stays there for that long.
-const ARRIVES_US: f64 = 900_000.0;
-
-/// A record with the schema that it was written with.
-pub(super) type WrittenRecord = (RecordId, Schema);
 
 /// Why a client has stopped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,14 +22,21 @@ pub(super) enum Halt {
     Misfit,
 }
 
+impl Halt {
+    pub(super) fn ink(self) -> Ink {
+        match self {
+            Self::Waits => Ink::Warn,
+            Self::Misfit => Ink::Bad,
+        }
+    }
+}
+
 /// The state of the service that produces the records.
 pub(super) struct WriterState {
     pub(super) schema: Schema,
     /// The id of the service's schema, if the service has it cached.
     pub(super) id: Option<u8>,
     pub(super) halt: Option<Halt>,
-    /// The newest record that waits for a schema id.
-    pub(super) held: Option<RecordId>,
     /// The last records that the service could not send, the oldest first. In a lesson, only those of the open step.
     pub(super) unsent: Vec<RecordId>,
 }
@@ -48,12 +48,10 @@ pub(super) struct ReaderState<'r> {
     pub(super) consumer: Option<u8>,
     pub(super) cache: &'r [(u8, Schema)],
     pub(super) halt: Option<Halt>,
-    /// The first records that the group has not processed, the oldest first.
-    pub(super) waiting: Vec<WrittenRecord>,
+    /// The schema of the oldest record that the group has not processed.
+    pub(super) next: Option<Schema>,
     /// The total number of unprocessed records.
     pub(super) backlog: u64,
-    /// The last processed records that are still drawn in the reader, the oldest first.
-    pub(super) read: Vec<WrittenRecord>,
 }
 
 pub(super) struct SchemasModel<'r> {
@@ -139,7 +137,6 @@ impl WriterState {
                 Some(_) => Some(Halt::Waits),
                 None => None,
             },
-            held: newest.filter(|request| !request.is_unsent).map(|request| request.id),
             unsent,
         }
     }
@@ -148,60 +145,48 @@ impl WriterState {
 impl<'r> ReaderState<'r> {
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
         let topic = sheet.world;
-        let traffic = &sheet.run.projections().traffic;
-        let written = |record: &Record| {
-            let id = Schema::id_in(topic.dictionary().value_text(record.value?))?;
-            let schema = versions.get(usize::from(id).checked_sub(1)?)?;
-            Some(((record.subject, record.sequence), *schema))
-        };
-        let mut waiting = Vec::new();
         let mut backlog = 0;
+        let mut heads = Vec::new();
         for (index, replica) in (0..).zip(topic.longest_logs()) {
             let log = replica.log();
-            let from = traffic.work.position(index).unwrap_or(0).max(log.start());
-            backlog += log.end().saturating_sub(from);
-            let all = log.entries_from(from).flat_map(|entry| {
-                let later = entry.records().enumerate().filter(|(_, (offset, _))| *offset >= from);
-                later.map(|(record_index, (_, record))| (entry.batch.sent_us(record_index), record))
-            });
-            waiting.extend(all.take(MAX_WAITING));
+            let from = position(sheet, index, log);
+            backlog += log.end() - from;
+            heads.extend(StoredRecord::at(log, from).map(|record| (record.sent_us, schema_id(topic, log, from))));
         }
-        sort_by_key(&mut waiting, |(sent_us, _)| *sent_us);
-        let waiting = waiting.into_iter().filter_map(|(_, record)| written(record));
-        let waiting: Vec<WrittenRecord> = waiting.take(MAX_WAITING).collect();
+        let oldest_id = heads.into_iter().min().and_then(|(_, id)| id);
+        let next = oldest_id.and_then(|id| versions.get(usize::from(id).checked_sub(1)?).copied());
 
         let running = topic
             .own_apps()
             .filter(|(number, _)| topic.is_alive(NodeId::Consumer(*number)));
         let app = running.min_by_key(|(_, app)| (!app.waits_for_schema(), app.cached_schemas().is_empty()));
         let schema = topic.group().application.schema;
-        let halt = app.and_then(|(_, app)| halt(app, schema, waiting.first()));
-
-        let mut last = traffic.processed.newest(0).filter(|_| halt.is_none() && app.is_some());
-        let newest = last.next();
-        let is_arriving = newest.is_some_and(|own| ((sheet.now - own.at_us) as f64) < ARRIVES_US * sheet.speed);
-        let seen = last.next().filter(|_| is_arriving).into_iter().chain(newest);
-        let find = |id: RecordId| ServiceRequests::last_events(topic).find(|own| (own.subject, own.sequence) == id);
-        let mut read: Vec<WrittenRecord> = seen.filter_map(|sample| written(find(sample.id)?)).collect();
-        // A record that is read again has one tile.
-        read.dedup();
-        read.retain(|own| !waiting.contains(own));
         Self {
             schema,
             consumer: app.map(|(number, _)| number),
             cache: app.map_or(&[], |(_, app)| app.cached_schemas()),
-            halt,
-            waiting,
+            halt: app.and_then(|(_, app)| halt(app, schema, next?)),
+            next,
             backlog,
-            read,
         }
     }
 }
 
-fn halt(app: &ConsumerApp, reader: Schema, first: Option<&WrittenRecord>) -> Option<Halt> {
-    let (_, writer) = first?;
-    let knows_it = app.cached_schemas().iter().any(|(_, known)| known == writer);
-    if knows_it && !reader.can_read(*writer) {
+/// Returns the offset of the next record that the group reads in the partition `index`, whose log is `log`.
+pub(super) fn position(sheet: &Sheet, index: u16, log: &Log) -> Offset {
+    let position = sheet.run.projections().traffic.work.position(index);
+    position.unwrap_or(log.start()).clamp(log.start(), log.end())
+}
+
+/// Returns the id of the schema that the record at `offset` was written with.
+pub(super) fn schema_id(topic: Focus, log: &Log, offset: Offset) -> Option<u8> {
+    let (_, record) = log.entries_from(offset).next()?.record_at(offset)?;
+    Schema::id_in(topic.dictionary().value_text(record.value?))
+}
+
+fn halt(app: &ConsumerApp, reader: Schema, writer: Schema) -> Option<Halt> {
+    let knows_it = app.cached_schemas().iter().any(|(_, known)| *known == writer);
+    if knows_it && !reader.can_read(writer) {
         return Some(Halt::Misfit);
     }
     (!knows_it && app.waits_for_schema()).then_some(Halt::Waits)

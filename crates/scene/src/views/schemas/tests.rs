@@ -1,6 +1,7 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open};
+use partitura_draw::RecordLook;
 use partitura_engine::observe::Measure;
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
@@ -13,16 +14,6 @@ fn metric(playback: &Playback, name: &str) -> usize {
     Measure::named(name).unwrap().read(playback.run().focus(), None, None) as usize
 }
 
-/// The tiles in the topic's lane, and those below it, in the bin.
-fn tiles(picture: &Drawing) -> (usize, usize) {
-    let lane = picture.bounds_of("part orders").unwrap();
-    let tile_bounds = || picture.tiles.iter().map(|tile| tile.rect);
-    (
-        tile_bounds().filter(|bounds| lane.contains(bounds)).count(),
-        tile_bounds().filter(|bounds| bounds.y > lane.bottom()).count(),
-    )
-}
-
 #[test]
 fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
     let mut playback = open("schema-registry", 12_200_000);
@@ -33,7 +24,7 @@ fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
             .description
             .ends_with("because of currency.")
     );
-    assert_eq!(tiles(&refused).1, metric(&playback, "service_failed"));
+    assert_eq!(refused.tiles.len(), metric(&playback, "service_failed"));
 
     go_to(&mut playback, 22_500_000);
     let broken = schemas(&playback);
@@ -47,7 +38,10 @@ fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
             .description
             .ends_with("without a fitting amount.")
     );
-    assert_eq!((tiles(&broken).0, metric(&playback, "unprocessed")), (6, 6));
+    let looks = &broken.log("lane-0").looks;
+    let unread = Vec::from_iter(looks.iter().filter(|look| **look != RecordLook::Read));
+    assert_eq!((unread.len(), metric(&playback, "unprocessed")), (6, 6));
+    assert_eq!(*unread[0], RecordLook::Failed);
 }
 
 #[test]
@@ -72,7 +66,7 @@ fn only_a_client_with_an_empty_cache_waits_for_the_registry() {
 #[test]
 fn in_a_low_room_the_picture_grows_and_keeps_the_names_of_the_fields() {
     let picture = drawing(&open("schema-registry", 15_500_000), ViewId::Schemas, (390.0, 150.0));
-    assert!(picture.size.1 > 200.0 && picture.says("amount"));
+    assert!(picture.size.1 > 150.0 && picture.says("amount"));
     assert_eq!(picture.faults(), [""; 0]);
 }
 

@@ -1,0 +1,119 @@
+//! The service and the consumer: each is its usual card, with its schema and its cache below it.
+
+use super::fields::{FieldList, listed, misfit};
+use super::layout::SchemasLayout;
+use super::model::{Halt, SchemasModel};
+use crate::drawing::{Click, ConsumerLook, ProducerCard, Sheet};
+use crate::process::ProcessStatus;
+use crate::target::{SystemPart, Target};
+use partitura_draw::symbols::lane;
+use partitura_draw::{Ink, Point, Rect, Shape};
+use partitura_engine::base::System;
+use partitura_run::symptom::Severity;
+
+pub(super) fn draw_service(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
+    let rect = layout.service;
+    let writer = &model.writer;
+    let is_down = model.is_down(System::Service);
+    let list = FieldList {
+        heading: "writes".to_owned(),
+        ink: Ink::Soft,
+        schema: writer.schema,
+        reads: None,
+    };
+    let mut shapes = panel(sheet, layout, rect, &list, &Vec::from_iter(writer.id), writer.halt);
+    let mut card = ProducerCard::named(sheet, Point::new(rect.x, rect.y), "service");
+    card.rect = layout.title(rect);
+    shapes.extend(card.shapes(if is_down {
+        Some(Ink::Bad)
+    } else {
+        writer.halt.map(Halt::ink)
+    }));
+    sheet.layer("service", shapes);
+
+    let state = match (writer.halt, writer.id) {
+        _ if is_down => "It is down.".to_owned(),
+        (Some(Halt::Misfit), _) => "It cannot send, because the registry refuses that schema.".to_owned(),
+        (Some(Halt::Waits), _) => "It waits for the registry.".to_owned(),
+        (None, Some(id)) => format!("It has schema {id} in its cache."),
+        (None, None) => "Its cache is empty.".to_owned(),
+    };
+    let description = format!("The service writes records with {}. {state}", listed(writer.schema));
+    let menu = Click::on(Target::System(SystemPart::System(System::Service), None));
+    sheet.part("service", rect, description, menu);
+}
+
+pub(super) fn draw_consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
+    let rect = layout.consumer;
+    let reader = &model.reader;
+    let name = model.topic.group().name();
+    let unreadable = reader.next.filter(|_| reader.halt == Some(Halt::Misfit));
+    let list = FieldList {
+        heading: "reads".to_owned(),
+        ink: Ink::Soft,
+        schema: reader.schema,
+        reads: unreadable,
+    };
+    let cached = Vec::from_iter(reader.cache.iter().map(|(id, _)| *id));
+    let shapes = panel(sheet, layout, rect, &list, &cached, reader.halt);
+    sheet.layer("reader", shapes);
+    let look = ConsumerLook {
+        status: reader
+            .consumer
+            .map_or(ProcessStatus::Crashed, |_| ProcessStatus::Running),
+        severity: reader.halt.map(|halt| match halt {
+            Halt::Waits => Severity::Warning,
+            Halt::Misfit => Severity::Fault,
+        }),
+        ..ConsumerLook::several(name.to_owned())
+    };
+    sheet.consumer("consumer", &look, layout.title(rect));
+
+    let state = match (
+        reader.consumer,
+        unreadable.and_then(|writer| misfit(reader.schema, writer)),
+    ) {
+        (None, _) => " No consumer runs.".to_owned(),
+        (_, Some(field)) => format!(" It fails at a record without a fitting {field}."),
+        _ if reader.halt == Some(Halt::Waits) => " It waits for the registry.".to_owned(),
+        _ => String::new(),
+    };
+    let description = format!("The group “{name}” reads {}.{state}", listed(reader.schema));
+    // A group may have the name of its topic.
+    if *name == model.topic.topic().name {
+        return sheet.say(description);
+    }
+    let click = reader
+        .consumer
+        .map_or(Click::NOTHING, |number| Click::on(Target::Consumer(number)));
+    sheet.part(name, rect, description, click);
+}
+
+/// Draws the panel of a client in `column`: its schema, and the ids that it has `cached`.
+fn panel(
+    sheet: &Sheet,
+    layout: &SchemasLayout,
+    column: Rect,
+    list: &FieldList,
+    cached: &[u8],
+    halt: Option<Halt>,
+) -> Vec<Shape> {
+    let mut shapes = lane(column, None);
+    shapes.extend(list.shapes(sheet, layout.line(column, 0)));
+    let ids = Vec::from_iter(cached.iter().map(|id| format!("#{id}")));
+    let variants = match ids.last() {
+        Some(last) if ids.len() > 1 => vec![format!("cache: {}", ids.join(" ")), format!("cache: …{last}")],
+        Some(only) => vec![format!("cache: {only}")],
+        None => vec!["cache: empty".to_owned(), "no cache".to_owned()],
+    };
+    let line = layout.last_line(column);
+    let is_lacking = halt == Some(Halt::Waits);
+    let label = sheet.text(
+        line.x,
+        line.centre().y,
+        if is_lacking { Ink::Warn } else { Ink::Soft },
+        "",
+    );
+    shapes.extend(label.fitting(&variants, line.w + 4.0).map(Shape::Text));
+    shapes
+}

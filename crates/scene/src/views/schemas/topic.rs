@@ -1,0 +1,116 @@
+//! The strips of the topic, with the service's ribbons and the consumer's lines.
+
+use super::layout::SchemasLayout;
+use super::model::{Halt, SchemasModel, position, schema_id};
+use crate::drawing::{Click, LogPicture, ReaderLine, RowBounds, Sheet, StripContent, ribbon_from};
+use partitura_draw::symbols::no_entry_symbol;
+use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, around};
+use partitura_engine::base::System;
+use partitura_format::counted;
+use partitura_run::projections::system::Party;
+
+const MAX_STRIPS: usize = 3;
+/// The space at both ends of the strips, for the lines from and to the cards.
+const INDENT: f64 = 20.0;
+
+pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
+    let replicas = Vec::from_iter(model.topic.longest_logs().take(MAX_STRIPS));
+    let bounds = layout.topic;
+    // The records that were not sent lie above the strips.
+    let top = bounds.y + layout.line;
+    let h = (bounds.bottom() - top) / replicas.len().max(1) as f64;
+    let lane = |place: usize| {
+        RowBounds::new(Rect::new(
+            bounds.x + INDENT,
+            top + h * place as f64,
+            bounds.w - 2.0 * INDENT,
+            h,
+        ))
+    };
+    let source = Point::new(bounds.x + 0.4 * INDENT, bounds.y);
+    let halt = model.reader.halt;
+
+    for (place, replica) in replicas.iter().enumerate() {
+        let Some(partition) = model.topic.topic_id().map(|topic| topic.partition_at(place as u16)) else {
+            continue;
+        };
+        let (row, log) = (lane(place), replica.log());
+        let next = position(sheet, partition.index, log);
+        let content = StripContent {
+            offsets: log.start()..log.end(),
+            cursor: Some(next),
+            per_s: f64::from(model.topic.rate()) / f64::from(model.topic.partition_count()),
+        };
+        let strip = sheet.strip(
+            place,
+            row.strip,
+            sheet.cell_width(row.strip, log.end(), false),
+            &content,
+        );
+        let id = format!("lane-{place}");
+        let picture = LogPicture {
+            shows_keys: false,
+            symptom: halt.map(Halt::ink),
+            text: &|record| Some(format!("#{}", schema_id(model.topic, log, record.offset)?)),
+            look: &|record| {
+                if record.offset == next && halt == Some(Halt::Misfit) {
+                    RecordLook::Failed
+                } else {
+                    RecordLook::read_if(record.offset < next)
+                }
+            },
+            ..LogPicture::new(&id, log, &strip)
+        };
+        let slot = picture.next_slot();
+        sheet.log(&picture);
+
+        let ribbon = ribbon_from(source, row.ribbon_y(0.0), slot);
+        let door = Point::new(bounds.right() - 0.4 * INDENT, bounds.y);
+        let line = ReaderLine::upwards(row.strip, strip.border(next), row.line_y(0, 1), door);
+        let is_sending = model.writer.halt.is_none() && !model.is_down(System::Service);
+        let mut shapes = sheet.thin_ribbon(&ribbon, slot, is_sending).to_vec();
+        shapes.push(line.thin(halt.is_none() && model.reader.consumer.is_some()));
+        shapes.push(line.cursor(Ink::Text));
+        sheet.layer(format!("{id}-lines"), shapes);
+        sheet.records_on_ribbon(Party::System(System::Service), partition, &ribbon, slot);
+        sheet.records_on_line(model.topic.group, partition, &line);
+        let description = format!("P{place} has {} to read.", counted(log.end() - next, "record"));
+        sheet.hotspot(id, row.strip, description, Click::NOTHING).value = Some(log.end() - next);
+    }
+
+    let name = &model.topic.topic().name;
+    let label = sheet.text(bounds.right() - INDENT, top - 0.35 * layout.line, Ink::Text, name);
+    sheet.layer("topic", vec![Shape::Text(label.strong().end().fit(0.3 * bounds.w))]);
+    let strips = lane(0).strip.union(&lane(replicas.len().max(1) - 1).strip);
+    let description = format!(
+        "The topic “{name}” has {} to read.",
+        counted(model.reader.backlog, "record")
+    );
+    sheet.part(name, strips, description, Click::NOTHING);
+    draw_unsent(
+        sheet,
+        model,
+        Point::new(source.x, top - 0.35 * layout.line),
+        layout.line,
+    );
+}
+
+/// Draws a no-entry sign at `gate` while the service cannot send, and beside it the records that it has given up.
+fn draw_unsent(sheet: &mut Sheet, model: &SchemasModel, gate: Point, pitch: f64) {
+    let mut shapes = Vec::new();
+    if model.writer.halt.is_some() {
+        shapes.extend(no_entry_symbol(gate, 0.45 * pitch));
+    }
+    let mut x = gate.x + 1.3 * pitch;
+    for id in &model.writer.unsent {
+        let tile = sheet.keyed_tile(*id, 0, around(Point::new(x, gate.y), 0.85 * pitch, 0.85 * pitch), false);
+        sheet.record(tile.with_look(RecordLook::Failed).along([gate]));
+        x += 1.1 * pitch;
+    }
+    if !model.writer.unsent.is_empty() {
+        shapes.push(Shape::Text(
+            sheet.text(x - 0.2 * pitch, gate.y, Ink::Bad, "not sent").strong(),
+        ));
+    }
+    sheet.layer("unsent", shapes);
+}
