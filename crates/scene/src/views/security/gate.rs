@@ -1,41 +1,94 @@
-//! The three security checks and their symbols: a padlock for TLS, a key for SASL, and a list for ACLs.
+//! The three security checks of a broker, each with its verdict on each application.
 
-use partitura_draw::{Ink, PathData, Point, Shape, around, symbols};
+use super::layout::{ApplicationRow, SecurityLayout};
+use super::model::Application;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
+use partitura_draw::symbols::{cross_symbol, no_entry_symbol, tick_symbol};
+use partitura_draw::{Ink, Point, Rect, Shape};
+use partitura_format::capitalised;
+use partitura_run::why::PermissionStatus;
 
 /// A security check of a broker. The variants are in the order in which a client goes through them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gate {
     Tls,
-    Password,
+    Sasl,
     Acl,
 }
 
 impl Gate {
-    /// The long and the short label of the gate.
-    pub(super) fn names(self) -> [&'static str; 2] {
-        [["TLS", "TLS"], ["SASL", "SASL"], ["ACL", "ACL"]][self as usize]
-    }
-
-    /// Draws the gate's symbol in a square whose side is `size`.
-    pub(super) fn symbol(self, centre: Point, size: f64, ink: Ink) -> Vec<Shape> {
-        let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
-        let point = |x: f64, y: f64| Point::new(centre.x + x * size, centre.y + y * size);
-        let pen = ink.stroke((size * 0.1).max(1.3));
+    pub(super) fn name(self) -> &'static str {
         match self {
-            Self::Tls => symbols::padlock(point(0.0, 0.47), 0.92 * size, ink).to_vec(),
-            Self::Password => symbols::door_key(point(-0.28, 0.0), 0.19 * size, pen).to_vec(),
-            Self::Acl => {
-                let mut lines = PathData::default();
-                for y in [-0.22, 0.0, 0.22] {
-                    lines.add_lines(&[at(-0.19, y), at(-0.17, y)]);
-                    lines.add_lines(&[at(-0.02, y), at(0.19, y)]);
-                }
-                let thin = ink.stroke((size * 0.08).max(1.1));
-                vec![
-                    thin.rect(around(centre, size * 0.7, size * 0.88), size * 0.08),
-                    thin.path(lines),
-                ]
-            }
+            Self::Tls => "TLS",
+            Self::Sasl => "SASL",
+            Self::Acl => "ACL",
         }
     }
+}
+
+/// Draws each gate as a band across all rows, with its name on top.
+pub(super) fn draw_columns(sheet: &mut Sheet, layout: &SecurityLayout) {
+    for &(gate, x) in &layout.gates {
+        let w = 0.9 * sheet.font;
+        let band = Rect::new(x - w / 2.0, layout.top, w, layout.bottom - layout.top);
+        let name = sheet.text(x, layout.top - 0.5 * layout.line, Ink::Text, gate.name());
+        let shapes = vec![Ink::Line.fill().rect(band, 4.0), Shape::Text(name.strong().middle())];
+        sheet.layer(gate.name(), shapes);
+    }
+}
+
+/// Draws what the gates say to an application: a tick or a cross for its authentication, and a badge for each permission.
+pub(super) fn draw_verdicts(
+    sheet: &mut Sheet,
+    application: &Application,
+    row: &ApplicationRow,
+    layout: &SecurityLayout,
+) {
+    let radius = 0.72 * sheet.font;
+    let y = row.card.centre().y;
+    let mut shapes = Vec::new();
+    for &(gate, x) in layout.gates.iter().filter(|(gate, _)| *gate != Gate::Acl) {
+        let centre = Point::new(x, y);
+        if application.closed == Some(gate) {
+            shapes.extend(cross_symbol(centre, 1.15 * radius, Ink::Bad));
+            let badge = sheet.badge(application.note, Ink::Bad);
+            let left = (x - badge.width() / 2.0).max(row.card.right() + 2.0);
+            shapes.extend(badge.shapes(Point::new(left, row.card.bottom() + 0.6 * layout.line)));
+        } else if application.has_connected && application.passes(gate) {
+            shapes.extend(tick_symbol(centre, radius));
+        } else {
+            shapes.push(Ink::Paper.fill().edged(Ink::Edge, 1.2).circle(centre, radius));
+        }
+    }
+    for ((index, permission), lane) in application.permissions.iter().zip(&row.lanes) {
+        let is_refused = application.closed == Some(Gate::Acl);
+        shapes.extend(permission_badge(sheet, permission, is_refused, lane.badge));
+        let description = capitalised(&permission.sentence()) + ".";
+        sheet.say(description.clone());
+        sheet.keep_clear(lane.badge);
+        let id = format!("right-{index}-{}", application.name);
+        sheet.hotspot(id, lane.badge, description, Click::on(Target::Permission(*index)));
+    }
+    sheet.layer(format!("{}-verdicts", application.name), shapes);
+}
+
+/// Draws the badge of a permission. Its corner has a tick if it is granted, a cross if it is missing, and a no-entry sign
+/// for a Deny ACL.
+fn permission_badge(sheet: &Sheet, permission: &PermissionStatus, is_refused: bool, rect: Rect) -> Vec<Shape> {
+    let ink = match (permission.is_held, is_refused) {
+        (true, _) => Ink::Ok,
+        (false, true) => Ink::Bad,
+        (false, false) => Ink::Soft,
+    };
+    let frame = Ink::Panel.fill().edged(ink, 1.5).dashed_if(!permission.is_held);
+    let label = sheet.text(rect.centre().x, rect.centre().y, ink, permission.acl.operation.name());
+    let mut shapes = vec![frame.rect(rect, 6.0), Shape::Text(label.strong().middle().fit(rect.w))];
+    let (corner, radius) = (Point::new(rect.right() - 3.0, rect.y), 0.55 * sheet.font);
+    shapes.extend(match (permission.is_held, &permission.deny) {
+        (true, _) => tick_symbol(corner, radius),
+        (false, Some(_)) => no_entry_symbol(corner, radius),
+        (false, None) => cross_symbol(corner, radius, ink),
+    });
+    shapes
 }

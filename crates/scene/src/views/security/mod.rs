@@ -1,14 +1,13 @@
-//! The *Security* view: each application authenticates at two gates (TLS and SASL). The third gate (ACL) has a door for
-//! each permission that the application needs.
+//! The *Security* view: a line leads from each application through three gates to each resource that it needs. TLS and SASL
+//! authenticate the application, and the ACLs hold a permission for each line.
 
-mod cards;
+mod applications;
 mod gate;
 mod layout;
 mod model;
-mod roads;
+mod resources;
 #[cfg(test)]
 mod tests;
-mod walls;
 
 use crate::drawing::Sheet;
 use layout::SecurityLayout;
@@ -22,8 +21,12 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     if applications.is_empty() {
         return sheet.nothing_to_show("The run has no clients.");
     }
+    sheet.use_large_text();
     let layout = SecurityLayout::new(sheet, &applications);
-    roads::draw(sheet, &applications, &layout);
-    walls::draw(sheet, &applications, &layout);
-    cards::draw(sheet, &applications, &layout);
+    gate::draw_columns(sheet, &layout);
+    for (application, row) in applications.iter().zip(&layout.rows) {
+        resources::draw(sheet, application, row, &layout);
+        applications::draw(sheet, application, row, &layout);
+        gate::draw_verdicts(sheet, application, row, &layout);
+    }
 }

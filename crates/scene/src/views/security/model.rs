@@ -26,6 +26,8 @@ pub(super) struct Application<'w> {
     pub(super) note: &'static str,
     /// Whether one of its consumers leads a group whose members read different topics.
     pub(super) is_leader: bool,
+    /// Whether the application has tried to connect to a broker.
+    pub(super) has_connected: bool,
     /// Whether the application is producing or consuming, as far as its permissions allow.
     pub(super) is_at_work: bool,
     /// The event and the message of the application's most recent exception.
@@ -36,10 +38,19 @@ pub(super) struct Application<'w> {
 pub(super) enum ApplicationRole<'w> {
     /// The application writes to that topic.
     Writes(Focus<'w>),
-    /// The application reads these topics. Each comes with the number of records read once, and the number read again.
-    Reads(Vec<(Focus<'w>, u64, u64)>),
+    /// The application reads these topics.
+    Reads(Vec<ReadTopic<'w>>),
     /// The picture shows only the application's permissions.
     Other,
+}
+
+/// A topic that an application reads.
+pub(super) struct ReadTopic<'w> {
+    /// The topic with the application's group.
+    focus: Focus<'w>,
+    /// The number of records that were read once, and again.
+    pub(super) once: u64,
+    pub(super) again: u64,
 }
 
 impl<'w> Application<'w> {
@@ -79,10 +90,10 @@ impl<'w> Application<'w> {
         for group in setup.group_indexes() {
             let mut acls = setup.permissions_of_group(group);
             let read = |topic: TopicIndex| {
-                let own = world.on(topic, group);
-                let effects = world.on(topic, group).effects();
-                let again = effects.repeated + effects.ignored;
-                (own, own.reads().processed.saturating_sub(again), again)
+                let focus = world.on(topic, group);
+                let again = focus.effects().repeated + focus.effects().ignored;
+                let once = focus.reads().processed.saturating_sub(again);
+                ReadTopic { focus, once, again }
             };
             let is_own = |(number, user): &mut (u8, &str)| {
                 world.application_of(NodeId::Consumer(*number)) == Some(group) && *user == setup.user_of_group(group)
@@ -106,7 +117,11 @@ impl<'w> Application<'w> {
             rest.retain(|acl| !acls.contains(acl));
             let read = world.consumer_app(number).and_then(|app| {
                 let topic = setup.find_topic(app.consumer().config().topics.first()?)?;
-                Some((world.on_topic(topic), app.printer().count, 0))
+                Some(ReadTopic {
+                    focus: world.on_topic(topic),
+                    once: app.printer().count,
+                    again: 0,
+                })
             });
             add(
                 format!("consumer {number}"),
@@ -154,8 +169,8 @@ impl<'w> Application<'w> {
         let is_denied = denied.any(|(_, permission)| !PermissionStatus::for_denied(permission, world).is_held);
         let (closed, note) = match shut_out.map(proof) {
             Some(Some(Proof::ExpiredCertificate)) => (Some(Gate::Tls), "expired"),
-            Some(Some(Proof::NoPassword)) => (Some(Gate::Password), "no SASL"),
-            Some(_) => (Some(Gate::Password), "wrong password"),
+            Some(Some(Proof::NoPassword)) => (Some(Gate::Sasl), "no SASL"),
+            Some(_) => (Some(Gate::Sasl), "wrong password"),
             None => (is_denied.then_some(Gate::Acl), ""),
         };
         let group = |node: &NodeId| Some(world.group_named(world.group_of(*node)?)?.1);
@@ -169,6 +184,10 @@ impl<'w> Application<'w> {
             ApplicationRole::Writes(topic) => topic.writes().acknowledged > 0 && topic.rate() > 0,
             _ => nodes.iter().any(is_member),
         };
+        let has_started = match &work {
+            ApplicationRole::Writes(topic) => topic.topic().producers_start_us <= sheet.now,
+            _ => true,
+        };
         let exception = |node: &NodeId| refusals.exception(*node, closed.is_some(), sheet.now);
         Some(Self {
             name,
@@ -176,12 +195,26 @@ impl<'w> Application<'w> {
             work,
             exception: nodes.iter().find_map(exception).map(|(event, text)| (event.id, text)),
             is_leader: describes && nodes.iter().any(leads),
-            nodes,
             permissions,
             closed,
             note,
+            has_connected: has_started && !nodes.is_empty(),
             is_at_work: works && shut_out.is_none(),
+            nodes,
         })
+    }
+
+    pub(super) fn writes(&self) -> bool {
+        matches!(self.work, ApplicationRole::Writes(_))
+    }
+
+    /// Returns `topic` with the group that reads it for this application, if there is one.
+    pub(super) fn focus_on(&self, topic: Focus<'w>) -> Focus<'w> {
+        let ApplicationRole::Reads(topics) = &self.work else {
+            return topic;
+        };
+        let mut own = topics.iter().map(|read| read.focus);
+        own.find(|own| own.topic == topic.topic).unwrap_or(topic)
     }
 
     /// Whether the application passes the authentication check `gate` and every check before it.
@@ -192,7 +225,7 @@ impl<'w> Application<'w> {
     pub(super) fn sentence(&self) -> String {
         let mut text = format!("{}, as the user {}.", capitalised(&self.name), self.user);
         if let Some(gate) = self.closed {
-            text += &format!(" The gate {} refuses them.", gate.names()[0]);
+            text += &format!(" The gate {} refuses them.", gate.name());
         }
         text
     }

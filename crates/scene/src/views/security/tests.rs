@@ -4,7 +4,7 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::menu::{MenuAction, menu_of};
 use crate::panel::events::{Explanation, explain};
-use crate::playing::{SIZES, WIDE, go_to, open};
+use crate::playing::{SIZES, WIDE, go_to, open, open_scenario};
 use partitura_engine::trace::Fact;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
@@ -19,7 +19,12 @@ const SECURED: &str =
 
 fn stored(drawing: &Drawing, topic: &str) -> usize {
     let lane = drawing.bounds_of(&format!("part {topic}")).unwrap();
-    drawing.tiles.iter().filter(|tile| lane.contains(&tile.rect)).count()
+    drawing
+        .logs
+        .iter()
+        .filter(|log| log.rect == lane)
+        .map(|log| log.cells.len())
+        .sum()
 }
 
 #[test]
@@ -39,7 +44,6 @@ fn runs_of_other_shapes_are_legible() {
                 "{link} at {size:?}: {:?}",
                 drawing.faults()
             );
-            assert!(drawing.tiles.len() < 150, "{link} at {size:?}");
         }
     }
 }
@@ -164,7 +168,7 @@ fn why_says_that_a_deny_is_the_reason() {
 
 #[test]
 fn the_leader_of_a_shared_group_lacks_a_right_on_the_other_topic() {
-    let playback = open("rights", 80 * SECOND);
+    let playback = open_scenario("missing-acls", None, 80 * SECOND);
     let missing = "The user alice lacks Describe on the topic payments";
     assert_eq!(refusal(&playback).as_deref(), Some(missing));
     let sentences = drawing(&playback, ViewId::Security, WIDE).sentences;
