@@ -1,7 +1,7 @@
 //! A compacted log as a table: each key, with a line from its newest record.
 
 use super::layout::PlacedLog;
-use super::records::tile;
+use super::records::{texts, tile};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Course, Ink, Point, Rect, Tile, around, symbols, text_at};
 use partitura_format::listed;
@@ -24,9 +24,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             frame.y + 0.5 * log.line + height / 2.0,
         );
         let rect = around(centre, (0.8 * pitch).min(3.0 * height), height);
-        let Some(tile) = tile(sheet, log, index, rect) else {
+        let Some(mut tile) = tile(sheet, log, index, rect) else {
             continue;
         };
+        // The key stands below the tile.
+        if let Some([_, _, value, _]) = texts(sheet, &log.replica.strip.columns[index]) {
+            tile = tile.with_text(&value);
+        }
         let from = Point::new(log.tile(index).centre().x, log.lane.bottom());
         let course = Course::Vertical(from, Point::new(centre.x, rect.y));
         shapes.push(Ink::without_letters(tile.mark.colour).stroke(3.0).path(course.path()));

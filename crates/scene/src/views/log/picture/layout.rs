@@ -12,6 +12,8 @@ const TILE: (f64, f64) = (16.0, 92.0);
 /// group.
 const LIFE: f64 = 1.3;
 const READER: f64 = 0.6;
+/// How much higher than a line of text the card of a group is.
+pub(super) const CARD_PADDING: f64 = 5.0;
 /// The height of the row in which the producers' ribbon runs, in lines of text.
 const RIBBON_LINES: f64 = 0.9;
 /// The possible capacities of a lane, in columns. A lane moves to the next one only when it is full, so that its
@@ -250,7 +252,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                 readers: replica
                     .readers
                     .iter()
-                    .map(|_| row((READER * tile).clamp(16.0, 52.0) + line))
+                    .map(|_| row((READER * tile).clamp(11.0, 44.0) + line + CARD_PADDING))
                     .collect(),
                 latest: has_latest(scene).then(|| row(0.9 * tile + 6.0 * line)),
                 borders: [tiles.x].into_iter().chain(ends).collect(),

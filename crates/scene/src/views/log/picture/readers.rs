@@ -1,63 +1,63 @@
 //! Draws a group below a log: its cursor with a line to its consumer, and to the left the records that it has processed.
 
-use super::layout::PlacedLog;
+use super::layout::{CARD_PADDING, PlacedLog};
 use super::records::tile;
-use crate::drawing::{Click, ReaderLine, Sheet};
+use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use crate::views::log::readers::GroupReadProgress;
+use crate::views::log::readers::{GroupReadProgress, ReaderCount};
 use crate::views::log::strip::ColumnContent;
-use partitura_draw::symbols::{self, ConsumerStatus, ConsumerSymbol};
-use partitura_draw::{Ink, Label, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, text_at};
+use partitura_draw::symbols::{self, ConsumerCard, ConsumerStatus, ConsumerSymbol};
+use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, text_at};
 use partitura_lesson::IntendedSymptom;
-
-/// The length of the line from a cursor to its consumer, in multiples of the consumer's radius.
-const LINE_LENGTH: f64 = 2.0;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     for (reader, row) in log.replica.readers.iter().zip(&log.readers) {
+        let card_height = log.line + CARD_PADDING;
         let way = Rect {
-            h: row.h - log.line,
+            h: row.h - card_height,
             ..*row
         };
-        let radius = 0.42 * way.h;
-        let y = way.centre().y + 0.05 * way.h;
         let x = log.border(reader.reach);
-        let symbol_x = (x + LINE_LENGTH * radius).min(row.right() - 2.0 * radius);
-        let symbol = Rect::new(symbol_x, y - radius, 2.0 * radius, 2.0 * radius);
-        let lane = Rect {
-            w: symbol.x.max(x) - log.lane.x,
-            ..log.lane
+        let name = text_at(0.0, 0.0, sheet.font, &reader.group).strong().fit(0.5 * row.w);
+        let width = name.width() + 1.7 * card_height;
+        let left = (x - 0.5 * card_height).min(row.right() - width).max(row.x);
+        let marked = Rect::new(left, way.bottom(), width, card_height);
+
+        let line = PathData::lines(&[(x, log.lane.bottom()), (x, marked.y)]);
+        let paint = match reader.mood {
+            ConsumerStatus::Works => Ink::Edge.stroke(3.0).flat().faded(0.45),
+            _ => Ink::Edge.stroke(2.0).dashed(),
         };
-        let line = ReaderLine::new(lane, x, y, Some(Point::new(lane.right(), y)));
-        let mut shapes = match reader.mood {
-            ConsumerStatus::Works => vec![line.live(3.0), line.cursor(Ink::Text)],
-            _ => vec![line.idle(Ink::Edge), line.cursor(Ink::Text)],
-        };
+        // The line of a later group passes behind the card of an earlier one.
+        sheet.back.push(paint.path(line));
+        let mut shapes = vec![symbols::cursor(x, log.lane, Ink::Text)];
         // The copies only tell something if a group may not get what it has passed.
         if log.topic.has_transactions || !reader.skipped.is_empty() || !reader.counts.is_empty() {
             shapes.extend(got(sheet, log, reader, way));
         }
-        let consumer = ConsumerSymbol {
-            number: reader.owner.filter(|_| radius >= 12.0 && !sheet.style.is_simplified),
-            ..ConsumerSymbol::new(reader.mood)
+        let card = ConsumerCard {
+            symbol: ConsumerSymbol::new(reader.mood),
+            name: name.text,
+            notes: Vec::new(),
+            role: None,
+            font: sheet.font,
         };
-        shapes.extend(consumer.shapes(symbol.centre(), radius));
+        shapes.extend(card.shapes(marked));
         let (labels, said) = fitting_labels(
             reader,
-            Rect::new(row.x, way.bottom(), row.w, log.line),
-            symbol.centre().x,
+            Rect {
+                x: row.x,
+                w: row.w,
+                ..marked
+            },
+            marked,
             sheet.font,
         );
-        let whole = labels.iter().fold(symbol, |all, label| all.union(&label.bounds()));
-        // A step's outline includes the group's name if that is right below the consumer.
-        let name = labels.first().map(Label::bounds).filter(|name| name.right() > symbol.x);
-        let marked = name.map_or(symbol, |name| symbol.union(&name));
+        let whole = labels.iter().fold(marked, |all, label| all.union(&label.bounds()));
         shapes.extend(labels.into_iter().map(Shape::Text));
         sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
-        sheet.keep_clear(Rect {
-            w: symbol.right() - way.x,
-            ..way
-        });
+        sheet.keep_clear(marked);
+        sheet.keep_clear(Rect { w: x - way.x, ..way });
         let is_shown = log.topic.is_shown && reader.group == sheet.world.group().name();
         if is_shown && log.replica.id.0.index == 0 {
             sheet.target(Target::Group, marked);
@@ -87,7 +87,7 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) ->
     let mut tiles = Vec::new();
     let mut shapes = Vec::new();
     for (index, column) in log.replica.strip.columns.iter().enumerate().take(reader.reach) {
-        let side = (0.62 * way.h).min(log.tile(index).w);
+        let side = (0.72 * way.h).min(log.tile(index).w);
         let rect = around(
             Point::new(log.tile(index).centre().x, way.centre().y + 0.05 * way.h),
             side,
@@ -109,39 +109,39 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) ->
     shapes
 }
 
-/// Returns the group's labels that fit into `row`, placed close to the x `near`, and the text of all labels as a
-/// sentence.
-fn fitting_labels(reader: &GroupReadProgress, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
+/// Returns the group's labels that fit into `row`, on the wider side of its `card`, and the text of all as a sentence.
+fn fitting_labels(reader: &GroupReadProgress, row: Rect, card: Rect, font: f64) -> (Vec<Label>, String) {
     let label = |text: &str, ink: Ink| text_at(0.0, row.centre().y, font, text).ink(ink);
-    let mut all = vec![label(&reader.group, Ink::Text).strong().fit(row.w)];
-    all.extend(
-        reader
-            .counts
-            .iter()
-            .map(|count| label(&count.label, count.fault.map_or(Ink::Text, |_| Ink::Bad)).strong()),
-    );
+    let count = |count: &ReaderCount| label(&count.label, count.fault.map_or(Ink::Text, |_| Ink::Bad)).strong();
+    let mut all = Vec::from_iter(reader.counts.iter().map(count));
     all.extend([
         label(reader.level, Ink::Soft).mono(),
         label(&reader.status(), Ink::Soft),
     ]);
     all.retain(|label| !label.text.is_empty());
-    let said = format!(
-        "Group {}.",
-        Vec::from_iter(all.iter().map(|label| label.text.as_str())).join(", ")
-    );
+    let texts = std::iter::once(reader.group.as_str()).chain(all.iter().map(|label| label.text.as_str()));
+    let said = format!("Group {}.", Vec::from_iter(texts).join(", "));
+
     let gap = 0.6 * font;
-    let mut width = 0.0;
-    all.retain(|label| {
-        let fits = width + label.width() <= row.w;
-        width += if fits { label.width() + gap } else { 0.0 };
-        fits
+    let is_left = card.x - row.x > row.right() - card.right();
+    let space = if is_left {
+        card.x - row.x
+    } else {
+        row.right() - card.right()
+    };
+    let mut used = 0.0;
+    all.retain_mut(|label| {
+        let end = used + gap + label.width();
+        if end > space {
+            return false;
+        }
+        label.at.x = if is_left {
+            card.x - end
+        } else {
+            card.right() + used + gap
+        };
+        used = end;
+        true
     });
-    let mut x = (near - all.first().map_or(0.0, Label::width) / 2.0)
-        .min(row.right() - width + gap)
-        .max(row.x);
-    for label in &mut all {
-        label.at.x = x;
-        x += label.width() + gap;
-    }
     (all, said)
 }

@@ -13,14 +13,7 @@ use partitura_format::grouped;
 pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> Option<Tile> {
     let replica = log.replica;
     let column = &log.replica.strip.columns[index];
-    let ColumnContent::Record {
-        id,
-        key,
-        value,
-        is_tombstone,
-        ..
-    } = &column.content
-    else {
+    let ColumnContent::Record { id, is_tombstone, .. } = &column.content else {
         return None;
     };
     let look = match replica.outcomes[index] {
@@ -38,20 +31,39 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     let tile = sheet
         .tile(*id, log_number << 8 | (column.offsets.start % 256) as u16, rect)
         .with_look(look);
-    let name = sheet.shown.palette.text(id.0);
-    let tile = tile.quiet_if(replica.is_down);
-    let tile = if key.letters.is_empty() {
-        tile
-    } else {
-        tile.with_text(name)
+    Some(tile.quiet_if(replica.is_down))
+}
+
+/// Returns the texts that the tile of a column can have, the fullest first.
+pub(super) fn texts(sheet: &Sheet, column: &StripColumn) -> Option<[String; 4]> {
+    let ColumnContent::Record { id, key, value, .. } = &column.content else {
+        return None;
     };
-    Some(match value {
-        Some(value) if key.letters.is_empty() || **value == *name => tile.with_text(value),
-        Some(value) => tile
-            .with_text(value)
-            .with_text(&format!("{}: {value}", key.letters))
-            .with_text(&format!("{name}: {value}")),
-        None => tile,
+    let name = if key.letters.is_empty() {
+        ""
+    } else {
+        sheet.shown.palette.text(id.0)
+    };
+    Some(match value.as_deref() {
+        Some(value) if name.is_empty() || value == name => [value; 4].map(str::to_owned),
+        Some(value) => [
+            format!("{name}: {value}"),
+            format!("{}: {value}", key.letters),
+            value.to_owned(),
+            name.to_owned(),
+        ],
+        None => [name; 4].map(str::to_owned),
+    })
+}
+
+/// Returns the index of the fullest of the [`texts`] that fits on all records of the log. A mix of keys and values in one
+/// row would not be understood.
+fn fitting_text(sheet: &Sheet, log: &PlacedLog) -> Option<usize> {
+    let columns = log.replica.strip.columns.iter().enumerate();
+    let all = Vec::from_iter(columns.filter_map(|(index, column)| Some((texts(sheet, column)?, log.tile(index).w))));
+    (0..4).find(|kind| {
+        all.iter()
+            .all(|(texts, width)| Tile::width_for(&texts[*kind], sheet.min_font) <= *width)
     })
 }
 
@@ -64,6 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .columns
         .iter()
         .any(|column| column.content == ColumnContent::More);
+    let text_kind = fitting_text(sheet, log);
     let mut route = Vec::from_iter(log.ribbon_courses().into_iter().flat_map(Course::points));
     route.push(log.next_slot().centre());
     for (index, column) in replica
@@ -79,8 +92,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let offset = column.offsets.start;
         let has_space =
             |tile: &Tile| tile.has_two_lines() && Tile::width_for(&offset.to_string(), tile.min_font) <= rect.w;
-        let tile =
-            tile(sheet, log, index, rect).map(|tile| if has_space(&tile) { tile.numbered(offset) } else { tile });
+        let mut tile = tile(sheet, log, index, rect);
+        if let Some((kind, texts)) = text_kind.zip(texts(sheet, column)) {
+            tile = tile.map(|tile| tile.with_text(&texts[kind]));
+        }
+        let tile = tile.map(|tile| if has_space(&tile) { tile.numbered(offset) } else { tile });
         match (&column.content, tile) {
             _ if replica.strip.is_freed(index) && column.content != ColumnContent::More => {
                 shapes.extend(empty_slot(sheet, column, rect));

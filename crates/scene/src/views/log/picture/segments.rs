@@ -9,11 +9,12 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, path_along, symbols, tex
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let replica = log.replica;
     let symptom = replica.store.as_ref().and_then(|store| store.symptom.as_ref());
-    let mut shapes = match replica.store {
+    let shapes = match replica.store {
         _ if replica.is_down => symbols::card(log.lane, true, None),
         Some(_) => symbols::lane(log.lane, symptom.map(|_| Ink::Bad)),
         None => symbols::open_lane(log.lane, log.next_slot(), None),
     };
+    let mut segments = Vec::new();
     let rim = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
     for (frame, (state, label)) in replica
         .strip
@@ -23,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
         .filter(|_| has_segments)
     {
         let rect = log.span(frame.columns.clone(), log.lane.inset(rim));
-        shapes.extend(segment(
+        let own = segment(
             Rect {
                 w: rect.w - 1.5,
                 ..rect
@@ -31,15 +32,31 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
             *state,
             label,
             sheet.font,
+        );
+        // Each segment has a layer, so that its frame does not turn into that of its neighbour.
+        let first = replica
+            .strip
+            .columns
+            .get(frame.columns.start)
+            .map(|column| column.offsets.start);
+        segments.push((
+            format!("segment-{}-{:?}-{}", log.id, first, *state == SegmentState::Deleted),
+            own,
         ));
     }
+    sheet.layer(format!("lane-{}", log.id), shapes);
+    for (id, shapes) in segments {
+        sheet.layer(id, shapes);
+    }
+
+    let mut shapes = Vec::new();
     if let Some(store) = &replica.store {
         shapes.extend(super::store::symbols_in_lane(log, store, sheet.font));
     }
     if log.topic.has_producers && replica.is_read {
         shapes.extend(producers(sheet, log));
     }
-    sheet.layer(format!("lane-{}", log.id), shapes);
+    sheet.layer(format!("inlet-{}", log.id), shapes);
 }
 
 /// Draws the producers above the log, with their ribbon to its end.

@@ -4,7 +4,7 @@ use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::scene::StoreRow;
 use partitura_draw::symbols;
-use partitura_draw::{Ink, Point, Rect, Shape, around, text_at};
+use partitura_draw::{Ink, Point, Rect, Shape, text_at};
 
 pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str>) {
     let head = log.head;
@@ -36,7 +36,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
     sheet.hotspot(format!("log-{}", log.id), head, text, Click::NOTHING);
 }
 
-/// Draws the symbols in the remote store's lane: a no-entry sign if it has a symptom, and a bin if all its segments are
+/// Draws the symbols in the remote store's lane: a no-entry sign if it has a symptom, and a cross if all its segments are
 /// deleted.
 pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -44,7 +44,7 @@ pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> V
         let ink = if *is_lost { Ink::Bad } else { Ink::Soft };
         let side = log.tiles.h.min(90.0);
         let centre = Point::new(log.lane.centre().x, log.lane.centre().y - 0.5 * log.line);
-        shapes.extend(symbols::bin(around(centre, 0.8 * side, side), ink));
+        shapes.extend(symbols::cross_symbol(centre, 0.3 * side, ink));
         shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, text).middle()));
     }
     if store.symptom.is_some() {

@@ -195,6 +195,9 @@ impl LogScene {
     #[must_use]
     pub(crate) fn with_details(mut self, details: ShownDetails) -> Self {
         self.has_segments = details.has(Detail::Segments);
+        if details.is_chosen(Detail::OneTopic) {
+            self.topics.retain(|topic| topic.is_shown);
+        }
         let busy = self
             .topics
             .iter()
