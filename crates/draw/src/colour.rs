@@ -48,6 +48,21 @@ impl Colour {
             "--key-none",
         ][self.index()]
     }
+
+    /// The custom property for a record of this colour that has been read, such as `--read-0`.
+    pub(crate) fn read_token(self) -> &'static str {
+        [
+            "--read-0",
+            "--read-1",
+            "--read-2",
+            "--read-3",
+            "--read-4",
+            "--read-5",
+            "--read-6",
+            "--read-7",
+            "--read-none",
+        ][self.index()]
+    }
 }
 
 /// The letters and colour that identify a key and its records everywhere on the page.

@@ -37,6 +37,8 @@ pub enum Ink {
     OnKey,
     /// The colour of a key.
     Key(Colour),
+    /// The colour of a key's record that has been read.
+    Read(Colour),
 }
 
 impl Ink {
@@ -46,7 +48,10 @@ impl Ink {
         let named = [
             Paper, Panel, Cell, Lead, Line, Edge, Text, Soft, Faint, Ok, Warn, Bad, Focus, Crown, OnKey,
         ];
-        named.into_iter().chain(Colour::all().map(Self::Key))
+        named
+            .into_iter()
+            .chain(Colour::all().map(Self::Key))
+            .chain(Colour::all().map(Self::Read))
     }
 
     /// The colour's CSS custom property, such as `--paper`.
@@ -68,6 +73,7 @@ impl Ink {
             Self::Focus => "--focus",
             Self::OnKey => "--on-key",
             Self::Key(colour) => colour.token(),
+            Self::Read(colour) => colour.read_token(),
         }
     }
 

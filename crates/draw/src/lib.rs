@@ -40,4 +40,4 @@ pub use strip::{Pitch, Strip};
 pub use svg::{StaticPicture, escaped, svg_elements, svg_file};
 pub use tag_layout::{TagLayout, TagPositions};
 pub use theme::Theme;
-pub use tile::{Peg, PegForm, READ_OPACITY, RecordLook, Schedule, Tile, TileId, Travel, draw_tiles, pegged};
+pub use tile::{READ_OPACITY, RecordLook, Schedule, Tile, TileId, Travel, draw_tiles};

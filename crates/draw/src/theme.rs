@@ -28,7 +28,22 @@ impl Theme {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Ink;
+    use crate::{Colour, Ink};
+
+    #[test]
+    fn read_records_of_the_six_first_keys_differ_in_the_dark() {
+        /// The least distance between two colours, as the sum over their three channels.
+        const MIN_DISTANCE: u32 = 50;
+        let channels = |rank: usize| {
+            let hex = &Theme::Dark.value(Ink::Read(Colour::for_key(rank)).token())[1..];
+            [0, 2, 4].map(|at| u32::from_str_radix(&hex[at..at + 2], 16).unwrap())
+        };
+        for (first, second) in (0..6).flat_map(|first| (0..first).map(move |second| (first, second))) {
+            let pairs = channels(first).into_iter().zip(channels(second));
+            let distance: u32 = pairs.map(|(a, b)| a.abs_diff(b)).sum();
+            assert!(distance >= MIN_DISTANCE, "keys {first} and {second}: {distance}");
+        }
+    }
 
     #[test]
     fn each_ink_has_a_colour_in_both_themes() {

@@ -1,7 +1,6 @@
 //! The symbol of a consumer: a person in a ring. The ring shows the fraction of time that the consumer is busy.
 
 use crate::{Ink, PathData, Point, Shape, Sweep, around, text_at};
-use std::f64::consts::TAU;
 
 /// The status of a consumer, as its symbol shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,8 +29,6 @@ pub struct ConsumerSymbol {
     /// The consumer's number. `None` if the symbol represents a group, or a consumer without a number.
     pub number: Option<u8>,
     pub status: ConsumerStatus,
-    /// Whether the consumer needs more time per record than the others. A snail then replaces the person.
-    pub is_slow: bool,
     /// The consumer's utilisation, from 0 to 1, which fills the ring. `None` if there is nothing to measure.
     pub busy: Option<f64>,
     /// Whether the consumer is busy nearly all the time.
@@ -48,7 +45,6 @@ impl ConsumerSymbol {
         Self {
             number: None,
             status,
-            is_slow: false,
             busy: None,
             is_hot: false,
             timeout: None,
@@ -62,7 +58,7 @@ impl ConsumerSymbol {
             (ConsumerStatus::Crashed, _) => Ink::Bad,
             (_, Some(ink)) => ink,
             (ConsumerStatus::Waits | ConsumerStatus::Hangs, None) => Ink::Warn,
-            _ if self.timeout.is_some() || self.is_slow || self.is_hot => Ink::Warn,
+            _ if self.timeout.is_some() || self.is_hot => Ink::Warn,
             (ConsumerStatus::Works, None) => Ink::Ok,
             _ => Ink::Faint,
         }
@@ -71,14 +67,6 @@ impl ConsumerSymbol {
     /// The consumer's symbol.
     pub fn shapes(&self, centre: Point, radius: f64) -> Vec<Shape> {
         let mut shapes = self.ring(centre, radius, self.ink());
-        shapes.extend(self.inside(centre, radius));
-        shapes
-    }
-
-    /// Draws the consumer while it processes one record. The ring shows the progress `done`, from 0 to 1.
-    pub fn at_work(&self, centre: Point, radius: f64, done: f64) -> Vec<Shape> {
-        let busy = Some(done);
-        let mut shapes = Self { busy, ..*self }.ring(centre, radius, self.ink());
         shapes.extend(self.inside(centre, radius));
         shapes
     }
@@ -124,7 +112,6 @@ impl ConsumerSymbol {
                 };
                 vec![ink.fill().rect(bar(-1.0), 1.0), ink.fill().rect(bar(1.0), 1.0)]
             }
-            _ if self.is_slow => snail(centre, 0.62 * radius).to_vec(),
             _ if let Some(number) = number(centre, 10.0).filter(|_| radius < MIN_RADIUS_FOR_PERSON) => {
                 vec![own.text(number)]
             }
@@ -164,33 +151,5 @@ pub(super) fn person(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     [
         ink.fill().circle(head, 0.46 * radius),
         ink.fill().path(shoulders.closed()),
-    ]
-}
-
-fn snail(centre: Point, radius: f64) -> [Shape; 3] {
-    const STEPS: u8 = 24;
-    let shell = Point::new(centre.x - 0.24 * radius, centre.y - 0.1 * radius);
-    let pen = (0.12 * radius).max(1.0);
-    let turn = |step: u8| {
-        let share = f64::from(step) / f64::from(STEPS);
-        (share * (1.6 * TAU * share).cos(), share * (1.6 * TAU * share).sin())
-    };
-    let spiral: Vec<(f64, f64)> = (0..=STEPS).map(turn).collect();
-    let body = [
-        (-0.9, 0.7),
-        (0.76, 0.7),
-        (0.76, -0.1),
-        (0.58, -0.6),
-        (0.76, -0.1),
-        (1.02, -0.55),
-    ];
-    [
-        Ink::Warn
-            .stroke(2.0 * pen)
-            .path(PathData::scaled_lines(centre, radius, &body)),
-        Ink::Warn.fill().edged(Ink::Panel, 1.0).circle(shell, 0.68 * radius),
-        Ink::Panel
-            .stroke(pen)
-            .path(PathData::scaled_lines(shell, 0.53 * radius, &spiral)),
     ]
 }

@@ -4,7 +4,6 @@
 //! A record is a [`Tile`](crate::Tile), or a [`dot()`] if there are too many to follow.
 
 mod badge;
-mod bin;
 mod card;
 mod consumer;
 mod consumer_card;
@@ -23,7 +22,6 @@ mod workers;
 
 pub use crate::tile::empty_slots;
 pub use badge::Badge;
-pub use bin::bin;
 pub use card::{card, dead_card, empty_card};
 pub use consumer::{ConsumerStatus, ConsumerSymbol};
 pub use consumer_card::ConsumerCard;

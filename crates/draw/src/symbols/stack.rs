@@ -6,12 +6,10 @@ use crate::{PathData, Rect};
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Stack {
     bounds: Rect,
-    /// The number of squares in a row, or in a column if `is_lying`.
+    /// The number of squares in a row.
     across: u64,
     /// The distance from one square to the next.
     pitch: f64,
-    /// Whether the stack grows column by column from the right, instead of row by row from the bottom.
-    is_lying: bool,
 }
 
 impl Stack {
@@ -22,7 +20,6 @@ impl Stack {
             bounds,
             across: across as u64,
             pitch: bounds.w.max(0.0) / across,
-            is_lying: false,
         }
     }
 
@@ -38,21 +35,6 @@ impl Stack {
             bounds,
             across,
             pitch: pitch(across),
-            is_lying: false,
-        }
-    }
-
-    /// Creates a stack that grows leftwards from the right edge of `bounds`, with the largest squares of which `count`
-    /// fit, up to a side of `largest` pixels.
-    pub fn lying(bounds: Rect, count: u64, largest: f64) -> Self {
-        let turned = Self::fitting(Rect::new(0.0, 0.0, bounds.h, bounds.w), count, largest);
-        // Use as few rows as possible, so that shallow bounds get a single row.
-        let across = count.div_ceil(((bounds.w / turned.pitch.max(0.1) + 1e-6) as u64).max(1));
-        Self {
-            bounds,
-            across: across.clamp(1, turned.across),
-            is_lying: true,
-            ..turned
         }
     }
 
@@ -70,8 +52,7 @@ impl Stack {
 
     /// How many squares fit.
     pub fn capacity(&self) -> u64 {
-        let depth = if self.is_lying { self.bounds.w } else { self.bounds.h };
-        self.across * ((depth / self.pitch.max(0.1) + 1e-6) as u64).max(1)
+        self.across * ((self.bounds.h / self.pitch.max(0.1) + 1e-6) as u64).max(1)
     }
 
     /// Returns the rectangle of the square with the zero-based index `number`.
@@ -80,11 +61,7 @@ impl Stack {
         let middle = self.bounds.centre();
         let aside = ((number % self.across) as f64 - self.across as f64 / 2.0) * pitch;
         let deep = (number / self.across + 1) as f64 * pitch;
-        let (x, y) = match self.is_lying {
-            true => (self.bounds.right() - deep, middle.y + aside),
-            false => (middle.x + aside, self.bounds.bottom() - deep),
-        };
-        Rect::new(x, y, pitch, pitch).inset(0.09 * pitch)
+        Rect::new(middle.x + aside, self.bounds.bottom() - deep, pitch, pitch).inset(0.09 * pitch)
     }
 
     /// Returns a path with the first `count` squares, or as many as fit.
@@ -105,13 +82,12 @@ mod tests {
     fn all_squares_lie_in_the_room_and_none_on_another() {
         for bounds in [Rect::new(5.0, 7.0, 200.0, 30.0), Rect::new(0.0, 0.0, 37.0, 160.0)] {
             for count in [1, 2, 7, 40, 150] {
-                for stack in [Stack::fitting(bounds, count, 30.0), Stack::lying(bounds, count, 30.0)] {
-                    assert!(stack.capacity() >= count, "{stack:?}");
-                    let slots: Vec<Rect> = (0..count).map(|number| stack.slot(number)).collect();
-                    for (number, slot) in slots.iter().enumerate() {
-                        assert!(bounds.contains(slot), "{stack:?} {number}");
-                        assert!(!slots[..number].iter().any(|other| other.overlaps(slot)));
-                    }
+                let stack = Stack::fitting(bounds, count, 30.0);
+                assert!(stack.capacity() >= count, "{stack:?}");
+                let slots: Vec<Rect> = (0..count).map(|number| stack.slot(number)).collect();
+                for (number, slot) in slots.iter().enumerate() {
+                    assert!(bounds.contains(slot), "{stack:?} {number}");
+                    assert!(!slots[..number].iter().any(|other| other.overlaps(slot)));
                 }
             }
         }

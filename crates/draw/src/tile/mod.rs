@@ -3,11 +3,9 @@
 //! **Invariant:** the colour and the letters of a tile show its key, and a number on it is its offset.
 
 mod outline;
-mod peg;
 mod shapes;
 
 pub use outline::empty_slots;
-pub use peg::{Peg, PegForm, pegged};
 pub use shapes::{READ_OPACITY, draw_tiles};
 
 use crate::{KeyMark, Point, Rect};
@@ -115,8 +113,6 @@ pub struct Tile {
     pub title: Option<String>,
     /// The remaining fraction of the record's wait, from 0 to 1, drawn as a ring around the tile.
     pub timer: Option<f64>,
-    /// The record's fields, drawn as pegs that stick out of the right side of `rect`.
-    pub pegs: Vec<Peg>,
     /// The frame of the callout with the record's name, and the text as shortened to fit.
     pub callout: Option<(Rect, String)>,
     /// The tile's progress along its route. `None` if the tile is not animated, and appears at its position at once.
@@ -140,7 +136,6 @@ impl Tile {
             is_quiet: false,
             title: None,
             timer: None,
-            pegs: Vec::new(),
             callout: None,
             travel: Some(Travel::default()),
             min_font: Self::MIN_FONT,
@@ -206,11 +201,6 @@ impl Tile {
         let text = self.offset?.to_string();
         let cut = (1..text.len()).map(|left_out| format!("…{}", &text[left_out..]));
         once(text.clone()).chain(cut).find(|text| self.fits(text))
-    }
-
-    /// Sets the record's fields, which are drawn as pegs on the tile's right side.
-    pub fn with_pegs(self, pegs: Vec<Peg>) -> Self {
-        Self { pegs, ..self }
     }
 
     /// Adds a countdown ring around the tile. `left` is the remaining fraction, from 0 to 1.

@@ -1,12 +1,12 @@
 //! The shapes that draw a tile.
 
-use super::{RecordLook, Tile, outline, pegged};
+use super::{RecordLook, Tile, outline};
 use crate::tag_layout::TAG_PADDING;
 use crate::{Ink, PathData, Placement, Point, Rect, Shape, text_at};
 
 /// The opacity of a record that is dimmed because other records are highlighted.
 const QUIET: f64 = 0.6;
-/// The opacity of a record that has been consumed.
+/// The opacity of records that have been consumed, in a band without tiles.
 pub const READ_OPACITY: f64 = 0.3;
 /// The width of a letter on a tile, for a font size of 1.
 pub(super) fn em(letter: char) -> f64 {
@@ -90,21 +90,20 @@ impl Tile {
         }
         let (paint, letters) = match self.look {
             RecordLook::Typed => (Ink::Paper.fill().edged(Ink::Focus, 2.0), Ink::Focus),
-            RecordLook::Again if self.title.is_none() => (Ink::Paper.fill().edged(Ink::Warn, 1.5), Ink::Warn),
+            // A hollow tile would read as a record that was dropped.
+            RecordLook::Again if rect.h < 13.0 => (Ink::Warn.fill(), Ink::Paper),
+            RecordLook::Again => (key.fill().edged(Ink::Warn, 2.0), Ink::OnKey),
             RecordLook::Skipped => (Ink::Paper.fill().edged(Ink::Bad, 1.5), Ink::Soft),
             RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
             RecordLook::Dead if rect.h < 13.0 => (Ink::Bad.fill(), Ink::Paper),
             RecordLook::Uncommitted | RecordLook::Tombstone => (Ink::Paper.fill().edged(key, 1.5), Ink::Text),
-            RecordLook::Read => (key.fill().faded(READ_OPACITY), Ink::Soft),
+            RecordLook::Read => (Ink::Read(self.mark.colour).fill(), Ink::Soft),
             RecordLook::Void => (key.fill().faded(0.3), Ink::Soft),
             RecordLook::Lost => (Ink::Bad.fill(), Ink::Paper),
             RecordLook::Plain => (key.fill().faded(self.opacity()), Ink::OnKey),
             _ => (key.fill(), Ink::OnKey),
         };
-        shapes.push(match self.pegs.as_slice() {
-            [] => paint.record(rect),
-            pegs => paint.path(pegged(rect, pegs)),
-        });
+        shapes.push(paint.record(rect));
         let slash = || PathData::lines(&[(rect.x + 2.0, rect.bottom() - 2.0), (rect.right() - 2.0, rect.y + 2.0)]);
         match self.look {
             RecordLook::Void => shapes.push(Ink::Soft.stroke(1.5).path(slash())),

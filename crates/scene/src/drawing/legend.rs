@@ -71,7 +71,11 @@ pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
         (symbols::producer(at, 13.0, Ink::Soft).to_vec(), "A producer."),
         (symbols::lane(frame, None), "A partition, or one replica of it."),
         (
-            ConsumerSymbol::new(ConsumerStatus::Works).at_work(at, 13.0, 0.6),
+            ConsumerSymbol {
+                busy: Some(0.6),
+                ..ConsumerSymbol::new(ConsumerStatus::Works)
+            }
+            .shapes(at, 13.0),
             "A consumer. Its ring shows how much of its time it works. After a crash, it shows the session timeout.",
         ),
         (symbols::card(frame, true, None), "A process that is down."),

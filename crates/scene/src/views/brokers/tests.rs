@@ -229,11 +229,8 @@ fn a_duplicate_is_marked_outside_a_lesson() {
         // The frozen follower delays the acknowledgement, so the producer sends a stored batch again.
         let run = "empty-cluster;partitions=1;rate=1;request.timeout.ms=1000;@2=pause:b1;@4=resume:b1";
         let playback = open(&format!("{run};enable.idempotence={idempotence}"), 5 * SECOND);
-        let outline = Ink::Paper.fill().edged(Ink::Warn, 1.5);
-        picture(&playback)
-            .shapes_of("records-P0-B3")
-            .iter()
-            .any(|shape| matches!(shape, Shape::Painted(_, paint) if *paint == outline))
+        let shapes = picture(&playback).shapes_of("records-P0-B3");
+        shapes.iter().any(|shape| shape.inks().contains(&Some(Ink::Warn)))
     };
     assert!(has_duplicate(false));
     assert!(!has_duplicate(true));
