@@ -46,7 +46,7 @@ pub(super) struct Parts {
     pub(super) consumers: bool,
     /// Whether to draw the line at the top that explains the last key's partition.
     pub(super) hash: bool,
-    /// Whether to draw the progress track of a rolling restart above the columns.
+    /// Whether to draw the progress of a rolling restart above the columns.
     pub(super) rolling: bool,
     /// Whether to draw the lamps of the alerts at the far right.
     pub(super) lamps: bool,

@@ -1,4 +1,4 @@
-//! The vertical layout of the grid. From top to bottom: the last key's hash, a rolling restart's track, the controller,
+//! The vertical layout of the grid. From top to bottom: the last key's hash, a rolling restart's progress, the controller,
 //! the brokers' headers, and a row for each partition.
 
 use super::extent::Extent;
@@ -13,7 +13,7 @@ const MIN_PITCH: f64 = 22.0;
 const MAX_PITCH: f64 = 400.0;
 
 // The parts above the rows.
-const TRACK: Extent = Extent::new(0.11, 30.0, 56.0);
+const TRACK: Extent = Extent::new(0.06, 18.0, 32.0);
 const CONTROLLER_CARD: Extent = Extent::new(0.135, 34.0, 96.0);
 const CONTROLLER_BADGES_HEIGHT: f64 = 22.0;
 const BELOW_HEADERS: Extent = Extent::new(0.025, 5.0, 16.0);

@@ -1,6 +1,6 @@
 //! The progress of a rolling restart.
 
-use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::base::BrokerId;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{BrokerRestartState, Command, Focus};
 use partitura_engine::wire::KafkaVersion;
@@ -14,8 +14,6 @@ pub(in crate::views::brokers) struct RollingFacts {
     pub(in crate::views::brokers) is_done: bool,
     /// The restart state of each broker. Empty before the rolling restart has begun.
     pub(in crate::views::brokers) brokers: Vec<BrokerRestartState>,
-    /// How long each broker stays down (`restart.down.ms`).
-    pub(in crate::views::brokers) down_us: Micros,
     /// Whether each broker has the newest version. Empty in a run that does not simulate versions.
     are_new: Vec<bool>,
 }
@@ -38,7 +36,6 @@ impl RollingFacts {
             is_upgrade: rolling.map(|rolling| rolling.is_upgrade).or_else(planned)?,
             is_done: rolling.is_some_and(|rolling| rolling.is_done),
             brokers: rolling.map(|rolling| rolling.brokers.clone()).unwrap_or_default(),
-            down_us: world.setup().systems.restart_down_us,
             are_new: if world.uses_versions() {
                 let brokers = world.world().brokers();
                 brokers.map(|broker| broker.version() == KafkaVersion::V4_4).collect()
@@ -54,7 +51,7 @@ impl RollingFacts {
         self.brokers.get(index).copied().unwrap_or(BrokerRestartState::Waiting)
     }
 
-    /// Returns the state whose symbol shows a broker's actual version. The broker may have been restarted with another
+    /// Returns `Started` for a broker with the new version. The broker may have been restarted with another
     /// version since its turn.
     pub(super) fn version_of(&self, broker: BrokerId) -> BrokerRestartState {
         match (self.of(broker), self.are_new.get(usize::from(broker.0).wrapping_sub(1))) {
@@ -80,33 +77,44 @@ impl RollingFacts {
         brokers.rfind(|id| is_waiting && self.of(*id) == BrokerRestartState::Started)
     }
 
-    /// Describes the progress of the rolling restart, for the picture's text description.
-    pub(in crate::views::brokers) fn sentence(&self, view: &ClusterView) -> String {
-        let names = |is_meant: &dyn Fn(BrokerId) -> bool| {
-            let meant = view.brokers.iter().filter(|broker| is_meant(broker.id));
-            Vec::from_iter(meant.map(|broker| view.broker_ids.of(broker.id).to_string())).join(", ")
-        };
-        let (what, done) = if self.is_upgrade {
-            ("The upgrade", "New version")
+    /// Says how far the rolling restart is, in a sentence that fits a phone.
+    pub(super) fn progress(&self, view: &ClusterView) -> String {
+        let what = if self.is_upgrade {
+            "The upgrade"
         } else {
-            ("The rolling restart", "Restarted")
+            "The rolling restart"
         };
-        let state = match self.waits_after(view) {
-            _ if self.brokers.is_empty() => "has not begun".to_owned(),
-            _ if self.is_done => "is done".to_owned(),
-            Some(_) => "waits until all replicas are in sync".to_owned(),
-            None => format!("is at broker {}", names(&|id| self.has_turn(id))),
-        };
-        match names(&|id| {
-            BrokerRestartState::Started
-                == if self.is_upgrade {
-                    self.version_of(id)
-                } else {
-                    self.of(id)
-                }
-        }) {
-            started if started.is_empty() => format!("{what} {state}."),
-            started => format!("{what} {state}. {done}: broker {started}."),
+        if self.brokers.is_empty() {
+            format!("{what} has not begun.")
+        } else if self.is_done {
+            format!("{what} is done.")
+        } else if self.waits_after(view).is_some() {
+            format!("{what} waits until all are in sync.")
+        } else {
+            format!("{what} is at broker {}.", names(view, |id| self.has_turn(id)))
         }
     }
+
+    /// Describes the rolling restart, for the picture's text description.
+    pub(in crate::views::brokers) fn sentence(&self, view: &ClusterView) -> String {
+        let state = |id| {
+            if self.is_upgrade {
+                self.version_of(id)
+            } else {
+                self.of(id)
+            }
+        };
+        let started = names(view, |id| state(id) == BrokerRestartState::Started);
+        if started.is_empty() {
+            return self.progress(view);
+        }
+        let done = if self.is_upgrade { "New version" } else { "Restarted" };
+        format!("{} {done}: broker {started}.", self.progress(view))
+    }
+}
+
+/// Lists the ids of the brokers that are meant.
+fn names(view: &ClusterView, is_meant: impl Fn(BrokerId) -> bool) -> String {
+    let meant = view.brokers.iter().filter(|broker| is_meant(broker.id));
+    Vec::from_iter(meant.map(|broker| view.broker_ids.of(broker.id).to_string())).join(", ")
 }
