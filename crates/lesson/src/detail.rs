@@ -56,14 +56,13 @@ details! {
                                 timestamps.";
     Bytes = "bytes", "In Log: the size of each log, and the bytes of a record as its width.";
     PageCache = "page-cache", "In Disks: the memory of each machine, with the records that are not on its disk yet.";
-    ZooKeeper = "zookeeper", "In Controllers: a sketch of a cluster with ZooKeeper, which is not played.";
     Keys = "keys", "In Flow: the keys, each with a ribbon to its partition.";
     Hash = "hash", "The keys, and the calculation that gives each its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
     Effects = "effects", "The database that the consumers write to, and what it gets twice.";
     Service = "service", "In Flow: the service that the consumers call, also while it is up.";
     OneGroup = "one-group", "In System: only the step's group, with its topic and all that it writes.";
-    OneTopic = "one-topic", "In Flow: only the step's topic, without its retry topics and its DLQ.";
+    OneTopic = "one-topic", "In Flow and Log: only the step's topic, without its retry topics and its DLQ.";
     OnlyDlq = "only-dlq", "In Flow: the DLQ without the retry topics, while no record waits in them.";
     Authentication = "sign-in", "In Security: the gates for TLS and for the password, also while they refuse no client.";
     Order = "order", "What each consumer has handled last, and what has overtaken what.";

@@ -20,35 +20,14 @@ pub(super) struct ControllersLayout {
     pub(super) records_y: f64,
     /// The number of entries that a log shows.
     pub(super) slots: usize,
-    /// The bounds of the sketch of a ZooKeeper-based cluster, if it is shown.
-    pub(super) zookeeper: Option<Rect>,
 }
 
 const NARROWEST_BROKER: f64 = 62.0;
 
 impl ControllersLayout {
-    pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, has_past: bool) -> Self {
+    pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView) -> Self {
         let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
-        let all = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
-        let (bounds, zookeeper) = match (has_past, sheet.is_narrow()) {
-            (false, _) => (all, None),
-            (true, false) => {
-                let width = all.w * 0.25;
-                let rest = all.w * 0.75 - margin;
-                (
-                    Rect { w: rest, ..all },
-                    Some(Rect::new(all.right() - width, all.y, width, all.h)),
-                )
-            }
-            (true, true) => {
-                let height = all.h * 0.26;
-                let rest = all.h * 0.74 - margin;
-                (
-                    Rect { h: rest, ..all },
-                    Some(Rect::new(all.x, all.bottom() - height, all.w, height)),
-                )
-            }
-        };
+        let bounds = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
         let gap = (bounds.w * 0.022).clamp(4.0, 22.0);
         let quorum = Rect {
             h: bounds.h * 0.37,
@@ -87,7 +66,6 @@ impl ControllersLayout {
             producer: client_at(bounds.x),
             consumer: client_at(bounds.right() - client),
             records_y: bounds.bottom() - bounds.h * 0.04,
-            zookeeper,
         }
     }
 

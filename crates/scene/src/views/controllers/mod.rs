@@ -8,30 +8,23 @@ mod quorum;
 mod records;
 #[cfg(test)]
 mod tests;
-mod zookeeper;
 
 use crate::drawing::Sheet;
 use layout::ControllersLayout;
 use log::MetadataLog;
 use partitura_engine::observe::{ClusterView, PartitionView};
-use partitura_lesson::Detail;
 
 pub(crate) fn draw(sheet: &mut Sheet) {
     let view = sheet.shown.own_view(sheet.run);
     let Some(partition) = partition(sheet, &view) else {
         return sheet.nothing_to_show("The topic does not exist.");
     };
-    let details = sheet.style.details.chosen();
-    let has_past = details.is_some_and(|details| details.has(Detail::ZooKeeper));
-    let layout = ControllersLayout::new(sheet, &view, partition, has_past);
+    let layout = ControllersLayout::new(sheet, &view, partition);
     let mut log = MetadataLog::new(sheet, layout.slots);
     quorum::draw(sheet, &view, &layout, &mut log);
     records::draw(sheet, &view, partition, &layout);
     brokers::draw(sheet, &view, partition, &layout, &mut log);
     log.draw_entries(sheet);
-    if let Some(bounds) = layout.zookeeper {
-        zookeeper::draw(sheet, bounds);
-    }
 }
 
 /// The partition whose records are drawn: the first one with a symptom, or else the first one.

@@ -46,15 +46,3 @@ fn records_flow_without_a_majority_until_a_broker_dies() {
     assert!(flowing[0] == 0 && flowing[1] > 10, "{flowing:?}");
     assert!(stuck[0] > 300 && stuck[1] == 0, "{stuck:?}");
 }
-
-#[test]
-fn zookeeper_is_drawn_only_in_the_steps_that_ask_for_it() {
-    let has_it = |playback| {
-        drawing(&playback, ViewId::Controllers, WIDE)
-            .bounds_of("part zookeeper")
-            .is_some()
-    };
-    assert!(has_it(open_step("controllers", 2, 11 * SECOND)));
-    assert!(!has_it(open_step("controllers", 1, 8 * SECOND)));
-    assert!(!has_it(open("empty-cluster", 3 * SECOND)));
-}
