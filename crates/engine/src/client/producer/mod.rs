@@ -236,6 +236,12 @@ impl Producer {
         self.sender.in_flight()
     }
 
+    /// The leader of a partition of its topic in the producer's metadata, which can be out of date.
+    #[must_use]
+    pub fn known_leader(&self, partition: u16) -> Option<BrokerId> {
+        self.metadata.leader(partition.into())
+    }
+
     /// The partition count in the producer's metadata. 0 before the first response.
     pub(crate) fn known_partitions(&self) -> u32 {
         self.metadata.partitions()

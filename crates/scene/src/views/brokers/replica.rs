@@ -139,7 +139,9 @@ impl<'v> Replica<'v> {
             return Some((ink, [format!("{count} truncated"), format!("{count} cut")]));
         }
         let count = grouped(self.behind);
-        (self.behind >= FAR_BEHIND).then(|| (Ink::Soft, [format!("{count} behind"), format!("−{count}")]))
+        // The leader's log is the one that counts, even if an old leader has a longer one.
+        (self.behind >= FAR_BEHIND && self.role != Role::Leader)
+            .then(|| (Ink::Soft, [format!("{count} behind"), format!("−{count}")]))
     }
 
     /// Whether the producer considers the record at `offset` stored.

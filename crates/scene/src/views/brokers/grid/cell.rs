@@ -103,7 +103,8 @@ fn labels(sheet: &Sheet, row: &PartitionRow, replica: &Replica, layout: &CellLay
             .strong_if(replica.role.has_crown())
     };
     let mut left = crown.x + 0.5 * crown_width + 4.0;
-    if role(left).bounds().right() > header.right() && !replica.role.has_crown() && replica.role != Role::Deposed {
+    let has_crown = replica.role.has_crown() || replica.role == Role::Deposed || is_last_leader(sheet, row, replica);
+    if role(left).bounds().right() > header.right() && !has_crown {
         left = header.x;
     }
     let variants = [text, text.split(' ').next().unwrap_or(text)].map(str::to_owned);
@@ -114,6 +115,12 @@ fn labels(sheet: &Sheet, row: &PartitionRow, replica: &Replica, layout: &CellLay
     let blank = text_at(header.right(), crown.y, (font - 3.0).max(sheet.min_font), "").end();
     let note = note.and_then(|(ink, variants)| blank.ink(ink).fitting(&variants, space));
     role.into_iter().chain(note).collect()
+}
+
+/// Whether the replica keeps the crown of a partition that has no leader.
+fn is_last_leader(sheet: &Sheet, row: &PartitionRow, replica: &Replica) -> bool {
+    let change = sheet.run.projections().leader_change(row.partition.index);
+    row.partition.leader.is_none() && change.is_some_and(|change| change.from == replica.broker.id)
 }
 
 /// Returns the load or the epoch of a leader, if the step draws it.

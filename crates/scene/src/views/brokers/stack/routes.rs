@@ -38,14 +38,16 @@ pub(super) fn card(sheet: &Sheet, stack: &Stack) -> Rect {
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficRoute> {
     let layout = &stack.layout;
     let crowned = stack.crowned(sheet);
+    let addressed = frozen_leader(sheet, stack).or(crowned);
     let ribbon = |broker: BrokerId| Some((layout.ribbon_y(stack.shelf(broker)?), slot(stack, broker)?));
-    let to_leader = crowned
+    let to_leader = addressed
         .and_then(ribbon)
         .map(|(y, slot)| layout.producers.ribbon(layout.trunk_x, y, slot));
 
     let reader = reader_line(stack, crowned, card);
     let routes = traffic::routes(sheet, &stack.row, &|kind, leader, to| match (kind, to) {
-        (FlightKind::Produce, _) if to == leader.into() => to_leader.clone(),
+        // No record goes to a leader that the producer does not know of.
+        (FlightKind::Produce, _) if to == leader.into() => to_leader.clone().filter(|_| addressed == crowned),
         (FlightKind::Produce, NodeId::Broker(id)) => {
             ribbon(BrokerId(id)).map(|(y, slot)| layout.producers.ribbon(layout.trunk_x, y, slot))
         }
@@ -60,13 +62,13 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
     let ribbon = |courses: &[Course]| Ink::Edge.stroke(width).flat().faded(0.5).path(path_along(courses));
     let mut shapes = Vec::from_iter(to_leader.as_deref().map(ribbon));
     let mut arrows = PathData::default();
-    crowned
+    addressed
         .and_then(|leader| slot(stack, leader))
         .into_iter()
         .for_each(|slot| sheet.add_arrowhead(&mut arrows, slot));
     for route in &routes {
         match route.kind {
-            FlightKind::Produce if crowned.map(NodeId::from) != Some(route.to) => shapes.push(ribbon(&route.courses)),
+            FlightKind::Produce if addressed.map(NodeId::from) != Some(route.to) => shapes.push(ribbon(&route.courses)),
             FlightKind::Replicate => _ = draw_fetch(sheet, stack, route),
             _ => {}
         }
@@ -80,9 +82,16 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
     }));
     sheet.layer(format!("ways-P{}", stack.row.partition.index), shapes);
     sheet.front.push(Ink::Edge.fill().path(arrows));
-    draw_stuck(sheet, stack, crowned);
+    draw_stuck(sheet, stack, addressed);
     draw_unstored(sheet, stack);
     routes
+}
+
+/// Returns the frozen broker that the producers still take for the leader. Its connections stay open, so they wait for it.
+fn frozen_leader(sheet: &Sheet, stack: &Stack) -> Option<BrokerId> {
+    let first = sheet.world.setup().producers_of(sheet.world.topic).next()?;
+    let broker = sheet.world.producer(first)?.known_leader(stack.row.partition.index)?;
+    (ProcessStatus::from(stack.shelf(broker)?.broker.process) == ProcessStatus::Paused).then_some(broker)
 }
 
 /// Returns the line from the leader's cursor to the consumer.
