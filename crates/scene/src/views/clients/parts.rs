@@ -21,7 +21,7 @@ pub(super) fn topic_ink(sheet: &Sheet, producer: NodeId) -> Ink {
     topic.map_or(Ink::Edge, |topic| Ink::Key(Colour::from_rank(topic.0 + 1)))
 }
 
-/// Returns a node's display name, such as `Broker 2`, `Producer 1` or `ConsumerSymbol 3`.
+/// Returns a node's display name, such as `Broker 2`, `Producer 1` or `Consumer 3`.
 pub(super) fn name(sheet: &Sheet, node: NodeId) -> String {
     match node {
         NodeId::Broker(number) => format!("Broker {}", sheet.world.setup().broker_ids.of(BrokerId(number))),
@@ -111,7 +111,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
         let distance = route.length() * age_us as f64 / travel_us as f64;
         parcels.push(Route::traveller(&route, sheet.now - age_us, distance, &draw));
     }
-    let id = format!("parcels-{}", sheet.drawing.layers.len());
+    let id = format!("parcels-{:.0?}-{:.0?}", route.at(0.0), route.at(route.length()));
     sheet.layer(id, parcels);
 }
 

@@ -239,7 +239,7 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
         width - 4.0,
         per_second(rate(sheet, client)),
     );
-    let high = (columns.row - line - 12.0).min(126.0);
+    let high = (columns.row - line - 16.0).min(126.0);
     let top = (y + 1.5 * line + 6.0 - high).max(y - columns.row / 2.0 + 4.0);
     let bounds = Rect::new(columns.pile.0, top, columns.pile.1, high);
     stack(sheet, bounds, waiting, ink);

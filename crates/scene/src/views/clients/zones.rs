@@ -16,7 +16,7 @@ use partitura_lesson::IntendedSymptom;
 use tiny_sort::stable::sort;
 
 const MARGIN: f64 = 8.0;
-const MIN_HEIGHT: f64 = 245.0;
+const MIN_HEIGHT: f64 = 230.0;
 /// Below this height, the picture has a thinner bar and omits the consumers' group names.
 const FULL_HEIGHT: f64 = 330.0;
 /// The height of the heading above the cross-zone traffic bar, including the padding around both.

@@ -82,13 +82,15 @@ pub(super) struct MachineScale {
 }
 
 /// Returns four offsets of a replica: the log start, the end of what is on disk, the log end, and the log end before
-/// the ongoing power cut.
+/// a power cut whose loss is drawn.
 pub(super) fn log_boundaries(world: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
     let log = replica.log();
-    let is_by_power_cut = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
+    let is_off = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
+    // What no replica has any more stays in the picture until new records take its offsets.
+    let is_gone = |to| to == log.end() && world.ledger().outcomes.lost > 0;
     let lost = replica
         .truncation()
-        .filter(|cut| has_memory && is_by_power_cut(cut.at_us));
+        .filter(|cut| has_memory && (is_off(cut.at_us) || is_gone(cut.to)));
     let on_disk = if has_memory {
         log.on_disk(world.now())
     } else {

@@ -159,7 +159,12 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     };
     shapes.extend(head(machine, font));
     if status != ProcessStatus::Removed {
-        shapes.extend(layout.memory.into_iter().flat_map(|memory| chip(machine, memory, font)));
+        shapes.extend(
+            layout
+                .memory
+                .into_iter()
+                .flat_map(|memory| memory_box(machine, memory, font)),
+        );
         let bow = (layout.disk.w * 0.03).min(6.0);
         let body = Rect {
             h: layout.disk.h - bow / 2.0,
@@ -252,7 +257,7 @@ fn head(machine: &Machine, font: f64) -> Vec<Shape> {
 
 /// Returns the shapes of the memory chip and its arrow to the disk. A ring around the arrow counts down to the
 /// write-back.
-fn chip(machine: &Machine, memory: Rect, font: f64) -> Vec<Shape> {
+fn memory_box(machine: &Machine, memory: Rect, font: f64) -> Vec<Shape> {
     const ARROW: [(f64, f64); 7] = [
         (-0.35, -1.0),
         (0.35, -1.0),
@@ -263,21 +268,13 @@ fn chip(machine: &Machine, memory: Rect, font: f64) -> Vec<Shape> {
         (-0.35, 0.0),
     ];
     let disk = machine.layout.disk;
-    let mut pins = PathData::default();
-    for y in [memory.y - 1.0, memory.bottom() + 1.0] {
-        pins.add_lines(&[(memory.x + 3.0, y), (memory.right() - 3.0, y)]);
-    }
-    let mut shapes = vec![
-        Ink::Edge.stroke(5.0).flat().dashed().path(pins),
-        Ink::Paper.fill().edged(Ink::Edge, 1.0).rect(memory, 2.0),
-    ];
+    let mut shapes = vec![Ink::Paper.fill().edged(Ink::Edge, 1.0).rect(memory, 5.0)];
     let gap = disk.y - memory.bottom();
     let at = Point::new(memory.centre().x, memory.bottom() + 0.46 * gap);
     let radius = (0.32 * gap).min(12.0);
-    if machine.layout.frame.w >= NARROW {
-        shapes.push(Ink::Soft.text(text_at(memory.x, memory.bottom() + 11.0, font, "memory")));
-        shapes.push(Ink::Soft.text(text_at(memory.right(), disk.y - 11.0, font, "disk").end()));
-    }
+    let name = text_at(memory.x, at.y - 2.0, font, "memory");
+    let has_space = name.bounds().right() + 1.5 * radius <= memory.right() - 1.2 * radius;
+    let at = Point::new(if has_space { memory.right() - 1.2 * radius } else { at.x }, at.y);
     let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::scaled_lines(at, size, &ARROW).closed());
     match machine.flush_mode {
         Some(FlushMode::WrittenBack(left)) => shapes.extend(
@@ -285,11 +282,16 @@ fn chip(machine: &Machine, memory: Rect, font: f64) -> Vec<Shape> {
                 .into_iter()
                 .chain([arrow(Ink::Soft, 0.55 * radius)]),
         ),
-        Some(FlushMode::Flushed) => shapes.extend([
-            arrow(Ink::Ok, 1.1 * radius),
-            Ink::Ok.text(text_at(at.x + 1.3 * radius, at.y, font, "fsync").strong()),
-        ]),
+        Some(FlushMode::Flushed) => shapes.push(arrow(Ink::Ok, 1.1 * radius)),
         None => {}
+    }
+    if has_space {
+        let is_flushed = machine.flush_mode == Some(FlushMode::Flushed);
+        shapes.push(if is_flushed {
+            Ink::Ok.text(name.text("fsync").strong())
+        } else {
+            Ink::Soft.text(name)
+        });
     }
     shapes
 }

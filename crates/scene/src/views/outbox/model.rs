@@ -66,7 +66,11 @@ impl<'r> Model<'r> {
             .last()
             .map(|request| model.line(request, service, database, &events));
         let lines = lines.filter(|line| line.request.has_row || line.events > 0);
-        let lines: Vec<Line> = lines.collect();
+        let mut lines: Vec<Line> = lines.collect();
+        // The loss of an earlier step would be taken for the result of this one.
+        if let Some(start_us) = sheet.style.clip_start_us {
+            lines.retain(|line| !line.has_hole() || line.request.taken_us >= start_us);
+        }
         let stride = if model.is_too_fast { lines.len() / max_lines } else { 1 };
         model.lines = chosen(lines, max_lines, stride.max(1));
         Some(model)

@@ -205,13 +205,19 @@ impl<'c, 'w> Card<'c, 'w> {
         }
         if has_note {
             let note = |text: String| text_at(body.x, y + 1.3 * font, (font - 1.0).max(min_font), text);
-            self.shapes.push(match &heading.mark {
-                Some(mark) => {
-                    let text = format!("{} {}", mark.severity.symbol(), mark.label);
-                    severity_ink(mark.severity).text(note(text).strong().fit_parts(body.w))
-                }
-                None => Ink::Soft.text(note(heading.note.clone()).fit_parts(body.w)),
+            // A cross without its label would read as a crash.
+            let symptom = heading.mark.as_ref().and_then(|mark| {
+                let variants = [
+                    format!("{} {}", mark.severity.symbol(), mark.label),
+                    mark.label.to_string(),
+                ];
+                note(String::new())
+                    .ink(severity_ink(mark.severity))
+                    .strong()
+                    .fitting(&variants, body.w)
             });
+            let plain = note(heading.note.clone()).ink(Ink::Soft).fit_parts(body.w);
+            self.shapes.push(Shape::Text(symptom.unwrap_or(plain)));
         }
         let facts = [heading.note]
             .into_iter()

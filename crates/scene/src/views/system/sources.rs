@@ -69,7 +69,7 @@ pub(super) fn draw(card: &mut Card) {
     } else {
         topic.rate()
     } {
-        _ if shows_size => format!("{size} each"),
+        _ if shows_size => size,
         0 => "no traffic".to_owned(),
         rate => rate_text(rate.into()),
     };

@@ -21,7 +21,7 @@ use partitura_draw::Rect;
 use partitura_engine::sim::World;
 
 /// The minimum height of the row of one state store, with its buckets and bars, in pixels.
-const MIN_ROW: f64 = 100.0;
+const MIN_ROW: f64 = 90.0;
 
 /// Whether any application of the run does a windowed count.
 pub(crate) fn applies(world: &World) -> bool {

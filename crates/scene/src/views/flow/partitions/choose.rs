@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use crate::target::Target;
 use crate::views::flow::layout::{comfortable_pitch, min_pitch};
-use crate::views::flow::sources::{first_partitions, partition_of};
+use crate::views::flow::sources::{first_partitions, is_keyless, partition_of};
 use crate::views::flow::{Flow, names};
 use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_engine::observe::PartitionView;
@@ -67,7 +67,13 @@ fn highlighted_partitions(sheet: &Sheet, flow: &Flow) -> Vec<u16> {
     });
     let named = names::named(sheet, flow).into_iter().map(|record| record.partition);
     let typed = sheet.request.choices.key.as_deref();
-    let keys = sheet.highlighted_keys.iter().map(|key| sheet.shown.palette.text(*key));
+    // A record that is sent without its key has no partition of its own.
+    let keys = if is_keyless(sheet, flow) {
+        &[][..]
+    } else {
+        &sheet.highlighted_keys
+    };
+    let keys = keys.iter().map(|key| sheet.shown.palette.text(*key));
     let homes = typed
         .into_iter()
         .chain(keys)

@@ -7,7 +7,7 @@ use partitura_engine::command::Region;
 
 /// The minimum height of the picture. Below it, the names of the topics do not fit between their lanes and the edge of
 /// the region.
-const MIN_HEIGHT: f64 = 270.0;
+const MIN_HEIGHT: f64 = 236.0;
 /// The maximum height of the picture. More would only add empty space.
 const MAX_HEIGHT: f64 = 580.0;
 /// The share of the width for the column of the topic that is shown, if there are two.
