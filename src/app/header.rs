@@ -2,6 +2,7 @@
 
 use crate::browser::under;
 use crate::components::button::{Button, button};
+use crate::components::header::header;
 use crate::components::icon::{Icon, icon_svg};
 use crate::components::theme::ThemeButton;
 use crate::components::transport::{self, ClockNodes};
@@ -35,11 +36,8 @@ pub(super) fn Header() -> Html {
         .menu(Some(matches!(page.layout.menu, Some((MenuKind::Lessons, _)))))
         .on(open_menu(&context, MenuKind::Lessons))
         .html(html! { <><i>{ icon_svg(Icon::Menu) }</i><span><b>{ name }</b>{ icon_svg(Icon::Chevron) }</span></> });
-    html! {
-        <header class={if is_lesson || is_stage { "top lesson-top" } else { "top" }}>
-            <h1 class="brand">
-                <a href="#" title="All questions" data-testid="home">{ with_icon(Icon::Logo, "Partitura") }</a>
-            </h1>
+    let content = html! {
+        <>
             { lessons }
             if !is_stage && (!is_lesson || page.layout.has_lesson_tools) { { views(&context, &page) } }
             if is_stage {
@@ -52,8 +50,9 @@ pub(super) fn Header() -> Html {
             <div class="actions">
                 if is_stage { { stage_actions(&context) } } else { { actions(&context, &page) } }
             </div>
-        </header>
-    }
+        </>
+    };
+    header(if is_lesson || is_stage { "lesson-top" } else { "" }, true, content)
 }
 
 fn open_menu(context: &RunContext, of: MenuKind) -> Callback<MouseEvent> {

@@ -1,7 +1,7 @@
 //! The article of a lesson. The lesson is played for it, so its answers and pictures are those of the run.
 
 use super::{Article, preview, rendered, step};
-use crate::components::icon::{Icon, icon_svg};
+use crate::components::header::header;
 use crate::lesson::text::prose;
 use partitura_draw::StaticPicture;
 use partitura_handbook::lesson_address;
@@ -26,16 +26,13 @@ pub(super) fn article(id: &str) -> Result<(Article, StaticPicture), String> {
         sections.push(step::summary(&pictures)?);
     }
     let question = lesson.question.as_ref().unwrap_or(&lesson.title);
-    let page = html! {
+    let titles = html! {
         <>
-            <header class="top lesson-top">
-                <p class="brand"><a href="#" title="All questions">{ icon_svg(Icon::Logo) }<span>{ "Partitura" }</span></a></p>
-                <h1>{ question }</h1>
-                <p class="article-lead">{ &lesson.title }{ ". " }{ prose(&lesson.summary, &lesson.glossary) }</p>
-            </header>
-            <main>{ for sections }</main>
+            <h1>{ question }</h1>
+            <p class="article-lead">{ &lesson.title }{ ". " }{ prose(&lesson.summary, &lesson.glossary) }</p>
         </>
     };
+    let page = html! { <>{ header("lesson-top", false, titles) }<main>{ for sections }</main></> };
     let article = Article {
         fragment: lesson_address(id, None),
         title: format!("{} · Kafka lesson", lesson.title),

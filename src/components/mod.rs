@@ -8,6 +8,7 @@ pub mod dialog;
 pub mod file_button;
 pub mod focus;
 pub mod form;
+pub mod header;
 pub mod icon;
 pub mod menu;
 pub mod metric;

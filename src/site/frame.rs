@@ -1,7 +1,8 @@
 //! The frame around each page without a run: the header and the window title.
 
 use crate::components::button::button;
-use crate::components::icon::{Icon, icon_svg};
+use crate::components::header::header;
+use crate::components::icon::Icon;
 use crate::context::title::use_title;
 use crate::context::{Pace, use_run};
 use crate::search;
@@ -53,14 +54,7 @@ pub fn frame(open: SiteSection, search: Html, page: Html) -> Html {
         let current = (section == open).then_some("page");
         html! { <a href={address} aria-current={current}>{ name }</a> }
     };
-    html! {
-        <div class="practice">
-            <header>
-                <a class="start-brand" href="#">{ icon_svg(Icon::Logo) }{ "Partitura" }</a>
-                <nav aria-label="More ways">{ for SiteSection::ALL.into_iter().map(link) }</nav>
-                { search }
-            </header>
-            { page }
-        </div>
-    }
+    let links =
+        html! { <><nav aria-label="More ways">{ for SiteSection::ALL.into_iter().map(link) }</nav>{ search }</> };
+    html! { <div class="practice">{ header("", false, links) }{ page }</div> }
 }
