@@ -257,6 +257,10 @@ addEventListener("lesson-missing", () =>
   explain(new Error("The lesson did not arrive. Check the connection, then try again.")),
 );
 addEventListener("popstate", () => (document.getElementById("loading") ? showPlace() : markProgress()));
+// A wide window has space for all lessons and challenges.
+if (matchMedia("(min-width: 901px)").matches) {
+  for (const section of document.querySelectorAll(".subjects details, .start-challenges")) section.open = true;
+}
 document.getElementById("import-cluster")?.addEventListener("click", () => requestImport([]));
 // A file that is no scenario is about a person's cluster. Other dialogs, the console and the view Keys take their own.
 const isForCluster = (target, files) =>

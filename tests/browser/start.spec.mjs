@@ -33,10 +33,10 @@ for (const viewport of [{ width: 1280, height: 720 }, phone]) {
           "See how Kafka works, and what happens when it breaks.",
         );
         await expect(page.getByRole("heading", { level: 1 })).toBeInViewport();
-        const diagrams = page.getByRole("region", { name: "Five diagrams" }).locator("a svg");
-        await expect(diagrams).toHaveCount(5);
+        const diagrams = page.getByRole("region", { name: "Diagrams" }).locator("a svg");
+        await expect(diagrams).toHaveCount(6);
         // A phone has two rows of them, and shows the first.
-        for (const diagram of (await diagrams.all()).slice(0, viewport === phone ? 3 : 5))
+        for (const diagram of (await diagrams.all()).slice(0, viewport === phone ? 3 : 6))
           await expect(diagram).toBeInViewport({ ratio: 0.9 });
         for (const part of [
           page.locator("#live"),

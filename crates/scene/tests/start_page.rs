@@ -21,16 +21,17 @@ fn minutes(id: &str) -> u64 {
     Scenario::built_in(id).unwrap().minutes()
 }
 
-/// The list of questions by subject. Only the first subject is unfolded.
+/// The list of questions by subject. While a subject is folded, it names the terms of its lessons.
 fn questions() -> String {
     let mut html = String::new();
-    for (index, subject) in SUBJECTS.iter().enumerate() {
-        let open = if index == 0 { " open" } else { "" };
+    for subject in SUBJECTS {
         let title = subject.title;
+        let terms = Vec::from_iter(subject.lessons.iter().map(|lesson| escaped(lesson.term))).join(" · ");
         let lessons = subject.lessons.iter().map(question).collect::<String>();
+        let summary = format!("<summary><h3>{title}</h3> <small>{terms}</small></summary>");
         let _ = write!(
             html,
-            "          <details{open}>\n            <summary><h3>{title}</h3></summary>\n            <ul>\n{lessons}"
+            "          <details>\n            {summary}\n            <ul>\n{lessons}"
         );
         html += "            </ul>\n          </details>\n";
     }
