@@ -1,4 +1,4 @@
-// The lessons before an interview: each screen fits a phone, and each answer that is an action runs.
+// Each screen of a lesson fits a phone, and each answer that is an action runs.
 
 import { countControls } from "./controls.mjs";
 import { INTERVIEW_PATH, lessonsWith, press, tagsOf } from "./lessons.mjs";
@@ -43,8 +43,12 @@ async function eachScreen(page, lesson, look) {
   await look("the summary");
 }
 
-for (const lesson of INTERVIEW_PATH) {
-  test(`each screen of ${lesson} fits a phone`, { tag: `@lesson-${lesson}` }, async ({ page }) => {
+// Beside the path before an interview, the sample has one lesson of each view whose picture is crowded on a phone.
+const SAMPLE = [...INTERVIEW_PATH, "upgrade", "open-transaction", "region-fails", "sqs-and-pulsar", "schema-registry"];
+
+for (const [lesson] of lessonsWith(/^at = /m)) {
+  const tags = SAMPLE.includes(lesson) ? { tag: `@lesson-${lesson}` } : tagsOf(lesson);
+  test(`each screen of ${lesson} fits a phone`, tags, async ({ page }) => {
     const faults = [];
     await page.setViewportSize(phone);
     await eachScreen(page, lesson, async (screen) => {
