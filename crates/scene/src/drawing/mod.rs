@@ -36,7 +36,8 @@ pub(crate) use legend::{entries, log_symbols, sample_tile, shared_symbols};
 pub(crate) use sheet::Sheet;
 pub use state::ViewState;
 pub(crate) use strip::{
-    LogPicture, ProducerCard, ReaderLine, RowBounds, StoredRecord, StripContent, StuckRecords, ribbon_from, turn_into,
+    LogPicture, ProducerCard, ReaderLine, RowBounds, StoredRecord, StripContent, StuckRecords, band, ribbon_from,
+    turn_into,
 };
 
 use crate::choices::Choices;

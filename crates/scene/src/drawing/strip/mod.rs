@@ -11,7 +11,7 @@ mod writer;
 mod zoom;
 
 pub(crate) use reader::ReaderLine;
-pub(crate) use records::{LogPicture, StoredRecord};
+pub(crate) use records::{LogPicture, StoredRecord, band};
 pub(crate) use row::RowBounds;
 pub(crate) use writer::{ProducerCard, StuckRecords, ribbon_from, turn_into};
 

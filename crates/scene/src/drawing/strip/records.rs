@@ -347,15 +347,20 @@ impl Sheet<'_> {
             }
         }
 
-        let mut paths: ShortMap<Ink, PathData> = ShortMap::new();
-        stripes
-            .into_iter()
-            .for_each(|(ink, rect)| paths.or_default(ink).add_box(rect, 0.0));
-        let stripes = paths.into_iter().map(|(ink, path)| ink.fill().path(path));
-        let band = Shape::group(picture.strip.records_per_stripe(), Placement::Band, stripes.collect());
-        let veil = |rect: Rect| Ink::Cell.fill().faded(1.0 - READ_OPACITY).rect(rect, 0.0);
-        [band].into_iter().chain(veils.into_iter().map(veil)).collect()
+        band(picture.strip, stripes, veils)
     }
+}
+
+/// Draws the `stripes` of a strip whose cells would be too narrow, and the `veils` over those that are read.
+pub(crate) fn band(strip: &Strip, stripes: Vec<(Ink, Rect)>, veils: Vec<Rect>) -> Vec<Shape> {
+    let mut paths: ShortMap<Ink, PathData> = ShortMap::new();
+    stripes
+        .into_iter()
+        .for_each(|(ink, rect)| paths.or_default(ink).add_box(rect, 0.0));
+    let stripes = paths.into_iter().map(|(ink, path)| ink.fill().path(path));
+    let band = Shape::group(strip.records_per_stripe(), Placement::Band, stripes.collect());
+    let veil = |rect: Rect| Ink::Cell.fill().faded(1.0 - READ_OPACITY).rect(rect, 0.0);
+    [band].into_iter().chain(veils.into_iter().map(veil)).collect()
 }
 
 /// Draws an offset without a record: a transaction marker, or the gap that compaction has left.

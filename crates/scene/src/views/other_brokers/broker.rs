@@ -75,7 +75,7 @@ impl<'r> ComparedBroker<'r> {
             id: format!("dropped-{}", self.product.name()),
             label: format!("{} not sent", grouped(metrics.dropped)),
             ink: Ink::Bad,
-            look: RecordLook::Skipped,
+            look: RecordLook::Failed,
             jobs: Vec::from_iter(recent.map(|(id, _)| (Job::from(*id), None))),
             count: metrics.dropped,
             description: format!(

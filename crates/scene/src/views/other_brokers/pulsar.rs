@@ -4,10 +4,10 @@ use super::broker::{ComparedBroker, share_left};
 use super::consumers::Deliveries;
 use super::jobs::{Job, TileRole};
 use super::row::{ProductRow, SideJobs, station, trunk};
-use crate::drawing::{Click, Sheet, StripContent, ribbon_from};
+use crate::drawing::{Click, Sheet, StripContent, band, ribbon_from};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::{more_records, open_lane};
-use partitura_draw::{Ink, Placement, Point, RecordLook, Shape, Strip};
+use partitura_draw::{Ink, Placement, Point, RecordLook, Rect, Shape, Strip};
 use partitura_engine::base::Micros;
 use partitura_format::{counted, grouped, seconds_down};
 
@@ -100,16 +100,30 @@ fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip:
     let Some(topic) = broker.model.pulsar() else { return };
     let delay_us = sheet.run.world().setup().systems.others.negative_ack_delay_us;
     let failed = Vec::from_iter(broker.model.hidden().take(MAX_JOBS));
+    let stored = strip.records(strip.end_offset()).filter_map(|(offset, rect)| {
+        let ((item, _), is_acked) = topic.message(offset)?;
+        Some((offset, rect, Job::from(item), is_acked))
+    });
     let mut cells = Vec::new();
-    for (offset, rect) in strip.records(strip.end_offset()) {
-        let Some(((item, _), is_acked)) = topic.message(offset) else {
-            continue;
-        };
-        let mut tile = sheet.keyed_tile(Job::from(item).id, row.jobs.first_instance(), rect, true);
-        tile.look = RecordLook::read_if(is_acked);
-        tile.travel = None;
-        tile.title = None;
-        cells.push(Shape::group(offset, Placement::Layout, tile.shapes()));
+    if strip.has_cells() {
+        for (offset, rect, job, is_acked) in stored {
+            let mut tile = sheet.keyed_tile(job.id, row.jobs.first_instance(), rect, true);
+            tile.look = RecordLook::read_if(is_acked);
+            tile.travel = None;
+            tile.title = None;
+            cells.push(Shape::group(offset, Placement::Layout, tile.shapes()));
+        }
+    } else {
+        let mut stripes = Vec::new();
+        let mut veils: Vec<Rect> = Vec::new();
+        for (_, rect, job, is_acked) in stored {
+            stripes.push((Ink::without_letters(sheet.shown.palette.colour(job.id.0)), rect));
+            match veils.last_mut() {
+                Some(last) if is_acked && rect.x - last.right() < 1e-3 => *last = last.union(&rect),
+                _ => veils.extend(is_acked.then_some(rect)),
+            }
+        }
+        cells = band(strip, stripes, veils);
     }
     let scale = Placement::Strip(strip.scale(strip.end_offset()));
     sheet.layer("bookkeeper-records", vec![Shape::group(0, scale, cells)]);

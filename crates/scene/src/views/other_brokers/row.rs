@@ -1,7 +1,7 @@
 //! The row of one broker: a title, lanes for its logs or its queue, and a column for its consumers.
 
 use super::jobs::{Job, JobTiles, TileRole, TileRoute};
-use crate::drawing::{CaptionStyle, Click, ProducerCard, RowBounds, Sheet};
+use crate::drawing::{Click, ProducerCard, RowBounds, Sheet};
 use partitura_draw::symbols::{card, empty_card};
 use partitura_draw::{Course, Ink, Label, PathData, Pitch, Point, RecordLook, Rect, Shape, around, path_along};
 use partitura_format::grouped;
@@ -79,18 +79,17 @@ impl ProductRow {
     /// Draws the broker's name, the number of jobs that it has `to_do`, and a `note`.
     pub(super) fn draw_title(&self, sheet: &mut Sheet, name: &str, to_do: u64, note: &str) {
         let start = Point::new(self.title.x, self.title.centre().y + 1.0);
-        let note = format!("{} to do · {note}", grouped(to_do));
-        let [name, note] = title(sheet, start, self.title.w, name, &note);
-        let mut shapes = vec![Shape::Text(name)];
+        // On a phone, this line is the only space for the name of a job that is not on other jobs.
+        let has_note = !sheet.is_narrow() || sheet.named.is_empty();
+        let count = format!("{} to do", grouped(to_do));
+        let note = if has_note { format!("{count} · {note}") } else { count };
+        let mut shapes = title(sheet, start, self.title.w, name, &note).map(Shape::Text).to_vec();
         if self.number > 1 {
             let y = self.title.y + 1.0;
             let rule = PathData::lines(&[(self.title.x, y), (self.title.right(), y)]);
             shapes.push(Ink::Line.stroke(1.0).path(rule));
         }
         sheet.layer(self.id("title"), shapes);
-        // The note makes way for a step's tag, which would otherwise have to lie on the records.
-        let count = note.clone().text(format!("{} to do", grouped(to_do)));
-        sheet.caption(CaptionStyle::Plain, [note, count]);
     }
 
     /// Returns the bounds of the lane at `index`, and of a strip in it.

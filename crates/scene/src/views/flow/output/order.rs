@@ -1,10 +1,11 @@
 //! The named records, listed in the order in which they were read.
 
 use crate::drawing::Sheet;
+use crate::palette::record_of;
 use crate::views::flow::consumers::Card;
 use crate::views::flow::partitions::Row;
 use crate::views::flow::{Flow, names};
-use partitura_draw::{Course, Ink, Label, PathData, Point, RecordLook, Rect, Shape};
+use partitura_draw::{Course, Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile};
 use partitura_format::ordinal;
 use partitura_run::projections::traffic::{Handler, HandlingOutcome, NamedRecord, RecordId};
 use tiny_sort::stable::sort_by_key;
@@ -64,6 +65,14 @@ pub(super) fn shapes(
     records: &[ReadRecord],
     cards: &[Card],
 ) -> Vec<Shape> {
+    // On a phone, a second name on the record in its log would have to cover other records.
+    if sheet.is_narrow() {
+        let is_listed = |tile: &&mut Tile| records.iter().any(|record| record_of(tile) == Some(record.id));
+        for tile in sheet.drawing.tiles.iter_mut().filter(is_listed) {
+            tile.title.iter_mut().for_each(String::clear);
+        }
+    }
+
     let count = names::named(sheet, flow).len().max(2);
     let pitch = (column.h / count as f64).min(MAX_PITCH_EMS * sheet.font);
     let gap = (0.14 * pitch).min(sheet.font);

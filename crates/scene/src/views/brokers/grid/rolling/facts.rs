@@ -87,7 +87,7 @@ impl RollingFacts {
         if self.brokers.is_empty() {
             format!("{what} has not begun.")
         } else if self.is_done {
-            format!("{what} is done.")
+            "Each broker has been restarted.".to_owned()
         } else if self.waits_after(view).is_some() {
             format!("{what} waits until all are in sync.")
         } else {
