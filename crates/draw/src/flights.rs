@@ -10,6 +10,10 @@ use tiny_sort::stable::sort_by_key;
 
 /// The time in which a tile covers a distance as long as the picture is wide, in milliseconds on the screen.
 const CROSSING_MS: f64 = 1_400.0;
+/// The same at the highest speed that the eye can follow. A very long flight therefore takes longer than `LONGEST_MS`.
+const FASTEST_CROSSING_MS: f64 = 700.0;
+/// The longest flight of a tile while the run stands still, as a share of the picture's width. On a longer one it fades in.
+const MAX_INSTANT_SHARE: f64 = 0.6;
 /// The shortest and the longest time for a flight.
 const SHORTEST_MS: f64 = 600.0;
 const LONGEST_MS: f64 = 1_000.0;
@@ -67,6 +71,8 @@ impl Flights {
                     if !travels {
                         flight.finish();
                     }
+                    // A long way would be too fast for the one step that the picture has to come to rest.
+                    flight.is_new &= travels || flight.route().length() <= MAX_INSTANT_SHARE * width;
                     flight.is_new &= motion != TileMotion::Appear && travel.age_ms < SHORTEST_MS;
                     flight
                 }
@@ -209,6 +215,7 @@ impl Flight {
         let rest = self.route().length() - distance;
         self.distance = (rest > 0.0).then_some(distance);
         self.speed = rest / (CROSSING_MS * rest / width).clamp(SHORTEST_MS, LONGEST_MS);
+        self.speed = self.speed.min(width / FASTEST_CROSSING_MS);
     }
 
     fn advance(&mut self, ms: f64) {

@@ -61,6 +61,8 @@ pub struct FrameShape {
     pub opacity: f64,
     /// While the shape changes its colours: a version with the other ones, and their share of the mix, from 0 to 1.
     pub other_inks: Option<(Rc<Shape>, f64)>,
+    /// The id of the strip that the shape lies in. A strip that has jumped is a new one, and cross-fades with the old one.
+    pub strip: Option<u64>,
     /// The area outside which the shape is invisible.
     pub clip: Option<Rect>,
     /// Whether the shape has not changed for a while.
@@ -68,6 +70,9 @@ pub struct FrameShape {
 }
 
 impl Animation {
+    /// The longest move between two drawings, as a share of the picture's width. A longer one would be too fast to follow,
+    /// so the shape cross-fades.
+    pub const MAX_MOVE_SHARE: f64 = 0.45;
     /// How long a drawing takes to replace those before it. All motion ends this long after the last change.
     pub const BLEND_US: u64 = 400_000;
 

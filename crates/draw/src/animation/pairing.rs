@@ -11,9 +11,6 @@ use std::mem::take;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
-/// The longest move between two drawings, as a share of the picture's width. A longer one would be too fast to follow,
-/// so the shape cross-fades.
-const MAX_MOVE_SHARE: f64 = 0.45;
 /// The distance within which a shape has not moved, in pixels.
 const SAME_PLACE: f64 = 0.5;
 /// The longest scroll between two drawings, as a share of the strip's width or in cells, whichever is more.
@@ -263,7 +260,7 @@ impl<'a> Pairing<'a> {
     }
 
     fn can_move(&self, old: &Candidate, new: &Candidate) -> bool {
-        let max_move = MAX_MOVE_SHARE * self.width;
+        let max_move = Animation::MAX_MOVE_SHARE * self.width;
         if let (Some(from), Some(to)) = (&old.version.transit, &new.version.transit) {
             // A thing that travels its route again has not come back along it.
             let is_onward = (0.5 * from.distance..from.distance + max_move).contains(&to.distance);

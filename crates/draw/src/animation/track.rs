@@ -153,6 +153,7 @@ impl Track {
             return self.versions.last()?.as_ref().map(|version| FrameShape {
                 id: self.id,
                 group: self.group,
+                strip: self.strip,
                 shape: version.shape.clone(),
                 opacity: 1.0,
                 other_inks: None,
@@ -214,6 +215,7 @@ impl Track {
         Some(FrameShape {
             id: self.id,
             group: self.group,
+            strip: self.strip,
             other_inks: other.map(|other| (other.version.shape.clone(), others().map(|share| share.weight).sum())),
             shape,
             opacity,

@@ -1,10 +1,12 @@
 //! Draws a view at the moments that the page asks for, and blends those drawings into frames.
 
+use super::held_labels::HeldLabels;
 use super::{Drawing, DrawingRequest, ViewState};
 use crate::views::DrawnView;
 use partitura_draw::{Animation, Flights, FrameShape, Layer, Placement, Shape, TileMotion, Transition};
 use partitura_lesson::{ANSWER_DELAY_US, ViewId};
 use partitura_run::playback::Playback;
+use std::mem::replace;
 
 /// The recent drawings of one picture. All times are display times, in microseconds.
 #[derive(Debug, Clone, Default)]
@@ -22,6 +24,9 @@ pub struct Animator {
 struct Memory {
     state: ViewState,
     flights: Flights,
+    labels: HeldLabels,
+    /// The display time of the drawing.
+    at_us: u64,
     last: Option<LastDrawing>,
 }
 
@@ -56,7 +61,9 @@ impl Animator {
             .last
             .replace(now)
             .map_or(Transition::Jump, |last| last.transition_to(now));
-        if transition != Transition::Step {
+        let is_cut = transition != Transition::Step;
+        let since_ms = at_us.saturating_sub(replace(&mut self.memory.at_us, at_us)) as f64 / 1e3;
+        if is_cut {
             self.memory.state = ViewState::default();
         }
 
@@ -73,6 +80,16 @@ impl Animator {
         self.memory.flights.follow(drawing.size.0, &drawing.tiles, motion);
 
         let mut layers = drawing.with_tiles(self.memory.flights.shapes(drawing.size));
+        // An expert reads a paused run closely, and the end of a clip must show exactly what is true.
+        let is_held = request.style.has_large_text && !request.style.is_at_rest && !is_cut;
+        let played_ms = if self.memory.state.step_ms == Some(0.0) {
+            0.0
+        } else {
+            since_ms
+        };
+        self.memory
+            .labels
+            .apply(&mut layers, drawing.size.0, is_held.then_some(played_ms));
         layers.push(Layer {
             id: "hints".to_owned(),
             shapes: drawing.hints.clone(),

@@ -44,6 +44,9 @@ pub(super) struct PlacedCaption {
 }
 
 impl Sheet<'_> {
+    /// The id of the layer that has all captions.
+    pub(super) const CAPTIONS: &'static str = "free-captions";
+
     /// Draws the first of `variants` that is inside the picture and covers no other text and no named record. If there
     /// is none, nothing is drawn. An earlier caption has priority.
     pub(crate) fn caption(&mut self, style: CaptionStyle, variants: impl IntoIterator<Item = Label>) {
@@ -120,6 +123,6 @@ impl Sheet<'_> {
             };
             shapes.push(Shape::group(name, Placement::Layout, own));
         }
-        self.layer("free-captions", shapes);
+        self.layer(Self::CAPTIONS, shapes);
     }
 }

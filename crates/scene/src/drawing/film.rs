@@ -8,7 +8,7 @@ use crate::status_line::StatusLine;
 use crate::views::DrawnView;
 use partitura_draw::FrameShape;
 use partitura_engine::base::Micros;
-use partitura_lesson::{STORY, Scenario, Speed, ViewId};
+use partitura_lesson::{BUILT_IN, STORY, Scenario, Speed, ViewId};
 use partitura_run::Side;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
@@ -35,8 +35,13 @@ pub(crate) const STAGE_ACTIONS: [(Preset, u64); 9] = {
 
 /// The lessons of the story with the numbers of their steps, from 1.
 pub(crate) fn story_steps() -> impl Iterator<Item = (&'static str, usize)> {
-    let steps = |id: &&'static str| (1..=Scenario::built_in(id).unwrap().steps.len()).zip(std::iter::repeat(*id));
-    STORY.iter().flat_map(steps).map(|(step, id)| (id, step))
+    lesson_steps().filter(|(id, _)| STORY.contains(id))
+}
+
+/// All lessons with the numbers of their steps, from 1.
+pub(crate) fn lesson_steps() -> impl Iterator<Item = (&'static str, usize)> {
+    let steps = |id: &'static str| (1..=Scenario::built_in(id).unwrap().steps.len()).map(move |step| (id, step));
+    BUILT_IN.iter().flat_map(move |(id, _)| steps(id))
 }
 
 /// A playback on a screen. Its clock is the display time, in microseconds.

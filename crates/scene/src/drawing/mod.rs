@@ -13,6 +13,7 @@ mod edge;
 #[cfg(test)]
 pub(crate) mod film;
 mod followed;
+mod held_labels;
 mod hotspot;
 mod legend;
 mod marks;

@@ -1,8 +1,9 @@
-//! The frames of the story and the stage are smooth, on a phone and on a projector.
+//! The frames of the lessons and the stage are smooth, on a phone and on a projector.
 
-use super::film::{Film, SECOND_US, STAGE_ACTIONS, story_steps};
+use super::film::{Film, SECOND_US, STAGE_ACTIONS, lesson_steps, story_steps};
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use partitura_draw::{FrameShape, Ink, Outline, Point, Rect, Segment, Shape};
+use partitura_lesson::STORY;
 use partitura_run::intent::Intent;
 use std::collections::BTreeMap;
 
@@ -45,7 +46,7 @@ fn is_visible(one: &FrameShape) -> bool {
 /// Returns the bounds of a shape that is the box of a cell.
 fn cell(one: &FrameShape) -> Option<Rect> {
     match &*one.shape {
-        Shape::Painted(Outline::Rect(rect, _), paint) if matches!(paint.fill, Some(Ink::Key(_))) => {
+        Shape::Painted(Outline::Rect(rect, _), paint) if matches!(paint.fill, Some(Ink::Key(_) | Ink::Read(_))) => {
             one.clip.map(|_| *rect)
         }
         _ => None,
@@ -54,19 +55,21 @@ fn cell(one: &FrameShape) -> Option<Rect> {
 
 /// Checks the frames of one clip or action against the rules.
 #[derive(Default)]
-struct Judge {
+pub(super) struct Judge {
     before: BTreeMap<u64, FrameShape>,
     /// How far each strip has scrolled in all, by its y.
     scrolled: BTreeMap<i32, f64>,
     /// The pitch of each strip in the last drawing, and the time of that drawing.
     pitches: BTreeMap<String, f64>,
     drawn_us: u64,
+    /// Whether a backlog must be as long as its lag, which a clip of the story and the stage promise.
+    checks_backlog: bool,
     frames: u32,
     faults: Vec<String>,
 }
 
 impl Judge {
-    fn look(&mut self, film: &Film, frame: &[FrameShape]) {
+    pub(super) fn look(&mut self, film: &Film, frame: &[FrameShape]) {
         let width = film.drawing.size.0;
         let mut faults = Vec::new();
         let now: BTreeMap<u64, FrameShape> = frame.iter().map(|one| (one.id, one.clone())).collect();
@@ -111,7 +114,9 @@ impl Judge {
             .into_iter()
             .for_each(|(y, pixels)| *self.scrolled.entry(y).or_default() += pixels);
         faults.extend(uneven_cells(frame));
-        faults.extend(self.short_backlog(film));
+        if self.checks_backlog {
+            faults.extend(self.short_backlog(film));
+        }
 
         let at_us = film.playback.run().now();
         self.faults.extend(
@@ -140,7 +145,7 @@ impl Judge {
         fault
     }
 
-    fn finish(mut self, name: &str) -> Option<String> {
+    pub(super) fn finish(mut self, name: &str) -> Option<String> {
         let speed = 60.0 * self.scrolled.values().copied().fold(0.0, f64::max) / f64::from(self.frames);
         self.faults
             .extend((speed > MAX_SCROLL).then(|| format!("a strip scrolls at {speed:.0} px/s")));
@@ -151,14 +156,18 @@ impl Judge {
 
 /// Describes a strip whose cells are not a whole number of pitches apart.
 fn uneven_cells(frame: &[FrameShape]) -> Option<String> {
-    let mut strips: BTreeMap<String, Vec<Rect>> = BTreeMap::new();
-    for one in frame.iter().filter(|one| is_visible(one)) {
-        strips.entry(format!("{:?}", one.clip)).or_default().extend(cell(one));
+    let mut strips: BTreeMap<u64, Vec<Rect>> = BTreeMap::new();
+    for one in frame {
+        if let Some((strip, cell)) = one.strip.zip(cell(one)).filter(|_| is_visible(one)) {
+            strips.entry(strip).or_default().push(cell);
+        }
     }
     strips.into_values().find_map(|mut cells| {
         cells.sort_by(|a, b| a.centre().x.total_cmp(&b.centre().x));
         let gaps = Vec::from_iter(cells.windows(2).map(|pair| pair[1].centre().x - pair[0].centre().x));
-        let pitch = gaps.iter().copied().filter(|gap| *gap > 1.0).reduce(f64::min)?;
+        // A named record or a marker leaves a gap, so no two cells may be neighbours.
+        let least = gaps.iter().copied().filter(|gap| *gap > 1.0).reduce(f64::min)?;
+        let pitch = least / (least / cells[0].w).floor().max(1.0);
         let is_even = |gap: &f64| (gap - (gap / pitch).round() * pitch).abs() <= 0.5;
         (!gaps.iter().all(is_even)).then(|| format!("cells are {gaps:.1?} apart"))
     })
@@ -167,7 +176,10 @@ fn uneven_cells(frame: &[FrameShape]) -> Option<String> {
 /// Plays a step's clip at 60 frames a second, until its picture is at rest.
 fn faults_of_clip(lesson: &str, step: usize, size: (f64, f64)) -> Option<String> {
     let mut film = Film::of_step(lesson, step, size);
-    let mut judge = Judge::default();
+    let mut judge = Judge {
+        checks_backlog: true,
+        ..Judge::default()
+    };
     judge.look(&film, &film.frame());
     film.start_clip();
     while film.playback.is_playing() || !film.animator.is_at_rest(film.now_us) {
@@ -295,9 +307,11 @@ mod sweep {
     }
 
     #[test]
-    fn no_clip_of_the_story_depends_on_the_frame_rate_or_on_a_pause() {
-        for (lesson, step) in story_steps() {
-            assert_same_at_any_frame_rate(lesson, step, PHONE_SIZE, 16);
+    fn no_clip_depends_on_the_frame_rate_or_on_a_pause() {
+        for (lesson, step) in lesson_steps() {
+            // A clip of the story takes up to 16 s. Of the many others, the beginning must do.
+            let seconds = if STORY.contains(&lesson) { 16 } else { 4 };
+            assert_same_at_any_frame_rate(lesson, step, PHONE_SIZE, seconds);
             let mut film = Film::of_step(lesson, step, PROJECTOR_SIZE);
             film.start_clip();
             assert_a_pause_changes_nothing(&mut film, &format!("{lesson} {step}"));
@@ -329,7 +343,10 @@ mod sweep {
             let mut film = Film::of_stage(size);
             for (preset, seconds) in STAGE_ACTIONS {
                 assert!(preset.is_offered(film.playback.run()), "{preset:?}");
-                let mut judge = Judge::default();
+                let mut judge = Judge {
+                    checks_backlog: true,
+                    ..Judge::default()
+                };
                 judge.look(&film, &film.frame());
                 film.press(Intent::Try(preset));
                 for _ in 0..60 * seconds {

@@ -1,11 +1,11 @@
 //! Each step that shows a drawing, at each size: no two texts overlap, and all that the step marks is in view.
 
 use super::*;
-use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
+use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE, StepPictures};
 use crate::playing::{SIZES, go_to, moments_of, open_step};
 use crate::style::Style;
 use crate::views::DrawnView;
-use partitura_draw::{Ink, Outline, Point, Rect, Shape};
+use partitura_draw::{Ink, Outline, Paint, Point, Rect, Shape};
 use partitura_lesson::{BUILT_IN, Scenario, Step, ViewId};
 use partitura_run::Side;
 use partitura_run::playback::Playback;
@@ -196,6 +196,89 @@ fn a_caption_makes_way_for_the_label_of_a_step() {
     let counts_records = |text: &String| text.ends_with(" buffered") || text.ends_with(" in the producer");
     assert!(texts.iter().any(counts_records), "{texts:?}");
     assert!(texts.contains(&"no heartbeats".to_owned()), "{texts:?}");
+}
+
+/// Returns the tags of a drawing that cover a record.
+fn covering_tags(drawing: &Drawing) -> Vec<String> {
+    /// The share of a record that a tag may cover with its round corner or its rim.
+    const MAX_COVERED: f64 = 0.2;
+    let mut tags = Vec::from_iter(drawing.tiles.iter().filter_map(|tile| tile.callout.clone()));
+    for pair in drawing.labels.windows(2) {
+        if let [Shape::Painted(Outline::Rect(frame, _), _), Shape::Text(label)] = pair {
+            tags.push((*frame, label.text.clone()));
+        }
+    }
+    let is_record = |paint: &Paint| matches!(paint.fill, Some(Ink::Key(_) | Ink::Read(_)));
+    let mut records = Vec::from_iter(drawing.tiles.iter().map(|tile| tile.rect));
+    for layer in drawing.layers.iter().filter(|layer| layer.id.contains("records")) {
+        records.extend(ungrouped(&layer.shapes).iter().filter_map(|shape| match shape {
+            Shape::Painted(Outline::Rect(rect, _), paint) if is_record(paint) => Some(*rect),
+            _ => None,
+        }));
+    }
+    tags.retain(|(tag, _)| {
+        records
+            .iter()
+            .any(|one| one.overlap_area(tag) > MAX_COVERED * one.w * one.h)
+    });
+    tags.into_iter()
+        .map(|(_, text)| format!("\"{text}\" covers a record"))
+        .collect()
+}
+
+/// Returns the tags of a drawing that lie so far from their targets that they seem to be about something else.
+fn stray_tags(drawing: &Drawing) -> Vec<String> {
+    /// The longest line from a tag to its target, as a share of the picture's height.
+    const MAX_LINE: f64 = 0.17;
+    let mut lines = Vec::new();
+    for tile in &drawing.tiles {
+        if let Some((frame, text)) = &tile.callout {
+            lines.push(((frame.y - tile.rect.bottom()).max(tile.rect.y - frame.bottom()), text));
+        }
+    }
+    for shapes in drawing.labels.windows(3) {
+        if let [Shape::Painted(Outline::Path(line), _), _, Shape::Text(label)] = shapes {
+            let length = line.start().zip(line.end()).map(|(from, to)| from.distance(to));
+            lines.extend(length.map(|length| (length, &label.text)));
+        }
+    }
+    lines.retain(|(length, _)| *length > MAX_LINE * drawing.size.1);
+    Vec::from_iter(
+        lines
+            .iter()
+            .map(|(length, text)| format!("\"{text}\" is {length:.0} px away")),
+    )
+}
+
+#[test]
+fn each_clip_ends_on_a_picture_that_fits_a_phone_with_its_tags_in_place() {
+    /// The height of the picture on a phone, above a question and below a figure.
+    const ABOVE_QUESTION: f64 = 237.0;
+    const BELOW_FIGURE: f64 = 247.0;
+    let mut all = Vec::new();
+    for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
+        let mut pictures = StepPictures::new(lesson.clone()).unwrap();
+        for (index, step) in lesson.steps.iter().enumerate() {
+            pictures.play(index);
+            let view = pictures.playback().step_view();
+            let height = match (&step.ask, &step.metric) {
+                (Some(_), _) => ABOVE_QUESTION,
+                (None, Some(_)) => BELOW_FIGURE,
+                (None, None) => PHONE_SIZE.1,
+            };
+            for size in [(PHONE_SIZE.0, height), PROJECTOR_SIZE] {
+                let drawing = drawing(pictures.playback(), view, size);
+                let mut faults = [covering_tags(&drawing), stray_tags(&drawing)].concat();
+                faults.extend((drawing.size != size).then(|| format!("it needs {:?}", drawing.size)));
+                all.extend(
+                    faults
+                        .iter()
+                        .map(|fault| format!("{} {} at {size:?}: {fault}", lesson.id, index + 1)),
+                );
+            }
+        }
+    }
+    assert!(all.is_empty(), "{}", all.join("\n"));
 }
 
 #[test]

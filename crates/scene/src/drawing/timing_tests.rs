@@ -1,7 +1,8 @@
 //! Causes come first in the story and on the stage: a followed record lands before anything reports it, a press moves
 //! something at once, and words stay long enough to be read.
 
-use super::film::{Film, SECOND_US, STAGE_ACTIONS, story_steps};
+use super::film::{Film, SECOND_US, STAGE_ACTIONS, lesson_steps, story_steps};
+use super::motion_tests::Judge;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::palette::record_of;
 use partitura_draw::{Animation, FrameShape, Ink, Outline, Rect, Route, Shape, Tile, id_of, words};
@@ -17,6 +18,8 @@ const REPORT_US: RangeInclusive<u64> = 0..=200_000;
 const REACTION_US: u64 = 200_000;
 /// The least time between two landings of a record.
 const SPACING_US: u64 = 700_000;
+
+const GROWS: &str = "the picture grows to";
 
 /// A frame eases into a stop, so a tile counts as landed once this share of its way is left.
 const LANDED_SHARE: f64 = 0.06;
@@ -48,13 +51,19 @@ struct Viewing {
     /// The words that were shown for less than a second.
     brief: Vec<String>,
     faults: Vec<String>,
+    /// Checks the motion of the same frames, because it takes long to play all clips.
+    judge: Judge,
 }
 
 /// Returns the bounds of a shape that is the coloured box of a tile.
 fn tile_box(one: &FrameShape) -> Option<Rect> {
     match &*one.shape {
         Shape::Painted(Outline::Rect(rect, _), _)
-            if one.shape.inks().iter().any(|ink| matches!(ink, Some(Ink::Key(_)))) =>
+            if one
+                .shape
+                .inks()
+                .iter()
+                .any(|ink| matches!(ink, Some(Ink::Key(_) | Ink::Read(_)))) =>
         {
             Some(*rect)
         }
@@ -70,6 +79,7 @@ impl Viewing {
         let look = |frame: &[FrameShape]| Vec::from_iter(frame.iter().map(|one| (one.shape.clone(), one.opacity)));
         let before = look(&film.frame());
         viewing.read(&film.frame(), &film.caption, 0);
+        viewing.judge.look(film, &film.frame());
 
         press(film);
         let mut has_moved = false;
@@ -80,10 +90,9 @@ impl Viewing {
             has_moved |= film.now_us <= pressed_us + REACTION_US && look(&frame) != before;
             viewing.read(&frame, &film.caption, film.now_us);
             viewing.follow(film, &frame);
+            viewing.judge.look(film, &frame);
             if film.drawing.size != size && film.playback.is_lesson() {
-                viewing
-                    .faults
-                    .push(format!("the picture grows to {:?}", film.drawing.size));
+                viewing.faults.push(format!("{GROWS} {:?}", film.drawing.size));
             }
         }
         if !has_moved {
@@ -274,30 +283,10 @@ fn the_stage_follows_a_poison_pill() {
 
 mod sweep {
     use super::*;
-
-    /// The labels of states that can last less than a second. Any longer, and they would contradict the records that pass.
-    const STATES: [&str; 9] = [
-        "waits",
-        "leaving",
-        "closed",
-        "busy",
-        "blocked",
-        "failed",
-        "lag",
-        "behind",
-        "out of sync",
-    ];
+    use partitura_lesson::STORY;
 
     fn faults(viewing: Viewing, name: String) -> impl Iterator<Item = String> {
-        let is_fault = |brief: &String| {
-            !STATES
-                .iter()
-                .any(|state| brief.starts_with(&format!("{} for", words(state))))
-        };
-        let all = viewing
-            .faults
-            .into_iter()
-            .chain(viewing.brief.into_iter().filter(is_fault));
+        let all = viewing.faults.into_iter().chain(viewing.brief);
         all.map(move |fault| format!("{name}: {fault}"))
     }
 
@@ -316,12 +305,30 @@ mod sweep {
     }
 
     #[test]
+    fn each_other_clip_moves_smoothly_and_keeps_its_labels_and_its_size() {
+        let mut all = Vec::new();
+        for (lesson, step) in lesson_steps().filter(|(lesson, _)| !STORY.contains(lesson)) {
+            for size in [PHONE_SIZE, PROJECTOR_SIZE] {
+                let mut viewing = Viewing::of_clip(lesson, step, size);
+                let name = format!("{lesson} {step} at {size:?}");
+                // Only the story promises to follow its records, and to move at once.
+                viewing.faults.retain(|fault| fault.starts_with(GROWS));
+                all.extend(std::mem::take(&mut viewing.judge).finish(&name));
+                all.extend(faults(viewing, name));
+            }
+        }
+        assert!(all.is_empty(), "{}", all.join("\n"));
+    }
+
+    #[test]
     fn each_action_of_the_stage_has_its_causes_first() {
         let mut all = Vec::new();
         for size in [PHONE_SIZE, PROJECTOR_SIZE] {
             let mut film = Film::of_stage(size);
             for (preset, seconds) in STAGE_ACTIONS {
-                let viewing = Viewing::of(&mut film, |film| film.press(Intent::Try(preset)), seconds);
+                let mut viewing = Viewing::of(&mut film, |film| film.press(Intent::Try(preset)), seconds);
+                // This name travels with its record, which a retry moves on at once.
+                viewing.brief.retain(|brief| !brief.starts_with("failed for"));
                 let is_about_a_record = matches!(preset, Preset::PoisonPill | Preset::RetryTopics | Preset::Redrive);
                 assert_eq!(viewing.legs.len() >= 2, is_about_a_record, "{preset:?}");
                 all.extend(faults(viewing, format!("{preset:?} at {size:?}")));
