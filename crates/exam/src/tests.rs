@@ -30,17 +30,17 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     let careless = GOOD.replace("sink.dedup = \"on\"", "");
     let mut marking = marking(
         &[
-            link("Anna", &[GivenAnswer::Choice(2)], GOOD),
-            link("Ben", &[GivenAnswer::Choice(0), GivenAnswer::Choice(2)], &careless),
+            link("Anna", &[GivenAnswer::Choice(1)], GOOD),
+            link("Ben", &[GivenAnswer::Choice(0), GivenAnswer::Choice(1)], &careless),
             link("Carla", &[GivenAnswer::Choice(0)], &careless.replace("bookers", "mine")),
             link(
                 "Dora",
-                &[GivenAnswer::Pass, GivenAnswer::Choice(2)],
+                &[GivenAnswer::Pass, GivenAnswer::Choice(1)],
                 &format!("{GOOD}processing.ms = 0"),
             ),
             link(
                 "Emil",
-                &[GivenAnswer::Choice(3)],
+                &[GivenAnswer::Choice(2)],
                 &format!("{GOOD}auto.offset.reset = 'latest'"),
             ),
         ]
@@ -67,7 +67,7 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     );
     assert_eq!(
         sheet.columns[0].summary(),
-        "1 of 5 right. The most common mistake (2): None."
+        "1 of 5 right. The most common mistake (2): Those with its key."
     );
     // Anna's guess was right, and Emil's was wrong.
     assert_eq!([0, 3, 4].map(|row| sheet.totals(row)), [[1, 6], [0, 0], [1, 6]]);
@@ -79,7 +79,7 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     assert!(
         sheet
             .csv()
-            .contains("\n2,Ben,1,5,The same design for payments as no. 3.,guessed: None,right,")
+            .contains("\n2,Ben,1,5,The same design for payments as no. 3.,guessed: Those with its key,right,")
     );
 }
 
