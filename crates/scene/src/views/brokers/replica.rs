@@ -37,7 +37,7 @@ pub(super) struct Replica<'v> {
     pub(super) broker: &'v BrokerView,
     pub(super) role: Role,
     log: &'v Log,
-    /// How many records the replica is behind the one with the highest log end offset.
+    /// How many records the replica is behind the leader, or behind the longest log if there is no leader.
     behind: u64,
 }
 
@@ -50,6 +50,9 @@ impl<'v> Replica<'v> {
             .iter()
             .filter(|view| view.partition == row.partition.index);
         let longest = views.clone().map(|view| view.log_end).max().unwrap_or(0);
+        // An old leader can have a longer log than the leader, but no follower will ever fetch those records.
+        let leader = views.clone().find(|view| Some(view.broker) == row.partition.leader);
+        let end = leader.map_or(longest, |leader| leader.log_end);
         let replica = |view: &'v ReplicaView| {
             let broker = cluster.brokers.iter().find(|broker| broker.id == view.broker)?;
             Some(Self {
@@ -57,7 +60,7 @@ impl<'v> Replica<'v> {
                 broker,
                 role: Role::of(view, row.partition, broker, cluster),
                 log: sheet.world.world().replica_at(view.broker, row.id)?.log(),
-                behind: longest - view.log_end,
+                behind: end.saturating_sub(view.log_end),
             })
         };
         let mut replicas: Vec<Self> = views.filter_map(replica).collect();
@@ -139,9 +142,7 @@ impl<'v> Replica<'v> {
             return Some((ink, [format!("{count} truncated"), format!("{count} cut")]));
         }
         let count = grouped(self.behind);
-        // The leader's log is the one that counts, even if an old leader has a longer one.
-        (self.behind >= FAR_BEHIND && self.role != Role::Leader)
-            .then(|| (Ink::Soft, [format!("{count} behind"), format!("−{count}")]))
+        (self.behind >= FAR_BEHIND).then(|| (Ink::Soft, [format!("{count} behind"), format!("−{count}")]))
     }
 
     /// Whether the producer considers the record at `offset` stored.

@@ -201,6 +201,26 @@ fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the
 }
 
 #[test]
+fn a_follower_is_not_behind_an_old_leader_that_still_takes_writes() {
+    let picture = picture(&open_step("network-cut", 2, 20 * SECOND));
+    let texts = Vec::from_iter(
+        picture
+            .layers
+            .iter()
+            .flat_map(|layer| &layer.shapes)
+            .filter_map(|shape| match shape {
+                Shape::Text(label) => Some(&*label.text),
+                _ => None,
+            }),
+    );
+    assert!(
+        texts.contains(&"old leader") && texts.contains(&"new leader"),
+        "{texts:?}"
+    );
+    assert!(!texts.iter().any(|text| text.ends_with("behind")), "{texts:?}");
+}
+
+#[test]
 fn no_records_travel_to_a_broker_that_is_still_starting() {
     let reaches_broker_3 = |at_us| {
         let link = "empty-cluster;partitions=1;replica.assignment=1:2:3;consumers=0;rate=100;@5=crash:b3;@20=start:b3";
