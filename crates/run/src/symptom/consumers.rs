@@ -163,6 +163,7 @@ fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
     for (partition, of_group) in view.partitions.iter().zip(&view.group.partitions) {
         let index = partition.index;
         let records = partition.unprocessed;
+        let owner = of_group.owner.map(NodeId::Consumer);
         let trend = watch.lag_trend(topic.partition_at(index), observed.world.group);
         let (kind, severity, verb) = match trend {
             // A truncation or a reset has taken the backlog away.
@@ -170,10 +171,10 @@ fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
             Some(LagTrend::Grows) if records < MIN_GROWING_LAG => continue,
             None => continue,
             Some(LagTrend::Grows) => (SymptomKind::LagGrows, Severity::Fault, "falls behind"),
-            Some(LagTrend::Stays) => (SymptomKind::LagStays, Severity::Warning, "stays behind"),
-            Some(LagTrend::Drains) => (SymptomKind::LagDrains, Severity::Warning, "catches up"),
+            // The trend is that of the last seconds. Without an owner, nothing is read now.
+            Some(LagTrend::Drains) if owner.is_some() => (SymptomKind::LagDrains, Severity::Warning, "catches up"),
+            Some(LagTrend::Stays | LagTrend::Drains) => (SymptomKind::LagStays, Severity::Warning, "stays behind"),
         };
-        let owner = of_group.owner.map(NodeId::Consumer);
         if owner.is_none() && is_forming(observed) {
             continue;
         }

@@ -84,6 +84,14 @@ fn a_cluster_without_brokers_is_down_and_its_records_wait() {
 }
 
 #[test]
+fn a_lag_does_not_drain_without_an_owner() {
+    let parts = "own.keys=anna,ben,carla,dora,emil,fred;rate=40;processing.ms=50;max.poll.records=1;@20=rate:5";
+    let is_draining = |parts: &str| at(&mut open(parts), 28_300_000).of_kind(LagDrains).is_some();
+    assert!(is_draining(parts));
+    assert!(!is_draining(&format!("{parts};@28=stop:c2")));
+}
+
+#[test]
 fn a_lag_grows_drains_and_ends_without_flicker() {
     // Five of these keys go to P1.
     let parts = "own.keys=anna,ben,carla,dora,emil,fred;rate=40;processing.ms=50;@20=rate:5";
