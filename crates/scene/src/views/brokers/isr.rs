@@ -60,6 +60,9 @@ pub(super) fn draw(
     if has_label {
         // The label sits on the lower or the upper edge, wherever no other text is.
         let mut variants = Vec::new();
+        // In a narrow margin, a label on the edge itself would cover the records.
+        let space_below = sheet.size.1 - sheet.font - bottom;
+        let bottom = bottom + (0.5 * sheet.font - margin).min(space_below).max(0.0);
         for text in texts {
             let label = |x, y| sheet.text(x, y, ink, text).strong();
             variants.extend([

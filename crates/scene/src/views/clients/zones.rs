@@ -7,7 +7,7 @@ use crate::drawing::LogPicture;
 use crate::drawing::{Sheet, StripContent};
 use partitura_draw::Shape;
 use partitura_draw::symbols::CrownState;
-use partitura_draw::{Course, Ink, Point, RecordLook, Rect, around, symbols};
+use partitura_draw::{Course, Ink, Point, RecordLook, Rect, around, symbols, text_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::observe::ReplicaView;
@@ -351,7 +351,7 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
         sheet
             .front
             .push(Ink::Warn.fill().edged(Ink::Paper, 2.0).rect(part, 4.0));
-        if part.w > 4.2 * sheet.font {
+        if text_at(0.0, 0.0, sheet.font, kind).width() <= part.w {
             text(sheet, Ink::Paper, part.centre(), part.w, kind);
         }
         x = part.right();

@@ -13,7 +13,7 @@ use partitura_engine::observe::{ClusterView, ControllerView};
 use partitura_engine::wire::QuorumRole;
 
 pub(super) fn log_strip(card: Rect) -> Rect {
-    strip(card, 0.5, 0.92)
+    strip(card, 0.58, 0.93)
 }
 
 fn runs(controller: &ControllerView) -> bool {
@@ -122,7 +122,7 @@ fn ballot(centre: Point, size: f64) -> [Shape; 2] {
 }
 
 fn crown_position(card: Rect) -> (Point, f64) {
-    let bounds = strip(card, 0.06, 0.46);
+    let bounds = strip(card, 0.08, 0.5);
     let width = (bounds.h * 1.05).min(bounds.w * 0.24);
     (Point::new(bounds.x + width / 2.0, bounds.centre().y), width)
 }

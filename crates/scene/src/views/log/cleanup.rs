@@ -60,6 +60,15 @@ pub(crate) fn policy(config: &LogConfig) -> String {
     }
 }
 
+/// Names a topic's retention time in a few words. Returns `None` if anything else deletes records, too.
+pub(crate) fn short_policy(config: &LogConfig) -> Option<String> {
+    let is_only_limit = !config.cleanup.compact && !config.is_copy_enabled() && config.retention_bytes.0.is_none();
+    if !config.cleanup.delete || !is_only_limit {
+        return None;
+    }
+    config.retention.0.map(|us| format!("Retention: {}", time_exact(us)))
+}
+
 /// Describes the retention of the remote store and of the local disk. A limit that both share is named only for the
 /// store.
 fn tiered_policy(config: &LogConfig) -> String {

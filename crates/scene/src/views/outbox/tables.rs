@@ -17,7 +17,12 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let is_down = model.is_down(System::Database);
     let (mut shapes, side) = cylinder(rect, is_down);
     let name = text_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
-    shapes.push(Ink::Text.text(name.strong().middle().fit(rect.w)));
+    let name = name.strong().middle().fit(rect.w);
+    // A flat lid is lower than the name, so its outline would strike the name out.
+    if side.y - rect.y < 1.6 * font {
+        shapes.push(Ink::Paper.fill().rect(name.bounds(), 0.0));
+    }
+    shapes.push(Ink::Text.text(name));
     let small = sheet.small_font();
     let heading = |x: f64, name: &str| text_on_baseline(x, layout.top - 0.35 * font, small, name).middle();
     let tables = [(false, &*model.topic.topic().name), (true, "outbox")];

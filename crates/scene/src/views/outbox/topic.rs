@@ -24,8 +24,9 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         )
     };
     let mut shapes = lane(layout.topic, None);
-    let (title, symbol) = head(layout.topic, name);
-    shapes.extend([title, Ink::Soft.stroke(1.5).path(envelope(symbol))]);
+    let (title, below) = head(layout.topic, name);
+    let kind = text_at(below.centre().x, below.centre().y, font, "topic").middle();
+    shapes.extend([title, Ink::Soft.text(kind)]);
     let twice = model.lines.iter().filter(|line| line.events > 1).count() as u64;
     let description = match twice {
         0 => format!("The topic “{name}” has the events."),
@@ -57,14 +58,6 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         }
     }
     sheet.layer("readers", shapes);
-}
-
-/// The symbol for events.
-fn envelope(rect: Rect) -> PathData {
-    let fold = (rect.centre().x, rect.y + 0.6 * rect.h);
-    let mut path = PathData::lines(&[(rect.x, rect.y + 1.0), fold, (rect.right(), rect.y + 1.0)]);
-    path.add_box(rect, 2.0);
-    path
 }
 
 fn group_sentence(model: &Model, group: Focus) -> String {

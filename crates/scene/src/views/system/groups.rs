@@ -266,5 +266,5 @@ fn draw_as_discs(card: &mut Card, members: &[ConsumerLook], bounds: Rect) {
 /// Returns the bounds of a named record's tile, on the upper right corner of `row`, where it has no text.
 fn at_the_right(row: Rect) -> Rect {
     let side = row.h.min(20.0);
-    Rect::new(row.right() - 0.4 * side, row.y - 0.5 * side, 0.8 * side, side)
+    Rect::new(row.right() - 0.4 * side, row.y - 0.8 * side, 0.8 * side, side)
 }

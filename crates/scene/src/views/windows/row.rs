@@ -202,7 +202,8 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
     sheet.say(description.clone());
     let hotspot = sheet.hotspot(format!("store-{index}"), title.bounds(), description, Click::NOTHING);
     hotspot.value = Some(row.late);
-    shapes.push(Ink::Text.text(title));
+    // The way of a late record can cross the title.
+    shapes.extend([Ink::Paper.fill().rect(title.bounds(), 0.0), Ink::Text.text(title)]);
     sheet.layer(format!("stream-time-{index}"), shapes);
 }
 

@@ -193,7 +193,8 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
         );
         shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
     }
-    sheet.layer("row-badges", shapes);
+    // Records travel in the same gap, and would cover a badge in a layer.
+    sheet.drawing.labels.extend(shapes);
 }
 
 /// Whether a symptom gets a badge. A step that does not draw the ISR does not warn of under-replication.

@@ -3,6 +3,7 @@
 use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
+use crate::views::log::scene::TopicLogs;
 use partitura_draw::symbols::{self, Badge, CrownState};
 use partitura_draw::{Ink, Label, Point, Rect, text_at};
 use partitura_format::counted;
@@ -17,9 +18,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let mut shapes = Vec::new();
     let first = topic.replicas.iter().find(|replica| replica.store.is_none());
     let is_first = first.is_some_and(|first| first.id == replica.id);
-    let policy = log
-        .policy
-        .map(|rect| Ink::Soft.text(policy_label(&topic.policy, rect, font)));
+    let policy = log.policy.map(|rect| Ink::Soft.text(policy_label(topic, rect, font)));
     if let Some(store) = &replica.store {
         sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
         return super::store::draw_head(sheet, log, store.symptom.as_deref());
@@ -150,9 +149,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
 }
 
-/// Returns the sentence on a topic's retention, without its subject if it is too long.
-fn policy_label(policy: &str, rect: Rect, font: f64) -> Label {
-    let whole = text_at(rect.x, rect.centre().y, font, policy);
-    let short = whole.clone().text(policy.replace("A segment is deleted", "Deleted"));
-    whole.or(short, rect.w)
+/// Returns the longest description of a topic's retention that fits into `rect`.
+fn policy_label(topic: &TopicLogs, rect: Rect, font: f64) -> Label {
+    let label = |text: &str| text_at(rect.x, rect.centre().y, font, text);
+    let without_subject = label(&topic.policy.replace("A segment is deleted", "Deleted"));
+    let shorter = match &topic.short_policy {
+        Some(shortest) => without_subject.or(label(shortest), rect.w),
+        None => without_subject,
+    };
+    label(&topic.policy).or(shorter, rect.w)
 }

@@ -5,7 +5,7 @@ mod store;
 pub(crate) use store::StoreRow;
 
 use super::brackets::{self, Bracket, BracketOutcome};
-use super::cleanup::{Cleanup, SegmentState, policy};
+use super::cleanup::{Cleanup, SegmentState, policy, short_policy};
 use super::lifetimes::{Lifetime, lifetimes};
 use super::readers::GroupReadProgress;
 use super::strip::{COLUMNS, ColumnContent, LogStrip, describe};
@@ -53,6 +53,8 @@ pub(crate) struct TopicLogs {
     pub(crate) is_shown: bool,
     /// A description of the topic's cleanup policy and retention.
     pub(crate) policy: String,
+    /// The same in a few words, for a narrow picture.
+    pub(crate) short_policy: Option<String>,
     /// Whether the topic's log config has Kafka's defaults.
     pub(crate) is_usual: bool,
     /// Whether the topic is compacted and the key of each record is its subject.
@@ -330,6 +332,7 @@ impl TopicFacts<'_> {
             name: self.world.topic().name.clone(),
             is_shown,
             policy: policy(config),
+            short_policy: short_policy(config),
             is_usual: *config == LogConfig::default(),
             is_table: config.cleanup.compact && *self.world.key_rule() == KeyRule::Subject,
             replicas,
