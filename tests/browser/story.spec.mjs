@@ -15,7 +15,15 @@ function overflow() {
   return Math.max(...parts.flatMap((one) => [one.scrollHeight - one.clientHeight, one.scrollWidth - one.clientWidth]));
 }
 
-/** Calls `look` on each screen of a lesson: before and after each clip, and after each answer. */
+/** Gives the step's control its last value, or presses its button. Returns whether there is such a control. */
+async function useControl(page) {
+  const handle = id(page, "control").locator("input[type=range], button:enabled").last();
+  if ((await handle.count()) === 0) return false;
+  await handle.press((await has(page, "control-slider")) ? "End" : "Enter");
+  return true;
+}
+
+/** Calls `look` on each screen of a lesson: before and after each clip, after each answer, and after its control. */
 async function eachScreen(page, lesson, look) {
   const act = async (screen, ...buttons) => {
     await press(page, ...buttons);
@@ -37,6 +45,11 @@ async function eachScreen(page, lesson, look) {
       await act(`step ${step}, during answer ${answer}`, `answer-${answer}`, `attempt-${answer}`);
       await act(`step ${step}, after answer ${answer}`, "finish-clip");
     }
+    if (await useControl(page)) {
+      await frames(page, 2);
+      await look(`step ${step}, with its control`);
+      await act(`step ${step}, after its control`, "finish-clip");
+    }
     await press(page, "next");
     await frames(page, 15);
   }
@@ -54,7 +67,9 @@ for (const [lesson] of lessonsWith(/^at = /m)) {
     await eachScreen(page, lesson, async (screen) => {
       const [pixels, controls] = [await page.evaluate(overflow), await page.evaluate(countControls)];
       if (pixels > 0) faults.push(`${screen}: scrolls by ${pixels} px`);
-      if (controls > MAX_CONTROLS) faults.push(`${screen}: ${controls} controls`);
+      // A control that has been used adds the way back to the lesson.
+      const limit = MAX_CONTROLS + (await id(page, "back-to-story").count());
+      if (controls > limit) faults.push(`${screen}: ${controls} controls`);
     });
     expect(faults).toEqual([]);
   });
