@@ -207,10 +207,7 @@ impl<'c, 'w> Card<'c, 'w> {
             let note = |text: String| text_at(body.x, y + 1.3 * font, (font - 1.0).max(min_font), text);
             // A cross without its label would read as a crash.
             let symptom = heading.mark.as_ref().and_then(|mark| {
-                let variants = [
-                    format!("{} {}", mark.severity.symbol(), mark.label),
-                    mark.label.to_string(),
-                ];
+                let variants = [format!("{} {}", mark.severity.symbol(), mark.label), mark.label.clone()];
                 note(String::new())
                     .ink(severity_ink(mark.severity))
                     .strong()
