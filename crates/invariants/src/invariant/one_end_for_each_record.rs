@@ -2,6 +2,7 @@
 
 use crate::{CheckContext, Invariant, InvariantError};
 use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{EventId, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
@@ -33,6 +34,30 @@ pub(super) struct Rule {
     gaps_in_hand: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
     /// For consumers that finish records in any order: how often each record was fetched but not yet finished.
     unended: BTreeMap<(NodeId, PartitionId, Offset), u32>,
+    /// The current process of each consumer. A redeployment can replace it in the step in which it finishes its last
+    /// record, so the world may already have the settings of its successor.
+    processes: BTreeMap<NodeId, Process>,
+}
+
+/// The settings of a consumer's process that decide how it is checked.
+#[derive(Debug, Clone, Copy, Default)]
+struct Process {
+    finishes_in_any_order: bool,
+    /// If forwarding a record fails in a transaction, the consumer goes back with the abort, which sets its position. An
+    /// application that commits before the acknowledgement does not go back at all.
+    ignores_failed_forward: bool,
+}
+
+impl Process {
+    fn of(app: &ConsumerApp) -> Self {
+        let application = &app.config().application;
+        Self {
+            finishes_in_any_order: app.has_workers()
+                || app.role() == ConsumerRole::DeadLetter
+                || !app.consumer().config().rebalance_waits_for_work,
+            ignores_failed_forward: application.has_transactions() || application.commits_before_ack,
+        }
+    }
 }
 
 impl Rule {
@@ -217,22 +242,18 @@ impl Invariant for Rule {
             if matches!(event.fact, Fact::RecordProcessed { .. } | Fact::RecordSkipped { .. }) {
                 moment.count();
             }
-            // If forwarding a record fails in a transaction, the consumer goes back with the abort, which sets its
-            // position. An application that commits before the acknowledgement does not go back at all.
-            let app = || moment.world.consumer_app(event.node.number());
-            if matches!(event.fact, Fact::ForwardFailed { .. })
-                && app()
-                    .map(|app| &app.config().application)
-                    .is_some_and(|own| own.has_transactions() || own.commits_before_ack)
-            {
+            if matches!(event.fact, Fact::ConsumerStarted) {
+                self.processes.remove(&event.node);
+            }
+            let app = moment.world.consumer_app(event.node.number());
+            let process = *self
+                .processes
+                .entry(event.node)
+                .or_insert_with(|| app.map(Process::of).unwrap_or_default());
+            if matches!(event.fact, Fact::ForwardFailed { .. }) && process.ignores_failed_forward {
                 continue;
             }
-            let is_loose = app().is_some_and(|app| {
-                app.has_workers()
-                    || app.role() == ConsumerRole::DeadLetter
-                    || !app.consumer().config().rebalance_waits_for_work
-            });
-            let noted = if is_loose {
+            let noted = if process.finishes_in_any_order {
                 self.count(event.node, event.fact)
             } else {
                 self.note(event.node, event.fact)
