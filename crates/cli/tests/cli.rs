@@ -491,7 +491,7 @@ fn hash_compares_clients() {
     let output = partitura(&["hash", "--partitions", "6", "--clients", "--json", "user-2", ""]);
     let json: Value = serde_json::from_slice(&output.stdout).unwrap();
     let rows = json.as_array().unwrap();
-    assert_eq!(rows.len(), 2 * 55);
+    assert_eq!(rows.len(), 2 * 59);
     let place = |key: &str, client: &str, setting: &str| {
         let row = rows
             .iter()
@@ -508,6 +508,8 @@ fn hash_compares_clients() {
     assert_eq!(platformatic["agrees_with_java_when"], "power-of-two");
     let confluent = place("user-2", "confluent-kafka", "Producer");
     assert_eq!(confluent["to_agree_with_java"], "partitioner=murmur2_random");
+    let rust = place("user-2", "confluent-kafka (Rust)", "default");
+    assert_eq!(rust["to_agree_with_java"], "partitioner.type=Murmur2RandomPartitioner");
     assert_eq!(place("", "confluent-kafka", "Producer")["partition"], Value::Null);
     assert_eq!(place("", "kafkajs", "Producer")["partition"], 3);
 }

@@ -228,6 +228,9 @@ mod tests {
             text.contains("kafka-javascript with KafkaJS.Kafka().producer(), "),
             "{text}"
         );
-        assert!(text.ends_with("Rust: rdkafka, kafka, rskafka, samsa"), "{text}");
+        assert!(
+            text.ends_with("Rust: rdkafka, confluent-kafka (Rust), kafka, rskafka, samsa"),
+            "{text}"
+        );
     }
 }

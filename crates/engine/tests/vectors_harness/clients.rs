@@ -4,8 +4,8 @@ use partitura_engine::client::producer::clients::Client;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-use crate::files;
 use crate::tally::Tally;
+use crate::{files, shippers};
 
 #[derive(Deserialize)]
 struct Measured {
@@ -47,10 +47,11 @@ fn keys_land_where_each_client_puts_them() {
             )
         })
         .collect();
-    assert_eq!(Client::all().map(identity).collect::<Vec<_>>(), expected);
+    let clients = Client::all().filter(|client| !shippers::LIBRARIES.contains(&client.library.name));
+    assert_eq!(clients.clone().map(identity).collect::<Vec<_>>(), expected);
 
     let mut tally = Tally::new("clients");
-    for (client, row) in Client::all().zip(rows) {
+    for (client, row) in clients.zip(rows) {
         let counts = row.partitions.iter().flatten();
         for (count, keys) in counts {
             let partitions = count

@@ -23,4 +23,5 @@ mod records;
 mod replica_placement;
 mod replication;
 mod share_assignor;
+mod shippers;
 mod tally;

@@ -83,11 +83,9 @@ impl NamedPartitioner {
     pub(crate) const FNV1A: Self = Self::new("fnv1a", FNV1A, Keyless::AsEmptyKey);
     /// librdkafka's `fnv1a_random`.
     pub(crate) const FNV1A_RANDOM: Self = Self::new("fnv1a_random", FNV1A, Keyless::StickyByTime);
-    /// Spring Cloud Stream with a `partition-key-expression`. It chooses the partition before Java's client can.
-    const SPRING_CLOUD_STREAM: Self = Self::new("spring-cloud-stream", HASH_CODE, Keyless::Refused);
 
     /// Partitioners that have their own name rather than that of a client library.
-    pub(crate) const GENERAL: [Self; 11] = [
+    pub(crate) const GENERAL: [Self; 10] = [
         Self::DEFAULT,
         Self::ROUND_ROBIN,
         Self::UNIFORM_STICKY,
@@ -98,7 +96,6 @@ impl NamedPartitioner {
         Self::CONSISTENT,
         Self::MURMUR2,
         Self::FNV1A,
-        Self::SPRING_CLOUD_STREAM,
     ];
 
     /// All partitioners with a name, each once: first the general ones, then those of the clients.
@@ -134,7 +131,6 @@ const JAVA: ByKey = ByKey::Hashed(KeyHash::JAVA);
 const CRC32: ByKey = ByKey::Hashed(KeyHash::new(Algorithm::Crc32, Sign::Unsigned));
 const CRC32_OR_CHANCE: ByKey = ByKey::Hashed(KeyHash::new(Algorithm::Crc32, Sign::Unsigned).skipping_empty());
 const FNV1A: ByKey = ByKey::Hashed(KeyHash::new(Algorithm::Fnv1a, Sign::Absolute));
-const HASH_CODE: ByKey = ByKey::Hashed(KeyHash::new(Algorithm::HashCode, Sign::Absolute));
 
 /// The value of `partitioner.class`: how a producer chooses the partition of a record that specifies none.
 #[derive(Debug, Clone, PartialEq, Eq)]

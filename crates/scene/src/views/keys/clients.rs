@@ -155,12 +155,17 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
     (true, text)
 }
 
-/// Returns the common name of `clients` if they have one, or else lists their names.
+/// Lists the names of `clients`. Those on librdkafka have one name for all.
 fn with(clients: &[Client]) -> String {
-    if clients.len() > 1 && clients.iter().all(|client| client.library.has_librdkafka) {
-        return "librdkafka’s default".to_owned();
+    let (of_librdkafka, others): (Vec<Client>, Vec<Client>) =
+        clients.iter().partition(|client| client.library.has_librdkafka);
+    if of_librdkafka.len() < 2 {
+        who(clients)
+    } else if others.is_empty() {
+        "librdkafka’s default".to_owned()
+    } else {
+        format!("librdkafka’s default or {}", who(&others))
     }
-    who(clients)
 }
 
 /// The maximum number of keys for which partitioners are compared. More would be slow.
@@ -190,7 +195,10 @@ mod tests {
         let (warns, text) = verdict(b"user-1", 7);
         assert!(warns, "{text}");
         assert!(text.contains("Java service sends this key to P3"), "{text}");
-        assert!(text.contains("one with librdkafka’s default to P5"), "{text}");
+        assert!(
+            text.contains("one with librdkafka’s default or confluent-kafka (Rust) to P5"),
+            "{text}"
+        );
     }
 
     #[test]
@@ -228,7 +236,7 @@ mod tests {
         };
         assert_eq!(found(" Platformatic"), ["@platformatic/kafka"]);
         assert_eq!(found("SHA-1"), ["pykafka"]);
-        assert_eq!(found("rust").len(), 5);
+        assert_eq!(found("rust").len(), 7);
         assert!(found("murmur2balancer").iter().all(|name| name.starts_with("kafka-go")));
         assert_eq!(found("no such client"), [""; 0]);
     }

@@ -4,7 +4,7 @@ use super::{ClientSetting, Library};
 use crate::client::producer::key_hash::{Algorithm, KeyHash, Sign};
 use crate::client::producer::keyless::Keyless::{
     self, AsEmptyKey, ByApplication, First, InTurn, InTurnFromAny, LeastBytes, Random, Refused, StickyBy64KiB,
-    StickyByBatch, StickyByTime,
+    StickyByBatch, StickyByBatchSize, StickyByTime,
 };
 use crate::client::producer::partitioner_class::{ByKey, NamedPartitioner};
 
@@ -70,7 +70,11 @@ const JAVA: &str = "Java";
 const GO: &str = "Go";
 const RUST: &str = "Rust";
 
+/// With an expression, it chooses the partition before Java's client can.
+const SPRING_CLOUD_STREAM: &str = "Spring Cloud Stream (partition-key-expression)";
+
 const MURMUR2: ByKey = hashed(Algorithm::Murmur2, Sign::Dropped);
+const HASH_CODE: ByKey = hashed(Algorithm::HashCode, Sign::Absolute);
 const MURMUR2_UNSIGNED: ByKey = hashed(Algorithm::Murmur2, Sign::Unsigned);
 const MURMUR2_IN_DOUBLES: ByKey = hashed(Algorithm::Murmur2InDoubles, Sign::Dropped);
 const CRC32: ByKey = hashed(Algorithm::Crc32, Sign::Unsigned);
@@ -88,7 +92,7 @@ const IGNORED: ByKey = ByKey::Ignored;
 const CALLER: ClientSetting = own("default", "", ByKey::ByApplication, ByApplication);
 
 /// All libraries, in the order of the measurements.
-pub(super) static LIBRARIES: [Library; 29] = [
+pub(super) static LIBRARIES: [Library; 32] = [
     library(
         JAVASCRIPT,
         "kafkajs",
@@ -258,6 +262,21 @@ pub(super) static LIBRARIES: [Library; 29] = [
         &[set("default", NamedPartitioner::DEFAULT)],
     ),
     library(
+        JAVA,
+        SPRING_CLOUD_STREAM,
+        "5.1.0",
+        &[own("default", "spring-cloud-stream", MURMUR2, Refused)],
+    ),
+    library(
+        JAVA,
+        SPRING_CLOUD_STREAM,
+        "5.0.5",
+        &[
+            own("default", "spring-cloud-stream-5.0", HASH_CODE, Refused),
+            as_java("the header kafka_messageKey, and no expression", StickyByBatchSize),
+        ],
+    ),
+    library(
         GO,
         "sarama",
         "1.62.0",
@@ -366,6 +385,21 @@ pub(super) static LIBRARIES: [Library; 29] = [
         &[
             own("default (consistent_random)", "rdkafka", CRC32_OR_CHANCE, StickyByTime),
             set("partitioner=murmur2_random", NamedPartitioner::MURMUR2_RANDOM),
+        ],
+    ),
+    // A translation of Java's client, so it has none of librdkafka's settings.
+    library(
+        RUST,
+        "confluent-kafka (Rust)",
+        "1.0.0",
+        &[
+            own("default", "confluent-kafka-rust", CRC32_OR_CHANCE, StickyByBatchSize),
+            own(
+                "partitioner.type=Murmur2RandomPartitioner",
+                "confluent-kafka-rust-murmur2",
+                MURMUR2,
+                StickyByBatchSize,
+            ),
         ],
     ),
     library(

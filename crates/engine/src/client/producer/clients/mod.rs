@@ -2,8 +2,8 @@
 //! table.
 //!
 //! The table records what the clients did on real brokers (Kafka 4.4.0, and 3.9 for clients that cannot write to 4) in
-//! December 2026. `tests/vectors/clients.json` has the measured partitions, and `cargo test --test vectors` compares
-//! them with this code.
+//! December 2026. `clients.json` and `shippers.json` in `tests/vectors` have the measured partitions, and
+//! `cargo test --test vectors` compares them with this code.
 
 mod list;
 
@@ -156,6 +156,10 @@ mod tests {
             remedy("kafkajs", "Producer (same")
                 .unwrap()
                 .contains("DefaultPartitioner in 2.x")
+        );
+        assert_eq!(
+            remedy("confluent-kafka (Rust)", "default"),
+            Some("partitioner.type=Murmur2RandomPartitioner")
         );
         assert_eq!(remedy("pykafka", "Topic"), None);
     }

@@ -26,7 +26,7 @@ pub enum Algorithm {
     Times31,
     /// SHA-1 as one number of 160 bits: pykafka.
     Sha1,
-    /// Java's `String.hashCode()`, except that the smallest `int` becomes 0: Spring Cloud Stream.
+    /// Java's `String.hashCode()`, except that the smallest `int` becomes 0: Spring Cloud Stream up to 5.0.
     HashCode,
 }
 
@@ -88,7 +88,7 @@ fn times_31(data: &[u8]) -> u32 {
     (string_hash_code(data) & 0x7fff_ffff).max(1)
 }
 
-/// `PartitionHandler.DefaultPartitionSelector` of Spring Cloud Stream, for a key of type `String`.
+/// `PartitionHandler.DefaultPartitionSelector` of Spring Cloud Stream 5.0, for a key of type `String`.
 fn spring_hash_code(data: &[u8]) -> u32 {
     match string_hash_code(data).cast_signed() {
         // `Math.abs` would leave this one negative.

@@ -40,7 +40,8 @@ pub enum ClientHash {
     KafkaNode,
     /// pykafka's `HashingPartitioner`: SHA-1.
     PyKafka,
-    /// Spring Cloud Stream with a `partition-key-expression` that yields a string: its `hashCode()`, without the sign.
+    /// Spring Cloud Stream up to 5.0, with a `partition-key-expression` that yields a string: its `hashCode()`, without
+    /// the sign. Since 5.1, it hashes the string as Java does.
     SpringCloudStream,
 }
 
@@ -88,7 +89,7 @@ impl ClientHash {
             ClientHash::FranzGoFnv1a => "SaramaHasher(fnv32a)",
             ClientHash::KafkaNode => "keyed (kafka-node)",
             ClientHash::PyKafka => "HashingPartitioner",
-            ClientHash::SpringCloudStream => "hashCode() (Spring Cloud Stream)",
+            ClientHash::SpringCloudStream => "hashCode() (Spring Cloud Stream up to 5.0)",
         }
     }
 
@@ -129,7 +130,8 @@ impl ClientHash {
         match self {
             ClientHash::Java => "Java, Kafka Streams, Kafka Connect, franz-go",
             ClientHash::ConsistentRandom => {
-                "librdkafka, and with it confluent-kafka for Python, Go and .NET, and rdkafka for Rust, Node.js and Ruby"
+                "librdkafka, and with it confluent-kafka for Python, Go and .NET, and rdkafka for Rust, Node.js and Ruby; \
+                 also confluent-kafka for Rust"
             }
             ClientHash::Sarama => "sarama (Go)",
             ClientHash::Platformatic => "@platformatic/kafka (JavaScript)",
