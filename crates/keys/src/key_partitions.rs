@@ -51,6 +51,12 @@ impl KeyPartitions {
         seen.take_while(|partition| *partition != NONE)
     }
 
+    /// Returns whether `key` was seen in more partitions than [`Self::of`] lists.
+    #[must_use]
+    pub fn has_more(&self, key: KeyIndex) -> bool {
+        self.further.range((key, 0)..=(key, u32::MAX)).next().is_some()
+    }
+
     /// The number of rows whose partition differs from that of the row before.
     pub(crate) fn switches(&self) -> u64 {
         self.switches
@@ -137,6 +143,15 @@ impl KeyPartitions {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_key_in_a_fourth_partition_has_more_than_are_listed() {
+        let mut places = KeyPartitions::default();
+        for (key, partition) in [(0, 1), (0, 2), (0, 3), (0, 3), (1, 1), (1, 2), (1, 3), (1, 0)] {
+            places.count_row(Some(key), partition, 1);
+        }
+        assert_eq!([0, 1, 2].map(|key| places.has_more(key)), [false, true, false]);
+    }
 
     #[test]
     fn each_key_has_its_distinct_partitions() {

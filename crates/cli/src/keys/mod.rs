@@ -61,7 +61,8 @@ const JSON: &str = "
 Fields in the --json output.
 Weights use the file's units; share_permille is a share of the total key weight, in thousandths.
   top                   the heaviest keys: key (as in the file), rows, weight, share_permille, partition (computed),
-                        partitions_in_file (at most 3), and partition_then if --partitions has a second number
+                        partitions_in_file (at most 3), in_more_partitions (true if there are more),
+                        and partition_then if --partitions has a second number
   keys, rows            the number of distinct keys and the number of records
   rows_without_key      records without a key; excluded from all computed shares
   records_per_second    based on the file's timestamps; null if it has none (rows_per_s: the same as an integer)

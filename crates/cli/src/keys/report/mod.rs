@@ -77,6 +77,8 @@ struct Key {
     partition: u32,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     partitions_in_file: Vec<u32>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    in_more_partitions: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     partition_then: Option<u32>,
 }
@@ -188,6 +190,7 @@ impl Report {
                 share_permille: (weight * 1000).checked_div(whole).unwrap_or(0) as u32,
                 partition: keys.partition(at, numbers.now),
                 partitions_in_file: import.key_partitions.of(at).collect(),
+                in_more_partitions: import.key_partitions.has_more(at),
                 partition_then: numbers.then.map(|then| keys.partition(at, then)),
             }
         });

@@ -54,7 +54,7 @@ impl Report {
                 key.weight.clone().unwrap_or_default(),
                 percent_exact(key.share_permille.into()),
                 key.partition.to_string(),
-                in_file.join(", "),
+                in_file.join(", ") + if key.in_more_partitions { " and more" } else { "" },
             ];
             row[..columns].to_vec()
         });
