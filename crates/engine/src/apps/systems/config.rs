@@ -71,7 +71,7 @@ config! {
         /// Whether a monitoring reads Kafka's metrics every second, and fires alerts.
         #[setting(1900, alerts, Systems, Choice(&["off", "on"]))]
         pub has_alerts: bool = false,
-        /// With alerts: the lag of a group in one partition at which records-lag-max fires.
+        /// With alerts: the lag of a group in one partition at which committed-lag-max fires.
         #[setting(1905, alert.lag.records, Systems, number(1, 1_000_000_000))]
         pub alert_lag: u64 = 1_000,
         /// When a rolling restart or an upgrade stops the next broker: when all replicas are in sync again, as soon as

@@ -20,8 +20,9 @@ table! {
         UnderMinIsr = "UnderMinIsrPartitionCount",
         /// Partitions without a leader.
         Offline = "OfflinePartitionsCount",
-        /// The largest lag of a group in one partition.
-        Lag = "records-lag-max",
+        /// The largest lag of a group in one partition, from its committed offsets. Kafka has no such metric: the
+        /// consumer's `records-lag-max` counts from its position.
+        Lag = "committed-lag-max",
         /// The percentage of the fullest disk that is used. It comes from the operating system, because Kafka's
         /// `Size` of a log leaves out deleted files that are still there.
         Disk = "disk-used-percent",
