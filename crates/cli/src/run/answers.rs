@@ -103,6 +103,12 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
     for group in &groups {
         let name = named(DeliveryOutcome::ProcessedTwice.label(), group);
         answers.push(SummaryLine::count(&name, group.processed_again, "time", String::new()));
+        answers.extend(SummaryLine::if_any(
+            &named("aborted, but processed", group),
+            group.aborted_processed,
+            "record",
+            "isolation.level=read_committed prevents this",
+        ));
     }
     for group in &groups {
         let of_group = if groups.len() == 1 {
@@ -119,6 +125,12 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
                 _ => answers.extend([longest, unowned, rebalances, growing]),
             }
         }
+        answers.extend(SummaryLine::if_any(
+            &format!("poll timeouts{of_group}"),
+            group.poll_timeouts,
+            "time",
+            "a consumer did not poll within max.poll.interval.ms",
+        ));
         answers.extend(group.failed_commits.iter().map(|own| failed_commits(own, &of_group)));
     }
     answers.extend(outcome.regions.iter().flat_map(regions));
@@ -216,12 +228,19 @@ fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
         .last_error
         .map(|error| format!("{} refused, the last with {error}", failed.refused));
     let timed_out = (failed.timed_out > 0).then(|| format!("{} timed out in commitSync()", failed.timed_out));
+    let threw = (failed.without_membership > 0).then(|| {
+        format!(
+            "{} threw CommitFailedException: the consumer was no member",
+            failed.without_membership
+        )
+    });
     let cause = failed.offsets_topic_min_isr.map(|minimum| {
         format!("{OFFSETS_TOPIC} has fewer in-sync replicas than its own min.insync.replicas={minimum}")
     });
-    let about: Vec<String> = refused.into_iter().chain(timed_out).chain(cause).collect();
+    let about: Vec<String> = refused.into_iter().chain(timed_out).chain(threw).chain(cause).collect();
     let name = format!("failed commits{of_group}");
-    SummaryLine::count(&name, failed.refused + failed.timed_out, "time", about.join("; "))
+    let count = failed.refused + failed.timed_out + failed.without_membership;
+    SummaryLine::count(&name, count, "time", about.join("; "))
 }
 
 /// Returns the lines for a group's longest wait, time with an unowned partition, rebalances and growing lag. `of_group`

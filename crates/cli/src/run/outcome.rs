@@ -195,6 +195,10 @@ pub(crate) struct Group {
     pub(crate) balance: Option<Balance>,
     /// The group's failed offset commits. `None` if there were none.
     pub(super) failed_commits: Option<FailedCommits>,
+    /// How often a consumer did not poll within `max.poll.interval.ms`.
+    pub(super) poll_timeouts: u64,
+    /// The records of aborted transactions that the group has processed.
+    pub(super) aborted_processed: u64,
     /// The records that were processed after a later one of the same key, by cause.
     pub(super) reordered: Vec<Reordered>,
     /// The records that were in order for their key, but came after a later one about the same subject.
@@ -208,6 +212,8 @@ pub(super) struct FailedCommits {
     pub(super) refused: u64,
     pub(super) last_error: Option<&'static str>,
     pub(super) timed_out: u64,
+    /// The calls of `commitSync()` that threw without a request, because the consumer was no member.
+    pub(super) without_membership: u64,
     /// The `min.insync.replicas` of the group's partition of `__consumer_offsets`, if its ISR is smaller now.
     pub(super) offsets_topic_min_isr: Option<usize>,
 }
@@ -219,6 +225,7 @@ impl FailedCommits {
             refused: reads.commits_refused,
             last_error: reads.last_commit_error.map(ErrorCode::name),
             timed_out: reads.commits_timed_out,
+            without_membership: reads.commits_without_membership,
             offsets_topic_min_isr: group.unmet_min_isr_of_offsets(),
         })
     }
@@ -440,6 +447,8 @@ impl Group {
         Self {
             waits: group.waits().map(Waits::from),
             failed_commits: FailedCommits::of(group),
+            poll_timeouts: group.reads().poll_timeouts,
+            aborted_processed: group.aborted_processed(),
             reordered: Reordered::all_in(group),
             reordered_across_keys: Reordered::across_keys(group),
             ..Self::of(reads, group.balance())
@@ -462,6 +471,8 @@ impl Group {
             waits: None,
             balance,
             failed_commits: None,
+            poll_timeouts: 0,
+            aborted_processed: 0,
             reordered: Vec::new(),
             reordered_across_keys: None,
             partitions: (0..).zip(&reads.partitions).map(partition).collect(),

@@ -4,8 +4,9 @@
 //! through the retry topics, the DLQ and a redrive.
 
 use crate::apps::application::{ConsumerRole, Sink};
-use crate::base::{PartitionId, RecordId, RecordSet};
+use crate::base::{Offset, PartitionId, RecordId, RecordSet};
 use crate::log::Log;
+use crate::setup::GroupSetup;
 use crate::sim::Focus;
 use serde::Serialize;
 
@@ -262,15 +263,47 @@ impl<'w> Focus<'w> {
 
     /// The number of the topic's records that belong to aborted transactions, and are still in a log.
     pub(super) fn aborted_records(self) -> u64 {
+        self.count_aborted(|_, _, _| true)
+    }
+
+    /// The number of records of aborted transactions that the group has processed, and that are still in a log.
+    #[must_use]
+    pub fn aborted_processed(self) -> u64 {
+        if self.group_so_far().all(GroupSetup::reads_committed) {
+            return 0;
+        }
+        let classes = Classes {
+            sinks: self.sinks(),
+            counted: RecordSet::default(),
+        };
+        // With `read_committed`, the group passes the aborted record, and may process the same one from a later
+        // transaction.
+        let sent_again = if self.has_read_committed() {
+            self.stored_and_aborted().0
+        } else {
+            RecordSet::default()
+        };
+        self.count_aborted(|partition, offset, (subject, sequence)| {
+            self.has_handled(partition, offset)
+                && classes.is_processed((subject, sequence))
+                && !sent_again.contains(subject, sequence)
+        })
+    }
+
+    /// Counts the records of aborted transactions in the topic's logs for which `counts` is true.
+    fn count_aborted(self, counts: impl Fn(PartitionId, Offset, RecordId) -> bool) -> u64 {
         let mut records = 0;
-        for (_, log) in self.logs_for(ConsumerRole::Main) {
+        for (partition, log) in self.logs_for(ConsumerRole::Main) {
             let first_offsets = log.producers().aborted().iter().map(|aborted| aborted.first_offset);
             let Some(first) = first_offsets.min() else { continue };
             for entry in log
                 .scan_from(first.max(log.start()))
                 .filter(|entry| log.is_aborted(entry))
             {
-                records += entry.records().filter(|(offset, _)| *offset >= log.start()).count() as u64;
+                let kept = entry.records().filter(|(offset, _)| *offset >= log.start());
+                records += kept
+                    .filter(|(offset, record)| counts(partition, *offset, record.id()))
+                    .count() as u64;
             }
         }
         records

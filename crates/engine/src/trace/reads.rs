@@ -44,6 +44,10 @@ pub struct Reads {
     pub auto_commits: u64,
     /// Calls of `commitSync()` that timed out.
     pub commits_timed_out: u64,
+    /// Calls of `commitSync()` that threw a `CommitFailedException` without a request to the coordinator.
+    pub commits_without_membership: u64,
+    /// How often a consumer did not poll within `max.poll.interval.ms`.
+    pub poll_timeouts: u64,
     /// Offset commits that the coordinator refused, not counting rebalances and a coordinator that has moved.
     pub commits_refused: u64,
     /// The error of the last commit that counts in `commits_refused`.
@@ -112,10 +116,10 @@ fn is_routine(error: ErrorCode) -> bool {
 }
 
 impl Reads {
-    /// The number of offset commits that were refused or have timed out.
+    /// The number of offset commits that were refused, have timed out, or came from a consumer that was no member.
     #[must_use]
     pub fn failed_commits(&self) -> u64 {
-        self.commits_refused + self.commits_timed_out
+        self.commits_refused + self.commits_timed_out + self.commits_without_membership
     }
 
     /// The counts of processed records for one subject (the entity that records are about).
@@ -233,6 +237,8 @@ impl Reads {
         match event.fact {
             Fact::AutoCommitted { .. } => self.auto_commits += 1,
             Fact::CommitTimedOut { .. } => self.commits_timed_out += 1,
+            Fact::CommitFailed { .. } => self.commits_without_membership += 1,
+            Fact::PollTimedOut => self.poll_timeouts += 1,
             Fact::CoordinatorRefused {
                 api: Api::OffsetCommit,
                 error,

@@ -147,6 +147,7 @@ impl LogLine {
             Self::Failed { partition, offset } => format!("Processing failed at offset {offset} of P{partition}"),
             Self::PollTimedOut => "Left the group: no poll within max.poll.interval.ms".to_owned(),
             Self::CommitRefused => "A commit was refused".to_owned(),
+            Self::CommitFailed => "commitSync() threw CommitFailedException".to_owned(),
             Self::Stopped => "A consumer shut down".to_owned(),
             Self::Started => "A consumer started".to_owned(),
             Self::Rebalance => "The group rebalanced".to_owned(),

@@ -42,6 +42,7 @@ pub(super) enum LogLine {
     Failed { partition: u16, offset: u64 },
     PollTimedOut,
     CommitRefused,
+    CommitFailed,
     Rebalance,
     Stopped,
     Started,
@@ -56,6 +57,7 @@ impl LogLine {
             },
             Fact::ConsumerClosed => Self::Stopped,
             Fact::ConsumerStarted => Self::Started,
+            Fact::CommitFailed { .. } => Self::CommitFailed,
             Fact::PollTimedOut => Self::PollTimedOut,
             Fact::CoordinatorRefused {
                 api: Api::OffsetCommit, ..

@@ -31,14 +31,15 @@ pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String>
 /// A commit before processing that has failed may be stored all the same. The application puts the records of that poll
 /// back, but the next owner of their partition starts after them.
 fn max_skipped_by_failed_commits(focus: Focus) -> u64 {
+    let reads = focus.reads();
     let ahead = focus
         .group_so_far()
         .filter(|group| group.application.commit == CommitStrategy::BeforeProcessing);
     let poll = ahead.map(|group| group.consumer.max_poll_records).max();
-    // The commit of a member that has been removed fails, too, but that is not counted as a failed commit.
+    // A member that has been removed may not learn that its commit has failed.
     let spans = focus.history().into_iter().flat_map(GroupHistory::spans);
     let removals = spans.filter(|span| span.end == SpanEnd::Lost).count() as u64;
-    (focus.reads().failed_commits() + removals) * poll.map_or(0, u64::from)
+    (reads.commits_refused + reads.commits_timed_out + removals) * poll.map_or(0, u64::from)
 }
 
 fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {

@@ -68,6 +68,7 @@ lines! {
     SHARE_SKIPPED "skipped by a share group" "they failed, and got no dead letter" None, true;
     SHARE_NEVER_READ "never read by a share group" "before its start offset, or deleted too early" None, true;
     ABORTED_RECORDS "aborted" "read_committed consumers do not get them" None, false;
+    ABORTED_PROCESSED "aborted, but processed" "read_committed prevents this" None, true;
     REMOVED "removed from the log" "by retention, compaction or DeleteRecords" None, false;
     PROCESSED_IN_BOTH "processed in both regions" "duplicates after a failover" None, true;
     NOT_MIRRORED "only in east" "MirrorMaker has not mirrored them yet" None, false;
@@ -80,6 +81,7 @@ lines! {
     UNJOINED "not joined" "the table had no row for them" None, true;
     MISSING_EVENTS "only in the database" "rows without an event in the topic" None, true;
     FAILED_COMMITS "failed commits" "the coordinator did not store the offsets" None, false;
+    POLL_TIMEOUTS "poll timeouts" "no poll within max.poll.interval.ms" None, false;
     FATAL_ERRORS "ended by an error" "processes, for example with a full disk" None, true;
 }
 

@@ -4,6 +4,7 @@ use super::{Call, Consumer, ConsumerEvent};
 use crate::base::{ErrorCode, Micros, Offset, OffsetAndMetadata, PartitionId};
 use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
+use crate::trace::Fact;
 use crate::wire::{Api, OffsetCommitRequest, RequestBody};
 
 /// The current or the last `commitSync()`.
@@ -97,6 +98,11 @@ impl Consumer {
     /// the coordinator's response arrives as an [event](ConsumerEvent::CommitAnswered).
     pub(crate) fn continue_commit(&mut self, ctx: &mut Ctx) -> Option<CommitResult> {
         if !self.is_member_or_assigned() {
+            let partitions = self.commit.offsets.len() as u32;
+            // A request that is on its way gets the coordinator's answer, which counts by itself.
+            if partitions > 0 && !self.commit.is_sent {
+                ctx.record(Fact::CommitFailed { partitions });
+            }
             return Some(CommitResult::Failed);
         }
         if self.commit.offsets.is_empty() {

@@ -135,13 +135,16 @@ measures! { |s|
         group committed past them" [RECORDS "never read" Less] = s.never_read().records;
     lost_in_retry (Run) "records that a retry topic or the DLQ has lost, or that never arrived there. Their originals \
         are committed" [RECORDS "lost after a failure" Less] = s.world.lost_in_retry();
-    failed_commits (Run) "offset commits that the coordinator refused, or that timed out. Retries at a moved \
-        coordinator and rebalances do not count" = s.reads().failed_commits();
+    failed_commits (Run) "offset commits that the coordinator refused, that timed out, or that threw because the \
+        consumer was no member. Retries at a moved coordinator and rebalances do not count" = s.reads().failed_commits();
+    poll_timeouts (Run) "how often a consumer did not poll within max.poll.interval.ms" = s.reads().poll_timeouts;
     skipped_by_reset (RunOrPartition) "records of lost_by_group that auto.offset.reset skipped"
         = s.never_read().skipped_by_reset;
     deleted_unread (Run) "deleted records that the group has not reached yet. They count in lost_by_group when it \
         has passed them" = s.world.deleted_unread();
     aborted_records (Run) "records of aborted transactions that are still in the log" = s.world.aborted_records();
+    aborted_processed (Run) "records of aborted_records that the group has processed, as read_uncommitted allows"
+        = s.world.aborted_processed();
     removed (Run) "records that retention, compaction or DeleteRecords has removed" = s.world.removed();
     effects (Run) "records that had an effect in the sink, each counted once" = s.effects().applied;
     effects_repeated (Run) "effects that were duplicated, because a record was processed again" = s.effects().repeated;

@@ -144,6 +144,13 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         page "could not commit {partitions:partition} within default.api.timeout.ms: commitSync() threw a \
               TimeoutException",
         event "commit timed out" "commitSync() has thrown a TimeoutException",
+    /// Consumer: `commitSync()` threw a `CommitFailedException` without a request, because the consumer knows that it is
+    /// no longer a member.
+    253 CommitFailed { partitions: u32 } =>
+        trace "commitSync() of {partitions} partitions failed: not a member",
+        page "could not commit {partitions:partition}, because it is no longer a member: commitSync() threw a \
+              CommitFailedException",
+        settings &["max.poll.interval.ms", "max.poll.records"],
     /// An administrator reset the offsets of a group in `partitions` partitions.
     102 OffsetsReset { group: KeyId, partitions: u32 } is MILESTONE | OF_GROUP =>
         trace "offsets of {group} reset: {partitions} partitions",
