@@ -56,10 +56,11 @@ impl Focus<'_> {
         let drains = self.topic_partitions().map(|(id, state)| {
             let counted = self.writes().partitions.get(usize::from(id.index));
             let high_watermark = self.readable_end(id);
-            let committed = group.and_then(|group| group.committed(id)).unwrap_or(0);
-            let lag = high_watermark.saturating_sub(committed);
+            let committed = group.and_then(|group| group.committed(id));
+            let start = self.lag_start(self.group().name(), id, committed);
+            let lag = high_watermark.saturating_sub(start);
             let owner = owned.iter().find(|owned| owned.partition == id);
-            let processed = owner.map_or(committed, |owned| owned.processed.max(committed));
+            let processed = owner.map_or(start, |owned| owned.processed.max(start));
             let left = high_watermark.saturating_sub(processed);
             let in_per_s = counted.map_or(0, |counted| counted.in_per_s(self.now));
             let out_per_s = self.reads().out_rate(id.index, self.now);

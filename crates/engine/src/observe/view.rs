@@ -85,7 +85,7 @@ pub struct PartitionView {
     /// The most frequent keys and their counts, in descending order, at most eight. A record without a key counts under
     /// its subject.
     pub top: Vec<(KeyId, u64)>,
-    /// The leader's high watermark less the group's committed offset.
+    /// The leader's high watermark less the group's committed offset. See `Focus::lag_start` for a missing one.
     pub lag: u64,
     /// The leader's high watermark less the position of the partition's owner, or less the committed offset if there is
     /// no owner.

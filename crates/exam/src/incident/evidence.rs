@@ -70,7 +70,11 @@ fn group(world: &World) -> Evidence {
 fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), grouped);
     // Only the leader knows the end of the log.
-    let lag = partition.leader.map(|_| partition.lag);
+    let id = topic.topic_id().map(|id| id.partition_at(partition.index));
+    let end = partition.leader.and(id).map(|id| topic.readable_end(id));
+    let lag = end
+        .zip(partition.committed)
+        .map(|(end, committed)| end.saturating_sub(committed));
     // A member that was removed still believes that it has its partitions, but the tool asks the coordinator.
     let spans = topic.history().into_iter().flat_map(GroupHistory::spans);
     let mut open = spans.filter(|span| span.end == SpanEnd::Open && Some(span.partition.topic) == topic.topic_id());
@@ -78,7 +82,7 @@ fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     vec![
         format!("{}-{}", topic.topic().name, partition.index),
         or_dash(partition.committed),
-        or_dash(lag.map(|lag| partition.committed.unwrap_or(0) + lag)),
+        or_dash(end),
         or_dash(lag),
         or_dash(owner.map(|one| one.consumer.into())),
     ]

@@ -78,7 +78,10 @@ impl Focus<'_> {
             buffered: 0,
         });
         let owned: Vec<OwnedView> = owned.collect();
-        let lag = |id| self.readable_end(id).saturating_sub(group.committed(id).unwrap_or(0));
+        let lag = |id| {
+            let start = self.lag_start(group.id(), id, group.committed(id));
+            self.readable_end(id).saturating_sub(start)
+        };
         let state = match group.state() {
             GroupStateName::PreparingRebalance | GroupStateName::CompletingRebalance => ConsumerState::Joining,
             _ => ConsumerState::Stable,
@@ -110,7 +113,7 @@ impl Focus<'_> {
         let owned = owned.map(|owned| {
             let high_watermark = self.readable_end(owned.partition);
             let committed = self.committed_by(&consumer.config().group, group, owned.partition);
-            lag += high_watermark.saturating_sub(committed.unwrap_or(0));
+            lag += high_watermark.saturating_sub(self.lag_start(&consumer.config().group, owned.partition, committed));
             OwnedView {
                 partition: owned.partition.index,
                 processed: committed.filter(|_| !owned.has_position).unwrap_or(owned.processed),

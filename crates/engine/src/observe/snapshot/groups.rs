@@ -91,7 +91,7 @@ impl Focus<'_> {
                 lag,
                 lag_us: leader
                     .filter(|_| lag > 0)
-                    .map_or(0, |replica| self.age_of(replica, committed.unwrap_or(0))),
+                    .map_or(0, |replica| self.age_of(replica, self.lag_start(name, id, committed))),
                 owner: self.owner(name, id).or_else(|| real_owner(id)),
                 // The history follows simulated consumers only.
                 unowned_us: history

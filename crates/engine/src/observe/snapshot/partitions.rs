@@ -58,7 +58,7 @@ impl Focus<'_> {
                 share_permille: permille(sent, counters.sent),
                 recent_permille: permille(recent(index), all_recent),
                 top: self.top_keys(index),
-                lag: high_watermark.saturating_sub(committed.unwrap_or(0)),
+                lag: high_watermark.saturating_sub(self.lag_start(self.group().name(), id, committed)),
                 unprocessed: high_watermark.saturating_sub(done + deleted_ahead),
                 deleted_ahead,
                 heat_permille: self.partition_heat(id, state.leader),

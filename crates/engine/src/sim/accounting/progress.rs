@@ -14,10 +14,26 @@ impl<'w> Focus<'w> {
         self.world().leader_replica(id).filter(|_| self.is_alive(leader.into()))
     }
 
-    /// The leader's high watermark less a group's committed offset. 0 without a running leader.
+    /// The lag of a group, up to the leader's high watermark. 0 without a running leader.
     pub(crate) fn lag_of(&self, name: &str, group: Option<&Group>, id: PartitionId) -> u64 {
         let end = self.running_leader(id).map_or(0, |replica| replica.high_watermark);
-        end.saturating_sub(self.committed_by(name, group, id).unwrap_or(0))
+        end.saturating_sub(self.lag_start(name, id, self.committed_by(name, group, id)))
+    }
+
+    /// Returns the offset from which the lag of the group `name` counts: its `committed` offset. A missing commit is not
+    /// offset 0. The lag then counts from where `auto.offset.reset` has put the group, or else from the log start.
+    #[must_use]
+    pub fn lag_start(&self, name: &str, id: PartitionId, committed: Option<Offset>) -> Offset {
+        if let Some(committed) = committed {
+            return committed;
+        }
+        let state = self.image().partitions.get(&id);
+        let replica = state.and_then(|state| self.authoritative_replica(id, state));
+        let log_start = replica.map_or(0, |(_, log)| log.start());
+        match self.setup.find_group(name) {
+            Some(group) => self.downstreams[group].handled.reset_to(id).max(log_start),
+            None => log_start,
+        }
     }
 
     /// Returns the group's committed offset from its coordinator. While the group has no coordinator, returns the

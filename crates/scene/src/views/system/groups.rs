@@ -155,7 +155,7 @@ fn committed_lag(group: Focus) -> u64 {
         Some(
             longest_log(group.world(), id)?
                 .high_watermark()
-                .saturating_sub(committed.unwrap_or(0)),
+                .saturating_sub(group.lag_start(group.group().name(), id, committed)),
         )
     });
     lags.sum()
