@@ -14,6 +14,13 @@ fn report(file: &str, options: &[&str]) -> String {
 #[test]
 fn each_incident_has_its_line() {
     for (incident, line) in [
+        ("aborted-records-are-processed", "! aborted, but processed 48 records"),
+        ("loop-has-failed-commits", "threw CommitFailedException"),
+        ("loop-has-failed-commits", "! poll timeouts"),
+        (
+            "dead-letter-after-growth",
+            "note: events-dlq has 2 partitions, but events has 4",
+        ),
         (
             "outbox-events-lost",
             "! acknowledged and lost 13 records 13 in partition 0",

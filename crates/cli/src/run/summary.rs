@@ -103,6 +103,7 @@ impl Summary {
             notes: [
                 notes_with_actions(&scenario.setup, run.actions.iter().cloned()),
                 world.slow_redeployments(),
+                world.narrow_side_topics(),
             ]
             .concat(),
             events: world.trace().count(),

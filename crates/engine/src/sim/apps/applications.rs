@@ -13,6 +13,7 @@ use crate::setup::{Setup, TopicSetup};
 use crate::sim::World;
 use crate::sim::start::bootstrap;
 use crate::wire::{Acks, Credentials, IsolationLevel, OffsetSpec};
+use partitura_format::counted;
 use std::sync::Arc;
 
 impl World {
@@ -71,6 +72,37 @@ impl World {
         }
         wanted.extend(self.topics_of_systems());
         wanted
+    }
+
+    /// Describes each retry topic and DLQ that has fewer partitions than the topic that its records come from.
+    #[must_use]
+    pub fn narrow_side_topics(&self) -> Vec<String> {
+        let mut notes = Vec::new();
+        for (group, own) in self.setup.indexed_groups() {
+            let topics = self
+                .setup
+                .topics_of(group)
+                .into_iter()
+                .map(|topic| self.on(topic, group));
+            let Some(widest) = topics.max_by_key(|topic| topic.partition_count()) else {
+                continue;
+            };
+            for role in own.side_roles() {
+                let count = widest.partitions_for(role).count();
+                // A topic that does not exist yet has no partitions.
+                if (1..usize::from(widest.partition_count())).contains(&count) {
+                    notes.push(format!(
+                        "{} has {}, but {} has {}. A framework that keeps a record's partition number can lose records \
+                         from the other partitions",
+                        self.setup.topic_for(group, role),
+                        counted(count as u64, "partition"),
+                        widest.topic().name,
+                        widest.partition_count()
+                    ));
+                }
+            }
+        }
+        notes
     }
 
     /// Creates the relay of a consumer: the producer in its process. `None` if its application sends no records to
