@@ -772,7 +772,7 @@ commands! {
         | (value) [value]
             file "redeploy-consumers:{value}" "redeploy-consumers:failure.policy=retry-topics"
                 "stops all consumers of the group, and then starts them with these settings, also those that had \
-                crashed. A paused one cannot stop, so it is killed. Missing retry topics and the DLQ are created. \
+                crashed. One that has not stopped after 30 s is killed. Missing retry topics and the DLQ are created. \
                 `%2C` stands for a comma in a value"
             trace "redeploy the consumers with {value}"
             page "redeployed the consumers with {value}"

@@ -39,6 +39,8 @@ pub(crate) enum ScheduledTask {
     ReassignConnectTask,
     /// The second region catches up, and both exchange the messages on their link.
     SyncRegions,
+    /// A redeployment kills the old consumers that have not stopped in time.
+    EndGracePeriods,
 }
 
 impl World {
@@ -48,6 +50,7 @@ impl World {
             ScheduledTask::RollingRestart => self.roll(),
             ScheduledTask::ReassignConnectTask => self.reassign_task(),
             ScheduledTask::SyncRegions => self.sync_with_west(),
+            ScheduledTask::EndGracePeriods => self.end_grace_periods(),
         }
     }
 }

@@ -11,12 +11,16 @@ use crate::local_call::Destination;
 use crate::node::{NewTopic, NodeCommand};
 use crate::setup::{Redeployment, Scope, Setup};
 use crate::sim::apps::applications::new_application;
+use crate::sim::apps::operations::ScheduledTask;
 use crate::sim::event_loop::nodes::Node;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::producers_of;
-use crate::sim::{Command, ProcessState, World};
+use crate::sim::{Command, World};
 use std::sync::Arc;
 
 const SECOND_US: Micros = 1_000_000;
+/// How long an old consumer has to stop before it is killed: the default `terminationGracePeriodSeconds` of Kubernetes.
+const GRACE_PERIOD_US: Micros = 30 * SECOND_US;
 const WOULD_ABANDON: &str = "records still wait in a retry topic or a DLQ that the new consumers would not read";
 
 /// The redeployments of a group that wait for the old consumers to stop.
@@ -29,6 +33,8 @@ pub(in crate::sim) struct PendingRedeployment {
     desired: Arc<Setup>,
     /// The consumers that got SIGTERM.
     consumers: Vec<u8>,
+    /// The end of their grace period.
+    deadline_us: Micros,
     cause: EventId,
 }
 
@@ -103,13 +109,20 @@ impl World {
         }
 
         let earlier = self.redeployments.iter().position(|pending| pending.group == group);
-        let mut changes = earlier.map_or_else(Vec::new, |index| self.redeployments.remove(index).changes);
+        let earlier = earlier.map(|index| self.redeployments.remove(index));
+        // A second SIGTERM does not extend the grace period.
+        let deadline_us = match &earlier {
+            Some(pending) => pending.deadline_us,
+            None => self.start_grace_period(),
+        };
+        let mut changes = earlier.map_or_else(Vec::new, |pending| pending.changes);
         changes.push((change, command.clone()));
         self.stop_old_consumers(PendingRedeployment {
             group,
             changes,
             desired: Arc::new(desired),
             consumers: Vec::new(),
+            deadline_us,
             cause,
         });
         self.finish_redeployments();
@@ -119,14 +132,35 @@ impl World {
     fn stop_old_consumers(&mut self, mut pending: PendingRedeployment) {
         pending.consumers = self.deployed_consumers(pending.group);
         for node in pending.consumers.iter().copied().map(NodeId::Consumer) {
-            let fault = match self.process_state(node) {
-                // A frozen process cannot handle SIGTERM.
-                ProcessState::Paused => ProcessFault::Crash,
-                _ => ProcessFault::Stop,
-            };
-            self.fault(node, fault, pending.cause);
+            self.fault(node, ProcessFault::Stop, pending.cause);
         }
         self.redeployments.push(pending);
+    }
+
+    /// Schedules the end of a grace period that begins now, and returns its time.
+    fn start_grace_period(&mut self) -> Micros {
+        let deadline_us = self.now + GRACE_PERIOD_US;
+        self.queue
+            .push(deadline_us, QueuedEvent::Task(ScheduledTask::EndGracePeriods));
+        deadline_us
+    }
+
+    /// Kills the old consumers whose grace period is over.
+    pub(in crate::sim) fn end_grace_periods(&mut self) {
+        let mut overdue = Vec::new();
+        for pending in self
+            .redeployments
+            .iter()
+            .filter(|pending| pending.deadline_us <= self.now)
+        {
+            // Only those that are still up: the last kill starts the new consumers, under the same numbers.
+            let nodes = pending.consumers.iter().map(|number| NodeId::Consumer(*number));
+            let up = nodes.filter(|node| self.is_up(*node));
+            overdue.extend(up.map(|node| (node, pending.cause)));
+        }
+        for (node, cause) in overdue {
+            self.fault(node, ProcessFault::Crash, cause);
+        }
     }
 
     /// Starts the new consumers of each group whose old ones have all stopped.
@@ -136,7 +170,8 @@ impl World {
             let PendingRedeployment { group, cause, .. } = pending;
             if pending.consumers != self.deployed_consumers(group) {
                 // The group has grown meanwhile, by consumers with the old settings.
-                self.stop_old_consumers(pending);
+                let deadline_us = self.start_grace_period();
+                self.stop_old_consumers(PendingRedeployment { deadline_us, ..pending });
                 continue;
             }
 
@@ -227,11 +262,14 @@ impl World {
     }
 
     fn has_stopped(&self, pending: &PendingRedeployment) -> bool {
-        let mut processes = pending
+        !pending
             .consumers
             .iter()
-            .filter_map(|number| self.processes.of(NodeId::Consumer(*number)));
-        processes.all(|process| !process.is_up())
+            .any(|number| self.is_up(NodeId::Consumer(*number)))
+    }
+
+    fn is_up(&self, node: NodeId) -> bool {
+        self.processes.of(node).is_some_and(|process| process.is_up())
     }
 
     /// Whether a redeployment has stopped this node, and will start it again.
