@@ -18,6 +18,12 @@ impl BlockedPartitions {
         found.map(|(.., attempts, why)| (*attempts, *why))
     }
 
+    /// The blocking records that cannot be deserialized, each as its partition and its offset.
+    pub(super) fn unreadable(&self) -> impl Iterator<Item = (PartitionId, Offset)> {
+        let unreadable = self.at.iter().filter(|(.., why)| *why == FailureWhy::Unreadable);
+        unreadable.map(|(partition, offset, ..)| (*partition, *offset))
+    }
+
     pub(super) fn failed(&mut self, partition: PartitionId, offset: Offset, attempts: u32, why: FailureWhy) {
         self.passed(partition);
         self.at.push((partition, offset, attempts, why));

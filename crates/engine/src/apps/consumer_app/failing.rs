@@ -5,10 +5,13 @@ use super::processing::CurrentRecord;
 use super::seek_back::BackOff;
 use crate::apps::application::{ConsumerRole, FailedAttempt, FailurePolicy, KeyQueue, RetryStep};
 use crate::apps::ctx::AppCtx;
-use crate::base::{Micros, PartitionId};
+use crate::base::{Micros, Offset, PartitionId};
 use crate::local_call::Destination;
 use crate::log::{FailureWhy, Record};
 use crate::trace::{Fact, PauseWhy};
+
+/// How long a partition pauses before the application checks again whether another partition's record is readable.
+const UNREADABLE_RECHECK_US: Micros = 1_000_000;
 
 impl ConsumerApp {
     /// The retry tier that this consumer reads, starting at 1; 0 if it does not read a retry topic.
@@ -77,6 +80,29 @@ impl ConsumerApp {
     fn stop(&mut self, current: &CurrentRecord, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         let delay_us = self.config.application.delays.delay_repeating_last(attempt);
         self.pause_and_retry(current, attempt, why, delay_us, ctx);
+    }
+
+    /// Puts the current record back if a record of another partition cannot be deserialized. Without an
+    /// `ErrorHandlingDeserializer`, each `poll()` then throws, and returns no record of any partition (seen on Kafka
+    /// 4.4.0). Returns whether it did.
+    pub(super) fn maybe_wait_behind_unreadable(&mut self, ctx: &mut AppCtx) -> bool {
+        if self.config.application.policy != FailurePolicy::SpringDefault {
+            return false;
+        }
+        let Some(current) = self.current_record() else {
+            return false;
+        };
+        // The record may have gone to another consumer, or the group may have moved past it.
+        let is_next = |(partition, offset): &(PartitionId, Offset)| {
+            let mut owned = self.consumer.owned();
+            owned.any(|owned| owned.partition == *partition && owned.processed == *offset)
+        };
+        let blocking = self.state.stopped.unreadable().find(is_next);
+        if blocking.is_none_or(|(partition, _)| partition == current.partition) {
+            return false;
+        }
+        self.pause_here(&current, ctx.now() + UNREADABLE_RECHECK_US, PauseWhy::Stopped, ctx);
+        true
     }
 
     /// Pauses the partition at the record until its next attempt.

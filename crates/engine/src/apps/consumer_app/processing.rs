@@ -92,7 +92,7 @@ impl ConsumerApp {
                 if self.maybe_sleep_until_due(ctx) {
                     return;
                 }
-                if self.maybe_defer_record(ctx) {
+                if self.maybe_wait_behind_unreadable(ctx) || self.maybe_defer_record(ctx) {
                     continue;
                 }
             }
