@@ -49,6 +49,7 @@ config! {
         #[setting(202, offsets.topic.segment.bytes, Group, number(10_000, INT))]
         pub offsets_topic_segment_bytes: u32 = 100 << 20,
         /// How long a group without members keeps its committed offsets. After that, auto.offset.reset decides again.
+        /// With group.protocol=consumer, the time counts from the last commit, so a short stop can be enough.
         #[setting(204, offsets.retention.minutes, Group, number(1, INT))]
         pub offsets_retention_minutes: u32 = 10_080,
         /// How often a coordinator looks for committed offsets that have expired.
