@@ -10,8 +10,8 @@ use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::LogConfig;
 use crate::node::NewTopic;
 use crate::setup::{Setup, TopicSetup};
-use crate::sim::World;
 use crate::sim::start::bootstrap;
+use crate::sim::{Focus, World};
 use crate::wire::{Acks, Credentials, IsolationLevel, OffsetSpec};
 use partitura_format::counted;
 use std::sync::Arc;
@@ -84,7 +84,7 @@ impl World {
                 .topics_of(group)
                 .into_iter()
                 .map(|topic| self.on(topic, group));
-            let Some(widest) = topics.max_by_key(|topic| topic.partition_count()) else {
+            let Some(widest) = topics.max_by_key(Focus::partition_count) else {
                 continue;
             };
             for role in own.side_roles() {

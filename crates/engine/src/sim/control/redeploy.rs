@@ -13,6 +13,7 @@ use crate::setup::{Redeployment, Scope, Setup};
 use crate::sim::apps::applications::new_application;
 use crate::sim::apps::operations::ScheduledTask;
 use crate::sim::event_loop::nodes::Node;
+use crate::sim::event_loop::processes::Process;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::producers_of;
 use crate::sim::{Command, World};
@@ -269,7 +270,7 @@ impl World {
     }
 
     fn is_up(&self, node: NodeId) -> bool {
-        self.processes.of(node).is_some_and(|process| process.is_up())
+        self.processes.of(node).is_some_and(Process::is_up)
     }
 
     /// Whether a redeployment has stopped this node, and will start it again.
