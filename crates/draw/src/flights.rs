@@ -10,7 +10,8 @@ use tiny_sort::stable::sort_by_key;
 
 /// The time in which a tile covers a distance as long as the picture is wide, in milliseconds on the screen.
 const CROSSING_MS: f64 = 1_400.0;
-/// The same at the highest speed that the eye can follow. A very long flight therefore takes longer than `LONGEST_MS`.
+/// The shortest time in which the eye can follow a tile across the picture, in milliseconds. A very long flight therefore
+/// takes longer than `LONGEST_MS`.
 const FASTEST_CROSSING_MS: f64 = 700.0;
 /// The longest flight of a tile while the run stands still, as a share of the picture's width. On a longer one it fades in.
 const MAX_INSTANT_SHARE: f64 = 0.6;

@@ -14,13 +14,13 @@ const MAX_BADGE_EMS: f64 = 1.7;
 #[derive(Debug, Clone)]
 struct ShownLabel {
     layer: String,
-    /// Its text without the numbers, which may change at any time.
+    /// The label's text without the numbers, which may change at any time.
     words: String,
     id: u64,
     bounds: Rect,
     /// How long it has been on the screen, in milliseconds.
     age_ms: f64,
-    /// Its text and its frame. Empty once it is old enough to go.
+    /// The label's text and frame. Empty once the label is old enough to go.
     shapes: Vec<Shape>,
 }
 

@@ -53,7 +53,7 @@ pub(crate) struct TopicLogs {
     pub(crate) is_shown: bool,
     /// A description of the topic's cleanup policy and retention.
     pub(crate) policy: String,
-    /// The same in a few words, for a narrow picture.
+    /// The topic's retention in a few words, for a narrow picture.
     pub(crate) short_policy: Option<String>,
     /// Whether the topic's log config has Kafka's defaults.
     pub(crate) is_usual: bool,
