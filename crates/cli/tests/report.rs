@@ -12,6 +12,26 @@ fn report(file: &str, options: &[&str]) -> String {
 }
 
 #[test]
+fn a_skipped_or_deleted_record_does_not_wait_for_a_group_without_commits() {
+    let skipped = report(
+        "crates/lesson/tests/incidents/lag-without-commits",
+        &["--do", "50=crash:c1"],
+    );
+    assert!(
+        skipped.contains("300 never read") && !skipped.contains("still waits"),
+        "{skipped}"
+    );
+    // The oldest record that is left was sent at 25 s, and the run ends at 60 s.
+    let deleted = report("crates/lesson/tests/incidents/lag-without-deleted-records", &[]);
+    assert!(
+        ["longest wait 34.", "longest wait 35."]
+            .iter()
+            .any(|wait| deleted.contains(wait)),
+        "{deleted}"
+    );
+}
+
+#[test]
 fn each_incident_has_its_line() {
     for (incident, line) in [
         ("aborted-records-are-processed", "! aborted, but processed 48 records"),

@@ -84,7 +84,8 @@ impl Focus<'_> {
         let latency = &self.reads().latency;
         let view = self.view();
         let in_topic = view.partitions.iter().filter_map(|row| {
-            let next = row.position.or(row.committed).unwrap_or(0);
+            let id = self.topic_id()?.partition_at(row.index);
+            let next = self.lag_start(self.group().name(), id, row.position.or(row.committed));
             self.first_waiting(row.index, (row.unprocessed > 0).then_some(next))
         });
         let processed_us = (latency.count() > 0).then(|| latency.percentile_us(1_000));

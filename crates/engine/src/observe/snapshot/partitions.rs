@@ -32,7 +32,9 @@ impl Focus<'_> {
             let begun = begun.unwrap_or_default();
             let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
             let finished_ahead: u64 = finished.map(|(offsets, _)| offsets.end - offsets.start).sum();
-            let done = position.or(committed).unwrap_or(0) + finished_ahead;
+            // The records that `auto.offset.reset` has skipped wait for no one, also if the group has never committed.
+            let reset_to = self.downstreams[self.group].handled.reset_to(id);
+            let done = position.or(committed).unwrap_or(reset_to) + finished_ahead;
             let log_start = self.authoritative_replica(id, state).map_or(0, |(_, log)| log.start());
             let deleted_ahead = log_start.min(high_watermark).saturating_sub(done);
             // Kafka computes these metrics at leaders only.
