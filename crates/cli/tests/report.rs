@@ -12,7 +12,7 @@ fn report(file: &str, options: &[&str]) -> String {
 }
 
 #[test]
-fn a_skipped_or_deleted_record_does_not_wait_for_a_group_without_commits() {
+fn a_skipped_or_deleted_record_does_not_wait() {
     let skipped = report(
         "crates/lesson/tests/incidents/lag-without-commits",
         &["--do", "50=crash:c1"],
@@ -22,13 +22,12 @@ fn a_skipped_or_deleted_record_does_not_wait_for_a_group_without_commits() {
         "{skipped}"
     );
     // The oldest record that is left was sent at 25 s, and the run ends at 60 s.
-    let deleted = report("crates/lesson/tests/incidents/lag-without-deleted-records", &[]);
-    assert!(
-        ["longest wait 34.", "longest wait 35."]
-            .iter()
-            .any(|wait| deleted.contains(wait)),
-        "{deleted}"
-    );
+    let with_old_commit = ["--set", "start.consumers.ms=1000", "--do", "10=crash:c1"];
+    for options in [&[][..], &with_old_commit] {
+        let deleted = report("crates/lesson/tests/incidents/lag-without-deleted-records", options);
+        let is_right = deleted.contains("longest wait 34.") || deleted.contains("longest wait 35.");
+        assert!(is_right, "{deleted}");
+    }
 }
 
 #[test]

@@ -136,7 +136,8 @@ impl Focus<'_> {
     /// The record at `next` in a partition. If the group has no lag there, the first one above the high watermark.
     fn first_waiting(self, partition: u16, next: Option<Offset>) -> Option<WaitingRecord> {
         let leader = self.leader_of(partition)?;
-        let offset = next.unwrap_or(leader.high_watermark);
+        // A deleted record waits no longer, even if the group has not passed it yet.
+        let offset = next.unwrap_or(leader.high_watermark).max(leader.log.start());
         (offset < leader.log.end()).then(|| WaitingRecord {
             age_us: self.age_of(leader, offset),
             place: next.map_or(WaitingPlace::AboveHighWatermark, |_| WaitingPlace::Partition),
