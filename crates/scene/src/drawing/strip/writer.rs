@@ -44,13 +44,17 @@ pub(crate) struct StuckRecords {
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ProducerCard {
     pub(crate) rect: Rect,
+    pub(crate) is_down: bool,
+    /// The second line, such as `producer` below the name of a service.
+    pub(crate) note: Option<String>,
     name: String,
-    /// The second line, if the card has a name of its own and is high enough.
-    role: Option<&'static str>,
     font: f64,
 }
 
 impl ProducerCard {
+    /// The width that a card has beside its texts, in multiples of its font size.
+    const MARGIN_EMS: f64 = 2.8;
+
     /// Returns the height of a card with one line, or with two.
     pub(crate) fn height(font: f64, has_two_lines: bool) -> f64 {
         (font * if has_two_lines { 3.2 } else { 1.7 }).round()
@@ -65,8 +69,8 @@ impl ProducerCard {
             "producers"
         };
         let own_name = producer_names(world).or_else(|| sheet.run.scenario().producer_name.clone());
-        let role_line = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
-        Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), role_line)
+        let note = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
+        Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), note)
     }
 
     /// Lays out a card of one line, for a producer that is known by `name`.
@@ -74,33 +78,63 @@ impl ProducerCard {
         Self::with_lines(sheet, corner, Self::height(sheet.font, false), name, None)
     }
 
-    fn with_lines(sheet: &Sheet, corner: Point, height: f64, name: &str, role_line: Option<&'static str>) -> Self {
-        let name = text_at(0.0, 0.0, sheet.font, name).strong().fit(0.25 * sheet.size.0);
-        let width = name
-            .width()
-            .max(text_at(0.0, 0.0, sheet.font, role_line.unwrap_or("")).width());
+    /// Lays out a card that fills `rect`. If that is too narrow for the name, the texts stand below the symbol.
+    pub(crate) fn filling(rect: Rect, name: &str, font: f64) -> Self {
         Self {
-            rect: Rect::new(corner.x, corner.y, width + 2.8 * sheet.font, height),
-            name: name.text,
-            role: role_line,
-            font: sheet.font,
+            rect,
+            is_down: false,
+            note: None,
+            name: name.to_owned(),
+            font,
+        }
+    }
+
+    fn with_lines(sheet: &Sheet, corner: Point, height: f64, name: &str, note: Option<&str>) -> Self {
+        let name = text_at(0.0, 0.0, sheet.font, name).strong().fit(0.25 * sheet.size.0);
+        let note_width = text_at(0.0, 0.0, sheet.font, note.unwrap_or("")).width();
+        let width = name.width().max(note_width) + Self::MARGIN_EMS * sheet.font;
+        Self {
+            note: note.map(str::to_owned),
+            ..Self::filling(Rect::new(corner.x, corner.y, width, height), &name.text, sheet.font)
         }
     }
 
     pub(crate) fn shapes(&self, symptom: Option<Ink>) -> Vec<Shape> {
-        let (rect, font) = (self.rect, self.font);
-        let y = rect.centre().y;
-        let mut shapes = symbols::card(rect, false, symptom);
-        shapes.extend(symbols::producer(
-            Point::new(rect.x + 1.15 * font, y),
-            0.6 * font,
-            Ink::Soft,
-        ));
+        let Self { rect, font, .. } = *self;
+        let mut shapes = symbols::card(rect, self.is_down, symptom);
+        let name = text_at(0.0, 0.0, font, &self.name).strong();
+        let is_narrow = name.width() + Self::MARGIN_EMS * font > rect.w + 1.0;
+        if is_narrow && rect.h >= Self::height(font, true) {
+            shapes.extend(self.upright_content());
+            return shapes;
+        }
 
-        let line = |y: f64, text: &str| text_at(rect.x + 2.2 * font, y, font, text);
-        let rise = if self.role.is_some() { 0.65 * font } else { 0.0 };
-        shapes.push(Ink::Text.text(line(y - rise, &self.name).strong()));
-        shapes.extend(self.role.map(|role| Ink::Soft.text(line(y + rise, role))));
+        let y = rect.centre().y;
+        let symbol = Point::new(rect.x + 1.15 * font, y);
+        shapes.extend(symbols::producer(symbol, 0.6 * font, Ink::Soft));
+        let left = rect.x + 2.2 * font;
+        let line = |y: f64, text: &str| text_at(left, y, font, text);
+        let rise = if self.note.is_some() { 0.65 * font } else { 0.0 };
+        shapes.push(Ink::Text.text(line(y - rise, &self.name).strong().fit(rect.right() - left)));
+        shapes.extend(self.note.as_ref().map(|note| Ink::Soft.text(line(y + rise, note))));
+        shapes
+    }
+
+    /// Draws the symbol above the texts, as on the narrow card of a consumer. A text that does not fit is left out.
+    fn upright_content(&self) -> Vec<Shape> {
+        let Self { rect, font, .. } = *self;
+        let x = rect.centre().x;
+        let mut shapes = Vec::new();
+        let mut bottom = rect.bottom() - 0.2 * font;
+        for (text, ink) in [(self.note.as_ref(), Ink::Soft), (Some(&self.name), Ink::Text)] {
+            let label = text.map(|text| text_at(x, bottom - 0.6 * font, font, text).middle());
+            if let Some(label) = label.filter(|label| label.width() <= rect.w) {
+                shapes.push(ink.text(label));
+                bottom -= 1.2 * font;
+            }
+        }
+        let symbol = Point::new(x, rect.y.midpoint(bottom) + 1.0);
+        shapes.extend(symbols::producer(symbol, 0.7 * font, Ink::Soft));
         shapes
     }
 

@@ -1,7 +1,6 @@
-//! The layout of the view *Controllers*: the controllers above the brokers, and the clients to the left and right of
-//! the brokers.
+//! The layout of the view *Controllers*: the controllers above the brokers, and the clients below them.
 
-use crate::drawing::Sheet;
+use crate::drawing::{ProducerCard, Sheet};
 use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
@@ -16,13 +15,15 @@ pub(super) struct ControllersLayout {
     pub(super) brokers: Vec<(BrokerId, Rect)>,
     pub(super) producer: Rect,
     pub(super) consumer: Rect,
-    /// The y of the path that the records take below the brokers.
-    pub(super) records_y: f64,
+    /// The y at which the brokers' cards end.
+    pub(super) brokers_bottom: f64,
     /// The number of entries that a log shows.
     pub(super) slots: usize,
 }
 
 const NARROWEST_BROKER: f64 = 62.0;
+/// The width of a client's card, in multiples of the font size.
+const CLIENT_EMS: f64 = 8.2;
 
 impl ControllersLayout {
     pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView) -> Self {
@@ -40,14 +41,10 @@ impl ControllersLayout {
             bounds.h * 0.245,
         );
         let controllers = row(seats, view.controllers.len(), gap, 320.0);
-        let client = (bounds.w * 0.13).clamp(46.0, 130.0);
-        let top = bounds.y + bounds.h * 0.49;
-        let middle = Rect::new(
-            bounds.x + client + gap,
-            top,
-            bounds.w - 2.0 * (client + gap),
-            bounds.h * 0.39,
-        );
+        // The brokers stay near the middle, so that an entry from the active controller has no long way.
+        let indent = (bounds.w * 0.13).clamp(46.0, 130.0) + gap;
+        let top = bounds.y + bounds.h * 0.47;
+        let middle = Rect::new(bounds.x + indent, top, bounds.w - 2.0 * indent, bounds.h * 0.36);
         let mut ids: Vec<BrokerId> = view.brokers.iter().map(|broker| broker.id).collect();
         sort_by_key(&mut ids, |id| {
             (partition.leader != Some(*id), !partition.replicas.contains(id))
@@ -55,8 +52,8 @@ impl ControllersLayout {
         ids.truncate((((middle.w + gap) / (NARROWEST_BROKER + gap)) as usize).max(1));
         sort(&mut ids);
         let cards = row(middle, ids.len(), gap, 260.0);
-        let client_top = top + bounds.h * 0.08;
-        let client_at = |x: f64| Rect::new(x, client_top, client, bounds.bottom() - client_top);
+        let (width, height) = (CLIENT_EMS * sheet.font, ProducerCard::height(sheet.font, false));
+        let client_at = |x: f64| Rect::new(x, bounds.bottom() - height, width, height);
         let narrowest = controllers.iter().map(|card| card.w).fold(bounds.w, f64::min);
         Self {
             quorum,
@@ -64,8 +61,8 @@ impl ControllersLayout {
             controllers,
             brokers: ids.into_iter().zip(cards).collect(),
             producer: client_at(bounds.x),
-            consumer: client_at(bounds.right() - client),
-            records_y: bounds.bottom() - bounds.h * 0.04,
+            consumer: client_at(bounds.right() - width),
+            brokers_bottom: middle.bottom(),
         }
     }
 

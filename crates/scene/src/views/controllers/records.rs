@@ -1,21 +1,22 @@
 //! Draws the path of the records: from the producers to the leader, and from there to the consumers.
 
 use super::layout::ControllersLayout;
-use crate::drawing::{Click, Sheet};
-use crate::symptom_marks::severity_ink;
+use crate::drawing::{Click, ConsumerLook, ProducerCard, Sheet};
 use crate::target::Target;
-use partitura_draw::symbols::{ConsumerStatus, ConsumerSymbol, Stack, card, cross_symbol};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, symbols, text_at};
+use partitura_draw::symbols::{no_entry_symbol, striped};
+use partitura_draw::{Course, Ink, Point, Rect, Shape};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_format::{counted, grouped};
 use partitura_run::projections::traffic::Samples;
-use partitura_run::symptom::{Severity, SymptomKind};
+use partitura_run::symptom::SymptomKind;
 
 /// How long an edge is drawn as active after a record has passed.
 const LIVE_US: Micros = 1_000_000;
 /// How many seconds' worth of waiting records fill the producer's pile.
 const FULL_S: u64 = 36;
+/// How far from the middle of the leader's card the records enter and leave it, in pixels.
+const PORT_OFFSET: f64 = 12.0;
 
 pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layout: &ControllersLayout) {
     let traffic = &sheet.run.projections().traffic;
@@ -24,22 +25,17 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     let is_stuck = symptoms
         .all_of_partition(index)
         .any(|one| one.kind == SymptomKind::RecordsWait);
+    // Without a leader, the paths end in the middle, below the brokers.
     let leader = partition.leader.and_then(|id| layout.broker(id));
-    let (x, bottom) = leader.map_or((layout.quorum.centre().x, layout.records_y - 14.0), |card| {
-        (card.centre().x, card.bottom())
-    });
-    let y = layout.records_y;
-    let bend = y - bottom;
-    let start = Point::new(layout.producer.right(), y);
-    let end = Point::new(layout.consumer.x, y);
-    let [before, after] = [-1.0, 1.0].map(|side| Point::new(x + side * (bend + 8.0), y));
-    let [inlet, outlet] = [-8.0, 8.0].map(|side| Point::new(x + side, bottom));
-    let inwards = [Course::Arc(start, before, 0.0), Course::Arc(before, inlet, -bend / 4.0)];
-    let outwards = [Course::Arc(outlet, after, -bend / 4.0), Course::Arc(after, end, 0.0)];
+    let x = leader.unwrap_or(layout.quorum).centre().x;
+    let [inlet, outlet] = [-PORT_OFFSET, PORT_OFFSET].map(|side| Point::new(x + side, layout.brokers_bottom));
+    let top = |card: Rect| Point::new(card.centre().x, card.y);
+    let inwards = [Course::Vertical(top(layout.producer), inlet)];
+    let outwards = [Course::Vertical(outlet, top(layout.consumer))];
     let mut shapes = edge(sheet, &inwards, Some(&traffic.sent).filter(|_| !is_stuck), index);
     shapes.extend(edge(sheet, &outwards, Some(&traffic.processed), index));
     if is_stuck {
-        shapes.extend(cross_symbol(before, (bend * 0.4).clamp(6.0, 11.0), Ink::Bad));
+        shapes.extend(no_entry_symbol(inwards[0].at(0.5), 0.6 * sheet.font));
     }
     sheet.layer("way", shapes);
     producers(
@@ -61,7 +57,7 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
     };
     let is_live = passed(0).next().is_some_and(|last| sheet.now < last.at_us + LIVE_US);
     let width = if is_live {
-        (sheet.size.1 * 0.035).clamp(8.0, 16.0)
+        (sheet.size.1 * 0.025).clamp(6.0, 14.0)
     } else {
         0.0
     };
@@ -76,44 +72,17 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
     sheet.edge(courses, width)
 }
 
-/// Returns the shapes of a client's box and name, the centre and radius for its symbol, and the free space below the
-/// symbol.
-fn client(
-    sheet: &Sheet,
-    rect: Rect,
-    [long, short]: [&str; 2],
-    symptom: Option<Severity>,
-) -> (Vec<Shape>, (Point, f64), Rect) {
-    let size = sheet.font.min(rect.w / 6.0).max(sheet.min_font);
-    let name = |text: &str| text_at(rect.centre().x, rect.y + size, size, text).strong().middle();
-    let mut shapes = card(rect, false, symptom.map(severity_ink));
-    shapes.push(Ink::Text.text(name(long).or(name(short), rect.w - 2.0)));
-    let radius = (0.13 * rect.h).min(0.22 * rect.w).min(18.0);
-    let centre = Point::new(rect.centre().x, rect.y + 1.9 * size + radius);
-    let top = centre.y + radius + 1.5 * size;
-    (
-        shapes,
-        (centre, radius),
-        Rect::new(rect.x + 6.0, top, rect.w - 12.0, rect.bottom() - 6.0 - top),
-    )
-}
-
-/// Draws the producers' box. `waiting` is the number of blocked records, or `None` if writes are not blocked.
+/// Draws the producer's card. `waiting` is the number of blocked records, or `None` if writes are not blocked.
 fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
-    let (mut shapes, (centre, radius), bounds) =
-        client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
-    shapes.extend(symbols::producer(centre, radius, Ink::Soft));
+    let mut shapes = ProducerCard::filling(rect, "producer", sheet.font).shapes(waiting.map(|_| Ink::Bad));
     if let Some(waiting) = waiting {
-        let stack = Stack::with_side(bounds, 12.0);
         let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
-        let pile = stack.squares((waiting * stack.capacity()).div_ceil(full));
-        let line = |text: String| {
-            text_at(rect.centre().x, bounds.y - 9.0, sheet.min_font, text)
-                .strong()
-                .middle()
-        };
-        let label = line(format!("{} wait", grouped(waiting))).or(line(grouped(waiting)), rect.w - 2.0);
-        shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
+        let length = 0.5 * rect.w * waiting as f64 / full as f64;
+        let pile = Rect::new(rect.right() + 4.0, rect.y + 0.2 * rect.h, length, 0.6 * rect.h);
+        shapes.extend(striped(pile, Ink::Bad));
+        let text = format!("{} buffered", grouped(waiting));
+        let label = sheet.text(pile.right() + 4.0, rect.centre().y, Ink::Bad, text);
+        shapes.push(Shape::Text(label.strong()));
     }
     sheet.layer("producers", shapes);
     let description = match waiting {
@@ -130,19 +99,12 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
         .value = Some(waiting.unwrap_or(0));
 }
 
-/// Draws the consumers' box. Its symbol shows whether they have got a record in the last second.
+/// Draws the consumer's card.
 fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) {
-    let (mut shapes, (centre, radius), _) = client(sheet, rect, ["Consumer", "Cons."], None);
     let processed = sheet.run.projections().traffic.processed.newest(0);
     let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
-    let status = if recent.is_empty() {
-        ConsumerStatus::Waits
-    } else {
-        ConsumerStatus::Works
-    };
-    shapes.extend(ConsumerSymbol::new(status).shapes(centre, radius));
-    sheet.layer("consumers", shapes);
+    sheet.consumer("consumers", &ConsumerLook::several("consumer".to_owned()), rect);
     let gets = if recent.is_empty() { "gets no" } else { "reads" };
     let description = format!("The group “{}” {gets} records of P{partition}.", view.group.id);
     sheet.say(description.clone());

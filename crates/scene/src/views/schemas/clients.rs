@@ -7,7 +7,7 @@ use crate::drawing::{Click, ConsumerLook, ProducerCard, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::lane;
-use partitura_draw::{Ink, Point, Rect, Shape};
+use partitura_draw::{Ink, Rect, Shape};
 use partitura_engine::base::System;
 use partitura_run::symptom::Severity;
 
@@ -22,13 +22,9 @@ pub(super) fn draw_service(sheet: &mut Sheet, model: &SchemasModel, layout: &Sch
         reads: None,
     };
     let mut shapes = panel(sheet, layout, rect, &list, &Vec::from_iter(writer.id), writer.halt);
-    let mut card = ProducerCard::named(sheet, Point::new(rect.x, rect.y), "service");
-    card.rect = layout.title(rect);
-    shapes.extend(card.shapes(if is_down {
-        Some(Ink::Bad)
-    } else {
-        writer.halt.map(Halt::ink)
-    }));
+    let mut card = ProducerCard::filling(layout.title(rect), "service", sheet.font);
+    card.is_down = is_down;
+    shapes.extend(card.shapes(writer.halt.map(Halt::ink)));
     sheet.layer("service", shapes);
 
     let state = match (writer.halt, writer.id) {

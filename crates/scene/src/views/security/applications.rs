@@ -6,7 +6,7 @@ use crate::drawing::{Click, ConsumerLook, ProducerCard, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitura_draw::symbols::striped_records;
-use partitura_draw::{Ink, Point, Rect, Shape};
+use partitura_draw::{Ink, Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_format::{capitalised, grouped};
 use partitura_lesson::Detail;
@@ -19,9 +19,7 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
     let rect = row.card;
     let has_failed = application.exception.is_some();
     let mut shapes = if application.writes() {
-        let mut card = ProducerCard::named(sheet, Point::new(rect.x, rect.y), &application.user);
-        card.rect = rect;
-        card.shapes(has_failed.then_some(Ink::Bad))
+        ProducerCard::filling(rect, &application.user, sheet.font).shapes(has_failed.then_some(Ink::Bad))
     } else {
         let is_waiting = !application.is_at_work && !application.nodes.is_empty();
         let look = ConsumerLook {

@@ -170,7 +170,6 @@ impl<'c, 'w> Card<'c, 'w> {
 
     /// Draws the heading between `top` and the body, and makes the card a part of the picture.
     pub(super) fn head(&mut self, top: f64, heading: Heading) {
-        let rect = self.ports.rect;
         let body = self.body;
         let font = self.sheet.font;
         self.ports.is_down = heading.is_down;
@@ -216,6 +215,11 @@ impl<'c, 'w> Card<'c, 'w> {
             let plain = note(heading.note.clone()).ink(Ink::Soft).fit_parts(body.w);
             self.shapes.push(Shape::Text(symptom.unwrap_or(plain)));
         }
+        self.describe(heading);
+    }
+
+    /// Makes the card a part of the picture, with `heading` as its description.
+    pub(super) fn describe(&mut self, heading: Heading) {
         let facts = [heading.note]
             .into_iter()
             .chain(heading.facts)
@@ -224,7 +228,8 @@ impl<'c, 'w> Card<'c, 'w> {
         if let Some(mark) = heading.mark {
             description = format!("{description} {}.", mark.sentence.trim_end_matches('.'));
         }
-        self.sheet.part(&self.node.name, rect, description, heading.click);
+        self.sheet
+            .part(&self.node.name, self.ports.rect, description, heading.click);
     }
 
     /// Divides `bounds` into `count` rows, from the top.
@@ -278,10 +283,10 @@ impl<'c, 'w> Card<'c, 'w> {
 }
 
 /// Returns the width in pixels of a card that shows `name` on one line. A very long name has to wrap.
-pub(super) fn min_width_for(name: &str) -> f64 {
+pub(super) fn min_width_for(name: &str, font: f64) -> f64 {
     const MAX_PX: f64 = 200.0;
     const ROUNDING_PX: f64 = 3.0;
-    let title = text_at(0.0, 0.0, Tile::MIN_FONT, name).strong();
+    let title = text_at(0.0, 0.0, font, name).strong();
     (title.width() / (1.0 - 2.0 * PADDING_SHARE) + ROUNDING_PX).min(MAX_PX)
 }
 

@@ -4,7 +4,6 @@
 //! tall, the nodes get fewer rows.
 
 use super::band::Band;
-use super::card::min_width_for;
 use super::graph::{Graph, Node, Part};
 use partitura_draw::Rect;
 use partitura_engine::base::System;
@@ -97,16 +96,13 @@ impl MapLayout {
 
     /// Returns the layout of `graph` for the available size. The last layouts are cached, because the graph seldom
     /// changes and the map is drawn ten times a second.
-    pub(super) fn of(graph: &Graph, available: (f64, f64)) -> Rc<Self> {
+    /// `min_widths` has the width in pixels that each node needs.
+    pub(super) fn of(graph: &Graph, min_widths: &[f64], available: (f64, f64)) -> Rc<Self> {
         const KEPT: usize = 8;
         thread_local!(static LAST: RefCell<Vec<(LayoutInput, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
-        // The user has named the parts of the board, and must be able to tell them apart.
-        let footprint = |(index, node): (usize, &Node)| {
-            let part = graph.part_ids.get(index).and_then(Option::as_ref);
-            Footprint::new(node, part.map_or(0.0, |part| min_width_for(&part.name)))
-        };
+        let footprint = |(node, min_width): (&Node, &f64)| Footprint::new(node, *min_width);
         let request = LayoutInput {
-            nodes: graph.nodes.iter().enumerate().map(footprint).collect(),
+            nodes: graph.nodes.iter().zip(min_widths).map(footprint).collect(),
             edges: [&graph.edges[..], &graph.neighbours].concat(),
             available,
         };

@@ -22,23 +22,24 @@ mod topics;
 mod trail;
 
 use crate::drawing::Sheet;
-use card::{Card, Ports};
+use card::{Card, Ports, min_width_for};
 use graph::{Graph, Node, Part};
 use layout::MapLayout;
-use partitura_draw::Rect;
+use partitura_draw::{Rect, Tile};
 
 /// Draws the map.
 pub(crate) fn draw(sheet: &mut Sheet) {
     let graph = Graph::new(sheet);
     let strip = brokers::height(sheet);
-    let layout = MapLayout::of(&graph, (sheet.size.0, sheet.size.1 - strip));
+    let names: Vec<String> = graph.nodes.iter().map(name_of).collect();
+    let min_widths = min_widths(sheet, &graph, &names);
+    let layout = MapLayout::of(&graph, &min_widths, (sheet.size.0, sheet.size.1 - strip));
     if layout.is_overview() {
         sheet.max_dots = 40.0;
     }
     sheet.widen_to(layout.size.0);
     sheet.grow_to(layout.size.1 + strip);
     systems::draw_regions(sheet, &graph, &layout);
-    let names: Vec<String> = graph.nodes.iter().map(name_of).collect();
     let mut cards = Vec::new();
     for (index, node) in graph.nodes.iter().enumerate() {
         let rect = layout.nodes[index];
@@ -81,6 +82,28 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     board::record_part_bounds(sheet, &graph, &layout);
     trail::draw(sheet, &graph, &ports, &strands);
     brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));
+}
+
+/// Returns the width in pixels that each node needs for its name; 0 if the name may be shortened.
+fn min_widths(sheet: &Sheet, graph: &Graph, names: &[String]) -> Vec<f64> {
+    let min_width = |(index, name): (usize, &String)| {
+        // The user has named the parts of the board, and must be able to tell them apart.
+        if let Some(Some(part)) = graph.part_ids.get(index) {
+            return min_width_for(&part.name, Tile::MIN_FONT);
+        }
+        if !sheet.style.is_simplified {
+            return 0.0;
+        }
+        if matches!(graph.nodes[index].part, Part::Producers) && sources::shows_size(sheet) {
+            return min_width_for(sources::SHORT_TITLE, sheet.min_font);
+        }
+        // The text of a lesson names the parts. A name can wrap after a hyphen.
+        let widths = name
+            .split_inclusive('-')
+            .map(|line| min_width_for(line, sheet.min_font));
+        widths.fold(0.0, f64::max)
+    };
+    names.iter().enumerate().map(min_width).collect()
 }
 
 /// Returns the title of a node that has a name of its own, or else an empty string. A shortened title keeps the part

@@ -2,12 +2,13 @@
 
 use super::card::{Card, Heading};
 use super::topics::click;
+use crate::drawing::{ProducerCard, Sheet};
 use crate::rates::rate_text;
 use crate::real_clients::{and_more, client_name};
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
 use partitura_draw::symbols::striped;
-use partitura_draw::{Ink, PathData, Point, Rect, around, symbols, text_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, symbols};
 use partitura_engine::command::Region;
 use partitura_engine::sim::Focus;
 use partitura_format::{bytes_down, counted, grouped};
@@ -15,6 +16,13 @@ use partitura_lesson::Detail;
 
 /// The maximum number of characters of a `client.id` in a tooltip. The card shortens it further to its own width.
 const LONGEST_ID: usize = 100;
+pub(super) const SHORT_TITLE: &str = "producer";
+
+/// Whether the step is about the size of the records.
+pub(super) fn shows_size(sheet: &Sheet) -> bool {
+    let details = sheet.style.details.chosen();
+    details.is_some_and(|details| details.has(Detail::Bytes))
+}
 
 /// Returns the title for a topic's real producers, such as `shop and 2 more`, or `None` if it has none. Producers that
 /// write on behalf of a group belong to that group's card.
@@ -42,27 +50,7 @@ pub(super) fn draw(card: &mut Card) {
     });
     let real = real_names(topic);
     let producers = usize::from(setup.producers) + topic.real_producers_for(None).count();
-    let mut bounds = card.body;
-    if stuck > 0 {
-        let length = bounds.w * stuck as f64 / (stuck as f64 + 200.0);
-        let pile = Rect::new(bounds.right() - length, bounds.centre().y, length, bounds.h / 2.0);
-        card.shapes.extend(striped(
-            pile,
-            mark.as_ref().map_or(Ink::Warn, |mark| severity_ink(mark.severity)),
-        ));
-        bounds.h = bounds.h / 2.0 - 2.0;
-    }
-    let shows_size = card
-        .sheet
-        .style
-        .details
-        .chosen()
-        .is_some_and(|details| details.has(Detail::Bytes));
-    if shows_size || writes.too_large > 0 {
-        record_and_gate(card, bounds);
-    } else {
-        card.shapes.extend(symbols::producers(bounds, producers as _));
-    }
+    let shows_size = shows_size(card.sheet);
     let size = bytes_down(setup.workload.value_bytes.into());
     let note = match if real.is_some() {
         topic.measured_rate()
@@ -77,21 +65,73 @@ pub(super) fn draw(card: &mut Card) {
     facts.extend(
         (writes.too_large > 0 && card.may_reveal_outcome()).then(|| format!("{} too large", grouped(writes.too_large))),
     );
-    if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
-        card.sheet.target(Target::Producers, card.ports.rect);
-    }
     let count = counted(producers as u64, "producer");
     let name = real.as_deref().unwrap_or(&setup.producer.client_id);
     // A lesson shows the number of producers, and the design board shows their name.
     let is_named = !name.is_empty() && !card.sheet.style.is_simplified;
     facts.extend(is_named.then(|| count.clone()));
-    let is_wide = text_at(0.0, 0.0, card.sheet.min_font, "Producers").strong().width() <= card.body.w;
-    card.frame(Heading {
-        short_title: (!is_named).then_some(if is_wide { "Producers" } else { "Prod." }),
+    let heading = Heading {
         mark,
         facts,
         ..Heading::new(if is_named { name.to_owned() } else { count }, note, click(card))
-    });
+    };
+
+    let has_gate = shows_size || writes.too_large > 0;
+    if is_named || has_gate {
+        let mut bounds = card.body;
+        if stuck > 0 {
+            bounds.h /= 2.0;
+            let below = Rect {
+                y: bounds.bottom(),
+                ..bounds
+            };
+            card.shapes.extend(pile(below, stuck, &heading));
+        }
+        if has_gate {
+            record_and_gate(card, bounds);
+        } else {
+            card.shapes.extend(symbols::producers(bounds, producers));
+        }
+        card.frame(Heading {
+            short_title: (!is_named).then_some(SHORT_TITLE),
+            ..heading
+        });
+    } else {
+        plain_card(card, producers, stuck, heading);
+    }
+    if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
+        card.sheet.target(Target::Producers, card.ports.rect);
+    }
+}
+
+/// Draws the same card as the other views, in the middle of the node. Stuck records lie below it.
+fn plain_card(card: &mut Card, producers: usize, stuck: u64, heading: Heading) {
+    const HEIGHT_EMS: f64 = 4.8;
+    let font = card.sheet.min_font.max(card.sheet.font.min(card.ports.rect.w / 8.5));
+    let node = card.ports.rect;
+    let rect = around(node.centre(), node.w, node.h.min(HEIGHT_EMS * font));
+    card.ports.rect = rect;
+
+    let name = if producers == 1 { "producer" } else { "producers" };
+    let mut own = ProducerCard::filling(rect, name, font);
+    own.note = Some(heading.mark.as_ref().map_or(&heading.note, |mark| &mark.label).clone());
+    let symptom = heading.mark.as_ref().map(|mark| severity_ink(mark.severity));
+    card.shapes.extend(own.shapes(symptom));
+    if stuck > 0 {
+        let below = Rect::new(rect.x, rect.bottom() + 2.0, rect.w, 0.6 * font);
+        card.shapes.extend(pile(below, stuck, &heading));
+    }
+    card.describe(heading);
+}
+
+/// Draws the records that are stuck in the producers. They fill half of `bounds` at 200, and never overflow it.
+fn pile(bounds: Rect, stuck: u64, heading: &Heading) -> Vec<Shape> {
+    let length = bounds.w * stuck as f64 / (stuck as f64 + 200.0);
+    let ink = heading
+        .mark
+        .as_ref()
+        .map_or(Ink::Warn, |mark| severity_ink(mark.severity));
+    striped(Rect::new(bounds.right() - length, bounds.y, length, bounds.h), ink)
 }
 
 /// Draws a record in front of an opening for `max.request.size`, both with areas in proportion to their bytes.

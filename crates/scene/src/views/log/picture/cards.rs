@@ -121,7 +121,11 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
     }
     // The transactional ids of real clients are long.
     let min_font = if sheet.style.is_simplified { sheet.min_font } else { 9.0 };
-    let name = line(1.0, label);
+    let mut name = line(1.0, label);
+    // A lesson does not name the id that a dead process has left behind, and a part of it would say nothing.
+    if sheet.style.is_simplified && writer.process.is_none() {
+        name = name.strong().or(line(1.0, "old id"), rect.w);
+    }
     let name = name
         .clone()
         .size((font * (rect.w - 3.0) / name.clone().strong().width()).clamp(min_font, font));

@@ -14,7 +14,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let replica = log.replica;
     let (partition, broker) = log.replica.id;
     let font = sheet.font;
-    let y = log.head.y + log.line / 2.0;
+    let (x, y) = match log.producer_card(sheet) {
+        Some(card) => (card.rect.right() + 0.6 * font, card.rect.centre().y),
+        None => (log.head.x, log.head.y + log.line / 2.0),
+    };
     let mut shapes = Vec::new();
     let first = topic.replicas.iter().find(|replica| replica.store.is_none());
     let is_first = first.is_some_and(|first| first.id == replica.id);
@@ -33,7 +36,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         true => topic.name.clone(),
         false => format!("{} P{}", topic.name, partition.index),
     };
-    let name = text_at(log.head.x, y, font + 2.0, name).strong().fit(0.6 * log.head.w);
+    let name = text_at(x, y, font + 2.0, name)
+        .strong()
+        .fit(0.6 * (log.head.right() - x));
     let mut left = name.bounds().right() + 4.0;
     let mut right = log.head.right();
     shapes.push(Ink::Text.text(name));
@@ -71,6 +76,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     let location = match replica.is_leader {
         _ if is_close_up => String::new(),
+        // A phone has no space for both, and the broker matters only beside another replica.
+        true if sheet.is_narrow() && topic.replicas.len() == 1 && !replica.metrics.is_empty() => String::new(),
         true => replica.broker.clone(),
         false => format!("{} · {}", replica.broker, replica.role),
     };
@@ -135,7 +142,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     sheet.hotspot(
         format!("log-{}", log.id),
         Rect {
-            w: right - log.head.x,
+            x,
+            w: right - x,
             ..log.head
         },
         description.trim_end().to_owned(),

@@ -1,6 +1,6 @@
 //! The layout of the logs. Text has a fixed height. Records, bars and readers share the remaining space.
 
-use crate::drawing::{Sheet, turn_into};
+use crate::drawing::{ProducerCard, Sheet};
 use crate::views::log::scene::{LogScene, ReplicaLog, TopicLogs};
 use crate::views::log::strip::COLUMNS;
 use partitura_draw::{Course, Point, Rect};
@@ -14,8 +14,11 @@ const LIFE: f64 = 1.3;
 const READER: f64 = 0.6;
 /// How much higher than a line of text the card of a group is.
 pub(super) const CARD_PADDING: f64 = 5.0;
-/// The height of the row in which the producers' ribbon runs, in lines of text.
-const RIBBON_LINES: f64 = 0.9;
+/// The minimum and maximum height of the row in which the producers' ribbon runs, in lines of text. The highest has space
+/// for a tag.
+const RIBBON_LINES: (f64, f64) = (0.8, 1.7);
+/// The height of a header that has the producers' card, in lines of text.
+const CARD_LINES: f64 = 1.35;
 /// The possible capacities of a lane, in columns. A lane moves to the next one only when it is full, so that its
 /// records rarely shift.
 const SLOTS: [usize; 9] = [4, 6, 8, 10, 12, 15, 19, 23, COLUMNS];
@@ -78,16 +81,22 @@ impl PlacedLog<'_> {
         Rect::new(x + gap, self.tiles.y, pitch - 2.0 * gap, self.tiles.h)
     }
 
+    /// The producers' card, which begins the header. `None` if the log has no row for their ribbon.
+    pub(super) fn producer_card(&self, sheet: &Sheet) -> Option<ProducerCard> {
+        let corner = Point::new(self.head.x, self.head.y);
+        (self.ribbon.h > 0.0).then(|| ProducerCard::named(sheet, corner, "producer"))
+    }
+
     /// The way from the producers to the free slot. It is empty if the log has no row for it.
-    pub(super) fn ribbon_courses(&self) -> Vec<Course> {
-        let start = Point::new(self.ribbon.x + self.ribbon.h, self.ribbon.centre().y);
-        let slot = self.next_slot();
-        let start = Point::new(start.x.min(slot.centre().x), start.y);
-        if self.ribbon.h > 0.0 {
-            turn_into(start, slot, 0.0)
-        } else {
-            Vec::new()
-        }
+    pub(super) fn ribbon_courses(&self, sheet: &Sheet) -> Vec<Course> {
+        let Some(card) = self.producer_card(sheet) else {
+            return Vec::new();
+        };
+        card.ribbon(
+            card.rect.x + 0.5 * card.rect.h,
+            self.ribbon.centre().y,
+            self.next_slot(),
+        )
     }
 }
 
@@ -204,9 +213,14 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
         for (index, replica) in topic.replicas.iter().enumerate() {
             row(if logs.is_empty() { 0.0 } else { scale.gap });
             let policy = (has_policy && index == 0).then(|| row(line));
-            let head = row(line + 0.5 * pad);
             let has_ribbon = topic.has_producers && replica.is_read && scale.has_feet;
-            let ribbon = row(if has_ribbon { RIBBON_LINES * line } else { 0.0 });
+            let head = row(if has_ribbon {
+                CARD_LINES * line
+            } else {
+                line + 0.5 * pad
+            });
+            let ribbon_height = (0.75 * tile).clamp(RIBBON_LINES.0 * line, RIBBON_LINES.1 * line);
+            let ribbon = row(if has_ribbon { ribbon_height } else { 0.0 });
             let lifetime_bars = row(if replica.lifetimes.is_empty() {
                 0.0
             } else {

@@ -77,7 +77,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .iter()
         .any(|column| column.content == ColumnContent::More);
     let text_kind = fitting_text(sheet, log);
-    let mut route = Vec::from_iter(log.ribbon_courses().into_iter().flat_map(Course::points));
+    let mut route = Vec::from_iter(log.ribbon_courses(sheet).into_iter().flat_map(Course::points));
     route.push(log.next_slot().centre());
     for (index, column) in replica
         .strip

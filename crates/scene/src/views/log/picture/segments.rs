@@ -4,7 +4,7 @@ use super::layout::PlacedLog;
 use crate::drawing::Sheet;
 use crate::target::Target;
 use crate::views::log::cleanup::SegmentState;
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, path_along, symbols, text_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let replica = log.replica;
@@ -61,20 +61,20 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
 
 /// Draws the producers above the log, with their ribbon to its end.
 fn producers(sheet: &mut Sheet, log: &PlacedLog) -> Vec<Shape> {
-    let (row, slot) = (log.ribbon, log.next_slot());
-    let symbol = Rect { w: row.h, ..row };
+    let slot = log.next_slot();
+    let card = log.producer_card(sheet);
     if log.topic.is_shown && log.replica.id.0.index == 0 {
-        sheet.target(Target::Producers, if row.h > 0.0 { symbol } else { slot });
+        sheet.target(Target::Producers, card.as_ref().map_or(slot, |card| card.rect));
     }
 
-    let mut arrow = PathData::default();
-    sheet.add_arrowhead(&mut arrow, slot);
-    let mut shapes = vec![Ink::Edge.fill().path(arrow)];
-    if row.h > 0.0 {
-        let ribbon = Ink::Edge.stroke(0.3 * row.h).flat().faded(0.5);
-        shapes.push(ribbon.path(path_along(&log.ribbon_courses())));
-        shapes.extend(symbols::producer(symbol.centre(), 0.45 * row.h, Ink::Soft));
-    }
+    let Some(card) = card else {
+        let mut arrow = PathData::default();
+        sheet.add_arrowhead(&mut arrow, slot);
+        return vec![Ink::Edge.fill().path(arrow)];
+    };
+    let mut shapes = sheet.thin_ribbon(&log.ribbon_courses(sheet), slot, true).to_vec();
+    shapes.extend(card.shapes(None));
+    sheet.keep_clear(card.rect);
     shapes
 }
 

@@ -52,9 +52,16 @@ fn failover_arrow(layout: &Layout, from: Region) -> Vec<Shape> {
     let (left, right) = layout.column(Region::West);
     let label = |text: String| text_at(left, end(from).y, layout.font, text).strong();
     let whole = label(format!("clients moved to {}", from.other().name()));
+    let label = if left < right {
+        whole.or(label("clients moved".to_owned()), right - left)
+    } else {
+        // With one column, the arrow is at the right edge.
+        let baseline = whole.at.y;
+        whole.end().at(layout.column(Region::East).1, baseline)
+    };
     vec![
         arrow(end(from), end(from.other()), 0.15 * layout.aisle.1, Ink::Focus),
-        Ink::Focus.text(whole.or(label("clients moved".to_owned()), right - left)),
+        Ink::Focus.text(label),
     ]
 }
 

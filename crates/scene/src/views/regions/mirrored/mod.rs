@@ -114,7 +114,9 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let Some(of_east) = LogPair::from_world(world, Region::East) else {
         return sheet.nothing_to_show("The topic or its remote topic does not exist now.");
     };
-    let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.metrics.written > 0);
+    // A step about the offsets of east needs the whole width for them.
+    let is_about_offsets = sheet.style.details.has(Detail::Offsets) && !sheet.style.details.is_free();
+    let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.metrics.written > 0 && !is_about_offsets);
     let shows_west = world
         .remote_topic()
         .is_some_and(|remote| remote.topic == sheet.world.topic);
