@@ -48,8 +48,6 @@ pub struct ServiceRequests {
     pub judged_us: Option<Micros>,
     /// The time and the schema id of the last lookup by a consumer in the registry.
     pub asked: Option<(Micros, u8)>,
-    /// When Kafka Connect last read an event from the database log.
-    pub captured_us: Option<Micros>,
 }
 
 impl ServiceRequests {
@@ -84,7 +82,6 @@ impl ServiceRequests {
             Fact::RowCommitted { subject, sequence } => self.change((subject, sequence), |own| own.has_row = true),
             Fact::KilledBetween { subject, sequence } => self.change((subject, sequence), |own| own.was_killed = true),
             Fact::ChangeCaptured { subject, sequence } => {
-                self.captured_us = Some(event.at);
                 self.change((subject, sequence), |own| own.captures += 1);
             }
             Fact::RecordProcessed {

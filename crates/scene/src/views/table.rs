@@ -75,7 +75,7 @@ pub const DRAWN_VIEWS: &[DrawnView] = &[
     },
     DrawnView {
         id: ViewId::Outbox,
-        about: "Each row of the service's database beside its event",
+        about: "The rows of the service's database, and their events in the topic",
         applies: |world| world.database().is_some(),
         draw: outbox::draw,
         legend: |_| Vec::new(),

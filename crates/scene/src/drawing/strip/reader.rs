@@ -5,7 +5,8 @@ use crate::drawing::Sheet;
 use crate::rates::record_flow;
 use partitura_draw::symbols::{cross_symbol, cursor};
 use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, Strip, around, id_of, path_along};
-use partitura_engine::base::{GroupIndex, PartitionId};
+use partitura_engine::base::{GroupIndex, Offset, PartitionId};
+use partitura_engine::log::Log;
 use partitura_run::legs::Stop;
 use partitura_run::projections::system::{Party, RecordFlow};
 use std::rc::Rc;
@@ -49,6 +50,19 @@ impl ReaderLine {
             door,
         ];
         let courses = Course::through(&corners, MAX_TURN_RADIUS.min(door.x - lane.right()));
+        Self { lane, x, courses }
+    }
+
+    /// Lays out a line for a reader whose card is below the strip, and ends at `door` on its top edge.
+    pub(crate) fn downwards(lane: Rect, x: f64, door: Point) -> Self {
+        let y = lane.bottom().midpoint(door.y);
+        let corners = [
+            Point::new(x, lane.bottom()),
+            Point::new(x, y),
+            Point::new(door.x, y),
+            door,
+        ];
+        let courses = Course::through(&corners, MAX_TURN_RADIUS);
         Self { lane, x, courses }
     }
 
@@ -113,6 +127,12 @@ impl ReaderLine {
 }
 
 impl Sheet<'_> {
+    /// Returns the offset of the next record that the shown group processes in the partition `index`, whose log is `log`.
+    pub(crate) fn group_position(&self, index: u16, log: &Log) -> Offset {
+        let position = self.run.projections().traffic.work.position(index);
+        position.unwrap_or(log.start()).clamp(log.start(), log.end())
+    }
+
     /// Draws the records of `partition` that `group` has just read, on a thin `line`.
     pub(crate) fn records_on_line(&mut self, group: GroupIndex, partition: PartitionId, line: &ReaderLine) {
         if let Some(read) = record_flow(self.run, Party::Group(group), partition) {

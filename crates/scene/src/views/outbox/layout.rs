@@ -1,163 +1,115 @@
-//! The layout of the picture *Outbox*, in columns and rows. A column is as wide as its tiles: one, or two side by side.
+//! The layout of the picture *Outbox*.
 
-use super::model::Model;
-use crate::drawing::Sheet;
-use partitura_draw::{Point, Rect};
+use crate::drawing::{ProducerCard, Sheet};
+use partitura_draw::{Point, Rect, Tile};
 
-const MARGIN: f64 = 7.0;
-/// What a tile and a line need at least in addition to the height of the tile's text.
-const TILE_EXTRA: f64 = 3.0;
-const LINE_EXTRA: f64 = 9.0;
-const MAX_LINES: usize = 10;
-/// The height is divided among at least this many lines, so that a few lines do not grow too tall.
-const FEWEST_LINES: usize = 6;
-/// The gap between two tiles of a line.
-const TILE_GAP: f64 = 6.0;
+const MARGIN: f64 = 6.0;
+/// The space between two tiles.
+const GAP: f64 = 5.0;
+/// The lowest picture that has room for all parts, and the highest that they fill.
+const MIN_HEIGHT: f64 = 236.0;
+const MAX_HEIGHT: f64 = 600.0;
+
+// Widths, in multiples of the font size.
+const TRUNK_EMS: f64 = 2.0;
+const TABLE_NAME_EMS: f64 = 4.3;
+const CARD_EMS: f64 = 7.6;
+
+// The top and the height of each part, as shares of the picture's height.
+const DATABASE: (f64, f64) = (0.115, 0.315);
+const CONNECT: (f64, f64) = (0.49, 0.085);
+const TOPIC: (f64, f64) = (0.66, 0.15);
+const GROUP: (f64, f64) = (0.89, 0.11);
 
 pub(super) struct Layout {
-    pub(super) service: Rect,
+    pub(super) service: ProducerCard,
     pub(super) database: Rect,
-    /// The space between the database and the topic.
-    pub(super) middle: Rect,
+    /// The line with the database's name.
+    pub(super) title: Rect,
+    /// The cells of the service's table, and of the outbox table below it.
+    pub(super) rows: Rect,
+    pub(super) outbox: Rect,
+    pub(super) connect: Rect,
+    /// The space for the topic's strips.
     pub(super) topic: Rect,
-    pub(super) groups: Vec<Rect>,
-    /// The y at which the first line begins.
-    pub(super) top: f64,
+    pub(super) consumer: Rect,
+    /// The space for what the group has done.
+    pub(super) effects: Rect,
+    /// The distance from one tile to the next.
     pub(super) pitch: f64,
-    /// The space between the edge of a column and its tiles.
-    pub(super) padding: f64,
-    /// The width of each of the database's two side strips: one for the transactions' padlocks, one for the log. 0
-    /// without an outbox.
-    pub(super) strip: f64,
-    tile_width: f64,
-    min_tile_height: f64,
-}
-
-/// The vertical dimensions of the layout, which do not depend on the run.
-struct Bands {
-    service: f64,
-    columns: f64,
-    lines: f64,
-    end: f64,
-}
-
-impl Bands {
-    fn new(sheet: &Sheet) -> Self {
-        let height = sheet.size.1;
-        let service = (0.1 * height).clamp(28.0, 58.0);
-        let columns = MARGIN + service + 0.02 * height;
-        let bow = (0.03 * height).min(14.0);
-        Self {
-            service,
-            columns,
-            lines: columns + 2.0 * bow.max(12.0) + 1.7 * sheet.font,
-            end: height - MARGIN - bow - 2.0,
-        }
-    }
 }
 
 impl Layout {
-    /// Returns the number of lines that fit into the picture.
-    pub(super) fn max_lines(sheet: &Sheet) -> usize {
-        let bands = Bands::new(sheet);
-        (((bands.end - bands.lines) / (sheet.min_font + LINE_EXTRA)) as usize).clamp(1, MAX_LINES)
-    }
+    pub(super) fn new(sheet: &mut Sheet) -> Self {
+        sheet.grow_to(MIN_HEIGHT);
+        let font = sheet.font;
+        let full_height = sheet.size.1.max(MIN_HEIGHT);
+        let height = full_height.min(MAX_HEIGHT) - 2.0 * MARGIN;
+        let top = (full_height - height) / 2.0;
+        let right = sheet.size.0 - MARGIN;
+        let part = |left: f64, (y, h): (f64, f64)| Rect::new(left, top + y * height, right - left, h * height);
 
-    pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
-        let bands = Bands::new(sheet);
-        let (width, height) = sheet.size;
-        let padding = (0.012 * width).clamp(5.0, 14.0);
-        let between = (0.035 * width - 8.0).max(6.0);
-        let strip = if model.has_outbox() {
-            (0.026 * width).clamp(12.0, 28.0)
-        } else {
-            0.0
-        };
-        let repeats = model.groups.iter().map(|group| model.has_repeats_in(*group));
-        let are_double = [model.has_outbox(), model.has_repeated_events()]
-            .into_iter()
-            .chain(repeats);
-        let tiles: Vec<f64> = are_double.map(|is_double| if is_double { 2.0 } else { 1.0 }).collect();
-        let all = tiles.iter().sum::<f64>();
-        let gaps = between * model.groups.len() as f64;
-        let fixed = 2.0 * (MARGIN + strip) + gaps + (all - tiles.len() as f64) * TILE_GAP;
-        let sides = 2.0 * tiles.len() as f64;
-        let free = width - fixed - sides * padding - (0.19 * width).max(62.0);
-        let tile_width = (free / all).clamp(4.0, (0.13 * width).max(72.0));
-        // Half of the remaining width goes to the middle, and half to the columns.
-        let padding = padding + (free - all * tile_width).max(0.0) / 2.0 / sides;
-        let middle = width - fixed - sides * padding - all * tile_width;
-        let frame = |tiles: f64| 2.0 * padding + (tiles - 1.0) * TILE_GAP;
-
-        let mut x = MARGIN;
-        let mut columns = Vec::new();
-        for (index, tiles) in (0..).zip(tiles) {
-            let own = frame(tiles) + tiles * tile_width + if index == 0 { 2.0 * strip } else { 0.0 };
-            columns.push(Rect::new(x, bands.columns, own, height - MARGIN - bands.columns));
-            x += own + if index == 0 { middle } else { between };
-        }
-        let groups = columns.split_off(2);
-        let database = columns[0];
-        let topic = columns[1];
-        let middle = Rect::new(database.right(), topic.y, topic.x - database.right(), topic.h);
-        let service_width = (0.15 * width).max(92.0);
-        let lines = model.lines.len().max(FEWEST_LINES.min(Self::max_lines(sheet)));
+        let left = MARGIN + TRUNK_EMS * font;
+        let database = part(left, DATABASE);
+        let title = Rect::new(left + GAP, database.y, database.w - 2.0 * GAP, 0.27 * database.h);
+        let x = left + TABLE_NAME_EMS * font;
+        let table_height = (database.h - title.h - GAP) / 2.0;
+        let rows = Rect::new(x, title.bottom(), right - GAP - x, table_height);
+        let card_width = CARD_EMS * font;
+        let group = part(MARGIN, GROUP);
+        let narrowest = Tile::width_for("Anna", sheet.min_font) + 2.0 * GAP;
         Self {
-            service: Rect::new(
-                middle.centre().x - service_width / 2.0,
-                MARGIN,
-                service_width,
-                bands.service,
-            ),
+            service: ProducerCard::named(sheet, Point::new(MARGIN, top), "service"),
             database,
-            middle,
-            topic,
-            groups,
-            top: bands.lines,
-            pitch: (bands.end.min(height) - bands.lines) / lines as f64,
-            padding,
-            strip,
-            min_tile_height: sheet.min_font + TILE_EXTRA,
-            tile_width,
+            title,
+            rows,
+            outbox: Rect {
+                y: rows.bottom(),
+                ..rows
+            },
+            connect: part(right - card_width, CONNECT),
+            topic: part(left, TOPIC),
+            consumer: Rect { w: card_width, ..group },
+            effects: part(MARGIN + card_width + GAP, GROUP),
+            pitch: (1.4 * table_height).max(narrowest),
         }
     }
 
-    /// Returns the centre y of the line with the index `line`.
-    pub(super) fn y(&self, line: usize) -> f64 {
-        self.top + (line as f64 + 0.5) * self.pitch
+    /// The number of requests that fit into the database.
+    pub(super) fn max_columns(&self) -> usize {
+        self.capacity(self.rows)
     }
 
-    /// Returns the bounds of a line's first or second tile in a column.
-    pub(super) fn cell(&self, column: Rect, line: usize, is_second: bool) -> Rect {
-        let before = if is_second { self.tile_width + TILE_GAP } else { 0.0 };
-        let height = (0.66 * self.pitch).clamp(self.min_tile_height, 40.0);
-        let x = (column.x + self.padding + before).min(column.right() - self.tile_width);
-        Rect::new(x, self.y(line) - height / 2.0, self.tile_width, height)
+    /// Returns the number of tiles that fit into `row`.
+    pub(super) fn capacity(&self, row: Rect) -> usize {
+        ((row.w / self.pitch) as usize).max(1)
     }
 
-    /// Returns the bounds of a line's database row, or of its event in the outbox table if `is_outbox` is set.
-    pub(super) fn table_cell(&self, line: usize, is_outbox: bool) -> Rect {
-        let x = self.database.x + self.strip;
-        let w = self.database.w - self.strip;
-        self.cell(Rect { x, w, ..self.database }, line, is_outbox)
+    /// Returns the bounds of the tile at `index` in `row`.
+    pub(super) fn cell(&self, row: Rect, index: usize) -> Rect {
+        let slot = Rect::new(self.border(row, index), row.y, self.pitch, row.h);
+        slot.inset(0.7 * GAP)
     }
 
-    /// The x of the database's log.
-    pub(super) fn log_x(&self) -> f64 {
-        self.database.right() - 0.5 * (self.strip + self.padding) + 2.0
+    /// Returns the x in front of the tile at `index` in `row`.
+    pub(super) fn border(&self, row: Rect, index: usize) -> f64 {
+        row.x + self.pitch * index as f64
     }
 
-    /// Returns the corners of the route from the service to the top of the database, or of the topic if `is_to_topic`
-    /// is set.
-    pub(super) fn route(&self, is_to_topic: bool) -> [Point; 3] {
-        let service = self.service;
-        let clear = 16.0;
-        let (from, to) = if is_to_topic {
-            (service.right(), self.topic.centre().x.max(service.right() + clear))
-        } else {
-            (service.x, self.database.centre().x.min(service.x - clear))
-        };
-        let y = service.centre().y;
-        [Point::new(from, y), Point::new(to, y), Point::new(to, self.topic.y)]
+    /// Returns the corners of the service's way to the database's column at `index`.
+    pub(super) fn way_to_column(&self, index: usize) -> [Point; 3] {
+        let card = self.service.rect;
+        let x = self.cell(self.rows, index).centre().x.max(card.right() + 3.0 * card.h);
+        let y = card.centre().y;
+        [
+            Point::new(card.right(), y),
+            Point::new(x, y),
+            Point::new(x, self.database.y),
+        ]
+    }
+
+    /// The x at which the service's ribbon passes the database.
+    pub(super) fn trunk_x(&self) -> f64 {
+        MARGIN.midpoint(self.database.x)
     }
 }

@@ -1,11 +1,12 @@
-//! The picture *Outbox*: each row of the service's database beside its event in the topic, and beside the effect that
-//! the event has had. A missing row or event shows as a hole, and a duplicate event as a second tile.
+//! The picture *Outbox*, from top to bottom: the service, its database, Kafka Connect, the topic, and what one group has
+//! done. A missing row or event shows as a hole, and a duplicate as a second tile.
 //!
-//! A [`Line`](line::Line) is one request. `layout` has the columns and the rows, and the other files draw on them.
+//! A [`Column`](column::Column) of the database is one request.
 
+mod column;
 mod connect;
+mod effects;
 mod layout;
-mod line;
 mod model;
 mod service;
 mod tables;
@@ -18,14 +19,14 @@ use layout::Layout;
 use model::Model;
 
 pub(crate) fn draw(sheet: &mut Sheet) {
-    let Some(model) = Model::new(sheet, Layout::max_lines(sheet)) else {
+    let layout = Layout::new(sheet);
+    let Some(model) = Model::new(sheet, layout.max_columns()) else {
         return sheet.nothing_to_show("This run has no service with a database.");
     };
-    let layout = Layout::new(sheet, &model);
-    service::draw(sheet, &model, &layout);
-    tables::draw_database(sheet, &model, &layout);
-    topic::draw_cards(sheet, &model, &layout);
-    tables::draw_rows(sheet, &model, &layout);
-    connect::draw(sheet, &model, &layout);
-    topic::draw_events(sheet, &model, &layout);
+    sheet.lists_keys = true;
+    tables::draw(sheet, &model, &layout);
+    let lanes = topic::draw(sheet, &model, &layout);
+    service::draw(sheet, &model, &layout, &lanes);
+    connect::draw(sheet, &model, &layout, &lanes);
+    effects::draw(sheet, &model, &layout);
 }

@@ -1,6 +1,6 @@
 //! The data of the picture *Outbox* at one moment.
 
-use super::line::{Gap, Line};
+use super::column::{Column, Gap};
 use crate::drawing::Sheet;
 use partitura_draw::Point;
 use partitura_engine::apps::systems::{Connect, Database, Service};
@@ -11,25 +11,19 @@ use partitura_run::projections::requests::{ServiceRequest, ServiceRequests};
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort;
 
-/// The maximum number of groups that get a column.
-const MAX_GROUPS: usize = 2;
 /// The maximum number of requests with a missing row or event that stay in view when newer requests need the space.
 const MAX_KEPT_HOLES: usize = 3;
-/// How long an edge is drawn as active after a record has passed.
-const LIVE_US: Micros = 1_200_000;
 
 pub(super) struct Model<'r> {
-    /// The service's topic.
+    /// The service's topic, with the group that is shown.
     pub(super) topic: Focus<'r>,
     pub(super) requests: &'r ServiceRequests,
     /// Where and in which order the service writes for its next request.
     pub(super) writes: ServiceWrites,
     /// The requests that are shown, the oldest first.
-    pub(super) lines: Vec<Line<'r>>,
-    /// Whether requests come so fast that the lines are a sample, and their tiles do not travel.
+    pub(super) columns: Vec<Column<'r>>,
+    /// Whether requests come so fast that the columns are a sample, and their tiles do not travel.
     pub(super) is_too_fast: bool,
-    /// The groups that read the topic, or have read it.
-    pub(super) groups: Vec<Focus<'r>>,
     /// The position that Kafka Connect has stored: the first entry of the log that it reads after a start.
     pub(super) stored: u32,
     /// The next entry that Kafka Connect reads; `None` while it does not run.
@@ -37,53 +31,58 @@ pub(super) struct Model<'r> {
 }
 
 impl<'r> Model<'r> {
-    /// Builds the model with at most `max_lines` lines. Returns `None` if the run has no service or no database.
-    pub(super) fn new(sheet: &Sheet<'r>, max_lines: usize) -> Option<Self> {
+    /// Builds the model with at most `max_columns` columns. Returns `None` if the run has no service or no database.
+    pub(super) fn new(sheet: &Sheet<'r>, max_columns: usize) -> Option<Self> {
         let world = sheet.run.world();
         let requests = &sheet.run.projections().requests;
-        let topic = ServiceRequests::topic(world)?;
+        let own = ServiceRequests::topic(world)?;
+        let topic = if sheet.world.topic == own.topic {
+            sheet.world
+        } else {
+            own
+        };
         let service = world.service()?;
         let database = world.database()?;
         let positions = world.connect().and_then(Connect::positions);
         let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;
-        let has_read = |group: &Focus| {
-            group.own_apps().next().is_some() || requests.last().any(|request| request.processed_by(group.group) > 0)
-        };
         let mut model = Self {
             topic,
             requests,
             writes: service.writes_at(Micros::MAX),
-            lines: Vec::new(),
+            columns: Vec::new(),
             is_too_fast: sheet.is_too_fast(service.rate()),
-            groups: topic.groups().filter(has_read).take(MAX_GROUPS).collect(),
             stored: positions.map_or(confirmed, |(_, stored)| stored),
             next: positions.map(|(next, _)| next),
         };
         let events = ServiceRequests::last_events(topic).map(|record| (record.subject, record.sequence));
         let mut events: Vec<RecordId> = events.collect();
         sort(&mut events);
-        let lines = requests
+        let columns = requests
             .last()
-            .map(|request| model.line(request, service, database, &events));
-        let lines = lines.filter(|line| line.request.has_row || line.events > 0);
-        let mut lines: Vec<Line> = lines.collect();
+            .map(|request| model.column(request, service, database, &events));
+        let columns = columns.filter(|column| column.request.has_row || column.events > 0);
+        let mut columns: Vec<Column> = columns.collect();
         // The loss of an earlier step would be taken for the result of this one.
         if let Some(start_us) = sheet.style.clip_start_us {
-            lines.retain(|line| !line.has_hole() || line.request.taken_us >= start_us);
+            columns.retain(|column| !column.has_hole() || column.request.taken_us >= start_us);
         }
-        let stride = if model.is_too_fast { lines.len() / max_lines } else { 1 };
-        model.lines = chosen(lines, max_lines, stride.max(1));
+        let stride = if model.is_too_fast {
+            columns.len() / max_columns
+        } else {
+            1
+        };
+        model.columns = chosen(columns, max_columns, stride.max(1));
         Some(model)
     }
 
-    /// Builds the line of a request. `events` has the ids of the topic's last events, and must be sorted.
-    fn line(
+    /// Builds the column of a request. `events` has the ids of the topic's last events, and must be sorted.
+    fn column(
         &self,
         request: &'r ServiceRequest,
         service: &Service,
         database: &Database,
         events: &[RecordId],
-    ) -> Line<'r> {
+    ) -> Column<'r> {
         let id = request.id;
         let writes = service.writes_at(request.taken_us);
         let mut entries = database.outbox().enumerate().rev().take(ServiceRequests::KEPT);
@@ -99,7 +98,7 @@ impl<'r> Model<'r> {
             (0, Some(lsn)) if lsn < self.stored.max(database.skipped_by_snapshot()) => Some(Gap::NoEvent),
             (0, Some(_)) => (self.next.is_none() || is_overdue).then_some(Gap::Waits),
         };
-        Line {
+        Column {
             request,
             lsn,
             events,
@@ -113,6 +112,11 @@ impl<'r> Model<'r> {
         if self.is_too_fast { Vec::new() } else { points.to_vec() }
     }
 
+    /// Whether a consumer of the group has started.
+    pub(super) fn has_consumer(&self) -> bool {
+        self.topic.own_apps().next().is_some()
+    }
+
     pub(super) fn is_down(&self, system: System) -> bool {
         !self.topic.is_alive(NodeId::System(system))
     }
@@ -121,36 +125,23 @@ impl<'r> Model<'r> {
     pub(super) fn has_outbox(&self) -> bool {
         self.topic.connect().is_some()
     }
-
-    /// Whether `at_us` is recent enough for an edge that was used then to be drawn as active.
-    pub(super) fn is_recent(&self, at_us: Micros) -> bool {
-        self.topic.now() < at_us + LIVE_US
-    }
-
-    pub(super) fn has_repeated_events(&self) -> bool {
-        self.lines.iter().any(|line| line.events > 1)
-    }
-
-    pub(super) fn has_repeats_in(&self, group: Focus) -> bool {
-        self.lines.iter().any(|line| line.request.processed_by(group.group) > 1)
-    }
 }
 
-/// Picks at most `max_lines` lines to show: the newest with a missing row or event, then every `stride`-th line from
+/// Picks at most `max_columns` columns to show: the newest with a missing row or event, then every `stride`-th column from
 /// the newest.
-fn chosen(all: Vec<Line>, max_lines: usize, stride: usize) -> Vec<Line> {
+fn chosen(all: Vec<Column>, max_columns: usize, stride: usize) -> Vec<Column> {
     let holes = (0..all.len()).rev().filter(|index| all[*index].has_hole());
-    let mut indexes: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(max_lines / 2)).collect();
+    let mut indexes: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(max_columns / 2)).collect();
     for index in (0..all.len()).rev().step_by(stride) {
-        if indexes.len() < max_lines && !indexes.contains(&index) {
+        if indexes.len() < max_columns && !indexes.contains(&index) {
             indexes.push(index);
         }
     }
     let first = indexes.iter().copied().min().unwrap_or(0);
     let shown = all.into_iter().enumerate().filter(|(index, _)| indexes.contains(index));
-    let marked = shown.map(|(index, line)| Line {
+    let marked = shown.map(|(index, column)| Column {
         follows_cut: stride == 1 && index > first && !indexes.contains(&(index - 1)),
-        ..line
+        ..column
     });
     marked.collect()
 }

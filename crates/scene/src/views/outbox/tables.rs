@@ -1,140 +1,96 @@
-//! The database: its rows, its outbox table, the transactions around both, and its log.
+//! The database: its rows, its outbox table, and the transactions around both.
 
+use super::column::{Column, Gap, RequestTile};
 use super::layout::Layout;
-use super::line::{Gap, Line, RequestTile};
 use super::model::Model;
-use super::topic::hole;
-use crate::drawing::{Click, Sheet};
+use crate::drawing::{CaptionStyle, Click, Sheet};
 use crate::target::{SystemPart, Target};
-use partitura_draw::symbols::cylinder;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at, text_on_baseline};
+use partitura_draw::symbols::{card, cross_symbol, cylinder, empty_slots};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, around};
 use partitura_engine::base::System;
 use partitura_format::counted;
 
-pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
-    let rect = layout.database;
-    let font = sheet.font;
-    let is_down = model.is_down(System::Database);
-    let (mut shapes, side) = cylinder(rect, is_down);
-    let name = text_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
-    let name = name.strong().middle().fit(rect.w);
-    // A flat lid is lower than the name, so its outline would strike the name out.
-    if side.y - rect.y < 1.6 * font {
-        shapes.push(Ink::Paper.fill().rect(name.bounds(), 0.0));
-    }
-    shapes.push(Ink::Text.text(name));
-    let small = sheet.small_font();
-    let heading = |x: f64, name: &str| text_on_baseline(x, layout.top - 0.35 * font, small, name).middle();
-    let tables = [(false, &*model.topic.topic().name), (true, "outbox")];
-    for (is_outbox, name) in tables.into_iter().take(1 + usize::from(model.has_outbox())) {
-        let cell = layout.table_cell(0, is_outbox);
-        let top = layout.top - 1.4 * font;
-        // The table has no background, because its corners would stick out of the cylinder.
-        let table = Rect::new(cell.x - 2.0, top, cell.w + 4.0, side.bottom() - top);
-        let rule = PathData::lines(&[(table.x, layout.top), (table.right(), layout.top)]);
-        shapes.push(Ink::Edge.stroke(1.0).path(rule));
-        // A heading that is wider than its table reaches outwards.
-        let label = heading(cell.centre().x, name).fit(table.w + layout.strip + 2.0 * layout.padding);
-        let outwards = (label.width() - table.w).max(0.0) / if is_outbox { 2.0 } else { -2.0 };
-        let (x, y) = (label.at.x + outwards, label.at.y);
-        shapes.push(Ink::Soft.text(label.at(x, y)));
-        if is_outbox {
-            sheet.part_bounds("outbox", table);
-            let x = layout.log_x();
-            let rail = PathData::lines(&[(x, layout.top + 2.0), (x, table.bottom())]);
-            shapes.push(Ink::Edge.stroke(1.5).path(rail));
-            shapes.extend((!sheet.is_narrow()).then(|| Ink::Soft.text(heading(x - 1.0, "log"))));
-        }
-    }
-    sheet.layer("database", shapes);
-    let rows = model.topic.database().map_or(0, |database| database.rows().len());
-    let mut description = format!("The database has {}.", counted(rows as u64, "row"));
-    let holes = model.lines.iter().filter(|line| line.gap == Some(Gap::NoEvent));
-    for line in holes {
-        description += &format!(" {} has no event.", line.name(sheet));
-    }
-    let menu = Click::on(Target::System(SystemPart::System(System::Database), None));
-    sheet.part("db", rect, description, menu);
-}
-
-pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
-    let mut shapes = log(model, layout);
-    let way = model.route(&layout.route(false));
-    for (index, line) in model.lines.iter().enumerate() {
-        let cell = layout.table_cell(index, false);
-        if line.follows_cut {
-            let y = layout.y(index) - layout.pitch / 2.0;
-            let cut = PathData::lines(&[(2.0, y), (sheet.size.0 - 2.0, y)]);
+pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    draw_frame(sheet, model, layout);
+    let mut shapes = Vec::new();
+    for (index, column) in model.columns.iter().enumerate() {
+        if column.follows_cut {
+            let x = layout.border(layout.rows, index);
+            let cut = PathData::lines(&[(x, layout.rows.y), (x, layout.outbox.bottom())]);
             shapes.push(Ink::Soft.stroke(1.0).dashed().path(cut));
         }
-        if line.request.has_row {
-            sheet.record(line.tile(sheet, RequestTile::Row, cell).along(way.clone()));
-        } else if line.gap == Some(Gap::NoRow) {
-            shapes.extend(hole(cell));
-            sheet.say(format!("The event of {} has no row.", line.name(sheet)));
-        }
-        if line.lsn.is_none() && (line.has_hole() || line.request.has_row && line.events > 0) {
-            shapes.extend(link(layout, index, line.has_hole()));
-        }
-        if line.lsn.is_some() {
-            let event = layout.table_cell(index, true);
-            shapes.extend(transaction(cell.union(&event), layout));
-            let tile = line.tile(sheet, RequestTile::Outbox, event).along(way.clone());
-            let is_deleted = model.topic.setup().systems.deletes_outbox_rows;
-            sheet.record(if is_deleted {
-                tile.with_look(RecordLook::Void)
-            } else {
-                tile
-            });
-        }
+        shapes.extend(draw_column(sheet, model, layout, index, column));
     }
     sheet.layer("rows", shapes);
 }
 
-/// A line between a row and its event. It is torn if one of them is missing.
-fn link(layout: &Layout, line: usize, is_torn: bool) -> Vec<Shape> {
-    let from = layout.middle.x + 5.0;
-    let to = layout.middle.right() - 5.0;
-    let y = layout.y(line);
-    if !is_torn {
-        return vec![Ink::Line.stroke(1.5).path(PathData::lines(&[(from, y), (to, y)]))];
-    }
-    let middle = layout.middle.centre().x;
-    let sag = 0.3 * layout.pitch;
-    let half = |end: f64| {
-        let mut path = PathData::default();
-        let torn = middle + 0.2 * (end - middle);
-        path.move_to(end, y)
-            .quadratic_to([(end + 3.0 * torn) / 4.0, y, torn, y + sag]);
-        Ink::Bad.stroke(2.5).path(path)
+fn draw_frame(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let Layout { database, title, .. } = *layout;
+    let font = sheet.font;
+    let y = title.centre().y + 1.0;
+    let mut shapes = card(database, model.is_down(System::Database), None);
+    shapes.extend(cylinder(around(Point::new(title.x + 0.6 * font, y), 0.8 * font, font), false).0);
+    shapes.push(Shape::Text(
+        sheet.text(title.x + 1.4 * font, y, Ink::Text, "database").strong(),
+    ));
+
+    let table_name = |table: Rect, name: &str| {
+        let label = sheet.text(title.x, table.centre().y, Ink::Soft, name);
+        Shape::Text(label.fit(table.x - title.x))
     };
-    vec![half(from), half(to)]
+    shapes.push(table_name(layout.rows, &model.topic.topic().name));
+    if model.has_outbox() {
+        shapes.push(table_name(layout.outbox, "outbox"));
+        sheet.part_bounds("outbox", layout.outbox);
+    }
+    sheet.layer("database", shapes);
+
+    let rows = model.topic.database().map_or(0, |database| database.rows().len());
+    let mut description = format!("The database has {}.", counted(rows as u64, "row"));
+    for column in model.columns.iter().filter(|column| column.gap == Some(Gap::NoEvent)) {
+        description += &format!(" {} has no event.", column.name(sheet));
+    }
+    let menu = Click::on(Target::System(SystemPart::System(System::Database), None));
+    sheet.part("db", database, description, menu);
 }
 
-/// Draws a transaction as a frame with a padlock, around a row and its outbox event.
-fn transaction(both: Rect, layout: &Layout) -> Vec<Shape> {
-    let height = (both.h + 9.0).min(layout.pitch - 3.5).max(both.h + 3.0);
-    let frame = Rect::new(
-        both.x - layout.strip,
-        both.centre().y - height / 2.0,
-        both.w + layout.strip + 4.0,
-        height,
-    );
-    let size = (0.65 * layout.strip).min(0.58 * height);
-    let foot = Point::new(frame.x + layout.strip / 2.0, both.centre().y + size / 2.0);
-    let mut shapes = vec![Ink::Panel.fill().edged(Ink::Text, 1.5).rect(frame, 6.0)];
-    shapes.extend(symbols::padlock(foot, size, Ink::Text));
+/// Adds the tiles of one request, and returns the shapes behind them.
+fn draw_column(sheet: &mut Sheet, model: &Model, layout: &Layout, index: usize, column: &Column) -> Vec<Shape> {
+    let row = layout.cell(layout.rows, index);
+    let event = layout.cell(layout.outbox, index);
+    let both = row.union(&event).inset(-2.0);
+    let way = model.route(&layout.way_to_column(index));
+    let mut shapes = Vec::new();
+    if column.request.has_row {
+        sheet.record(column.tile(sheet, RequestTile::Row, row).along(way.clone()));
+    }
+
+    if column.has_hole() {
+        shapes.push(Ink::Bad.fill().faded(0.14).rect(both, 6.0));
+        let (missing, text) = match column.gap {
+            Some(Gap::NoRow) => (row, "no row"),
+            _ => (event, "no event"),
+        };
+        shapes.push(empty_slots([missing], Ink::Bad));
+        shapes.extend(cross_symbol(missing.centre(), 0.4 * missing.h, Ink::Bad));
+        let label = sheet.text(
+            both.centre().x,
+            layout.database.bottom() + 0.8 * sheet.font,
+            Ink::Bad,
+            text,
+        );
+        sheet.caption(CaptionStyle::Patched, [label.strong().middle()]);
+        if column.gap == Some(Gap::NoRow) {
+            sheet.say(format!("The event of {} has no row.", column.name(sheet)));
+        }
+    } else if column.lsn.is_some() {
+        // One frame stands for the transaction that has written both.
+        shapes.push(Ink::Cell.fill().edged(Ink::Text, 1.2).rect(both, 6.0));
+        let mut tile = column.tile(sheet, RequestTile::Outbox, event).along(way);
+        if model.topic.setup().systems.deletes_outbox_rows {
+            tile = tile.with_look(RecordLook::Void);
+        }
+        sheet.record(tile);
+    }
     shapes
-}
-
-/// Draws a dot for each entry of the database's log. The dots from Connect's stored position on are filled, because the
-/// database must keep those entries.
-fn log(model: &Model, layout: &Layout) -> Vec<Shape> {
-    let entry = |(index, line): (usize, &Line)| Some((Point::new(layout.log_x(), layout.y(index)), line.lsn?));
-    let radius = (0.2 * layout.strip).max(2.5);
-    let dots = model.lines.iter().enumerate().filter_map(entry).map(|(at, lsn)| {
-        let fill = if lsn < model.stored { Ink::Panel } else { Ink::Text };
-        fill.fill().edged(Ink::Text, 1.2).circle(at, radius)
-    });
-    dots.collect()
 }

@@ -2,7 +2,7 @@ use crate::drawing::Drawing;
 use crate::drawing::film::Film;
 use crate::drawing::tests::drawing;
 use crate::palette::record_of;
-use crate::playing::{SIZES, WIDE, go_to, open};
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
@@ -18,7 +18,10 @@ fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), part
     parts.map(|part| {
         let bounds = picture.bounds_of(&format!("part {part}")).unwrap();
         let own = picture.tiles.iter().filter(|tile| record_of(tile) == Some(id));
-        own.filter(|tile| bounds.contains(&tile.rect)).count()
+        let cells = picture.logs.iter().flat_map(|log| &log.cells);
+        let stored = cells.filter(|(record, _)| record.id == id).map(|(_, rect)| *rect);
+        let all = own.map(|tile| tile.rect).chain(stored);
+        all.filter(|rect| bounds.contains(rect)).count()
     })
 }
 
@@ -36,11 +39,10 @@ fn each_request_has_the_tiles_of_what_became_of_it() {
     assert!(says(&outbox(&playback), "Dora has no event"));
 
     go_to(&mut playback, 26_500_000);
-    assert_eq!(
-        tiles(&playback, ("gus", 2), ["outbox", "orders", "shipping", "billing"]),
-        [1, 2, 2, 1]
-    );
-    assert!(says(&outbox(&playback), "“billing” has ignored 2 duplicates"));
+    assert_eq!(tiles(&playback, ("gus", 2), parts), [2, 1, 2, 2]);
+    assert!(says(&outbox(&playback), "“shipping” has acted on 2 events twice"));
+    let billing = open_step("dual-write", 5, 26_000_000);
+    assert!(says(&outbox(&billing), "“billing” has ignored 2 duplicates"));
 
     go_to(&mut playback, 44_000_000);
     assert_eq!(
@@ -98,11 +100,11 @@ fn an_event_that_a_snapshot_has_skipped_is_a_hole() {
 }
 
 #[test]
-fn at_a_high_rate_the_lines_reach_back_to_events_that_have_arrived() {
+fn at_a_high_rate_the_columns_reach_back_to_events_that_are_processed() {
     let picture = outbox(&open("dual-write;service.rate=200;service.writes=outbox", 6_500_000));
-    let topic = picture.bounds_of("part orders").unwrap();
-    let events = picture.tiles.iter().filter(|tile| topic.contains(&tile.rect));
-    assert!(events.count() >= 3);
+    let group = picture.bounds_of("part shipping").unwrap();
+    let effects = picture.tiles.iter().filter(|tile| group.contains(&tile.rect));
+    assert!(effects.count() >= 3);
 }
 
 #[test]

@@ -149,7 +149,7 @@ impl<'r> ReaderState<'r> {
         let mut heads = Vec::new();
         for (index, replica) in (0..).zip(topic.longest_logs()) {
             let log = replica.log();
-            let from = position(sheet, index, log);
+            let from = sheet.group_position(index, log);
             backlog += log.end() - from;
             heads.extend(StoredRecord::at(log, from).map(|record| (record.sent_us, schema_id(topic, log, from))));
         }
@@ -170,12 +170,6 @@ impl<'r> ReaderState<'r> {
             backlog,
         }
     }
-}
-
-/// Returns the offset of the next record that the group reads in the partition `index`, whose log is `log`.
-pub(super) fn position(sheet: &Sheet, index: u16, log: &Log) -> Offset {
-    let position = sheet.run.projections().traffic.work.position(index);
-    position.unwrap_or(log.start()).clamp(log.start(), log.end())
 }
 
 /// Returns the id of the schema that the record at `offset` was written with.

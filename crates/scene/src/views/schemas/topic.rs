@@ -1,7 +1,7 @@
 //! The strips of the topic, with the service's ribbons and the consumer's lines.
 
 use super::layout::SchemasLayout;
-use super::model::{Halt, SchemasModel, position, schema_id};
+use super::model::{Halt, SchemasModel, schema_id};
 use crate::drawing::{Click, LogPicture, ReaderLine, RowBounds, Sheet, StripContent, ribbon_from};
 use partitura_draw::symbols::no_entry_symbol;
 use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, around};
@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
             continue;
         };
         let (row, log) = (lane(place), replica.log());
-        let next = position(sheet, partition.index, log);
+        let next = sheet.group_position(partition.index, log);
         let content = StripContent {
             offsets: log.start()..log.end(),
             cursor: Some(next),
