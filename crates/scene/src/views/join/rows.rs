@@ -1,4 +1,4 @@
-//! Draws the lines of a join. A record and its table row are drawn as two jigsaw pieces.
+//! Draws the lines of a join. A record stands left of its table row.
 
 use super::journey::Journey;
 use super::lines::LineKind;
@@ -10,14 +10,14 @@ use partitura_engine::base::KeyId;
 use partitura_lesson::IntendedSymptom;
 
 /// The bounds of the parts of a join's line, from left to right.
-pub(super) struct JigsawLayout {
+pub(super) struct LineLayout {
     /// The bounds of the tick or cross.
     symbol: Rect,
     pub(super) record: Rect,
     pub(super) row: Rect,
 }
 
-impl JigsawLayout {
+impl LineLayout {
     pub(super) fn new(line: Rect) -> Self {
         let symbol = (0.62 * line.h).clamp(13.0, 0.12 * line.w.max(110.0));
         let rest = line.w - symbol - 10.0;
@@ -32,12 +32,6 @@ impl JigsawLayout {
             record,
             row: Rect::new(record.right() + 4.0, line.y, rest - record.w, line.h),
         }
-    }
-
-    /// The centre and radius of the record's jigsaw knob, which fits into a notch of the row.
-    fn knob(&self) -> (Point, f64) {
-        let radius = (0.24 * self.row.h).min(0.08 * self.row.w);
-        (Point::new(self.row.x + 0.7 * radius, self.row.centre().y), radius)
     }
 }
 
@@ -74,24 +68,21 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
 
 /// Returns the shapes of a line, except the record itself, which is drawn with the moving records.
 fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
-    let pieces = JigsawLayout::new(placed.rect);
+    let layout = LineLayout::new(placed.rect);
     let line = &placed.line;
-    let row = pieces.row;
-    let (knob, radius) = pieces.knob();
-    let symbol = (pieces.symbol.centre(), pieces.symbol.w / 2.0);
+    let row = layout.row;
+    let symbol = (layout.symbol.centre(), layout.symbol.w / 2.0);
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
-    let paint = colour.fill().faded(if sheet.is_quiet(placed.key) { 0.7 } else { 1.0 });
     let label = |text: String| {
         let size = (0.46 * row.h).min(row.w / 10.0).clamp(sheet.min_font, 15.0);
-        let left = knob.x + radius + 2.0;
-        let label = text_at((left + row.right()) / 2.0, knob.y, size, text);
-        label.strong().middle().fit_parts(row.right() - left)
+        let label = text_at(row.centre().x, row.centre().y, size, text);
+        label.strong().middle().fit_parts(row.w - 4.0)
     };
     let mut shapes = Vec::new();
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
     match (placed.kind, line.record) {
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
-            shapes.extend([paint.record(row), Ink::Panel.fill().circle(knob, radius + 2.0)]);
+            shapes.push(colour.fill().record(row));
             shapes.push(Ink::OnKey.text(label(reading(sheet, placed.key, line.row))));
             shapes.extend(record.into_iter().flat_map(|_| tick_symbol(symbol.0, symbol.1)));
         }
@@ -105,13 +96,6 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
             shapes.extend(cross_symbol(symbol.0, symbol.1, fault));
         }
         _ => {}
-    }
-    if line.record.is_some() && placed.kind != LineKind::Dropped {
-        let mut path = PathData::default();
-        let neck = Rect::new(pieces.record.right(), knob.y - 0.5 * radius, 4.0 + radius, radius);
-        path.add_box(neck, 0.0);
-        path.add_box(around(knob, 2.0 * radius, 2.0 * radius), radius);
-        shapes.push(paint.path(path));
     }
     shapes
 }
@@ -134,8 +118,8 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
 /// Returns a dashed line from the hole of an unjoined record to the matching row in another task.
 fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2] {
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
-    let hole = JigsawLayout::new(miss.rect).row;
-    let row = JigsawLayout::new(row.rect).row.inset(-2.5);
+    let hole = LineLayout::new(miss.rect).row;
+    let row = LineLayout::new(row.rect).row.inset(-2.5);
     let x = row.right() + (0.036 * sheet.size.0).max(11.0);
     let corners = [
         Point::new(hole.right(), hole.centre().y),

@@ -4,7 +4,7 @@ use super::Scene;
 use super::counts::CountScale;
 use super::journey::{Journey, Stop};
 use super::lines::{LineKind, kind_of};
-use super::rows::{JigsawLayout, reading};
+use super::rows::{LineLayout, reading};
 use super::tasks::Task;
 use super::topics::is_named;
 use crate::drawing::Sheet;
@@ -53,9 +53,9 @@ fn tile(sheet: &Sheet, journey: &Journey, rect: Rect) -> Tile {
     let subject = journey.id.0;
     // A table row can have the same id as a stream record. A highlight always means the stream record.
     let mut tile = if journey.is_row {
-        Tile::new(tile_id(journey.id, 1), sheet.shown.palette.mark(subject), rect).quiet_if(sheet.is_quiet(subject))
+        Tile::new(tile_id(journey.id, 1), sheet.shown.palette.mark(subject), rect)
     } else {
-        sheet.tile(journey.id, 0, rect)
+        sheet.tile(journey.id, 0, rect).quiet_if(false)
     };
     tile.min_font = sheet.min_font;
     tile.with_text(&reading(sheet, subject, Some(journey)))
@@ -81,8 +81,8 @@ fn bounds_at(scene: &Scene, state: (&[Task], CountScale), journey: &Journey, sto
             let count = placed.line.count;
             Some(match placed.kind {
                 LineKind::Count => small(state.1.part(placed.rect, count, count + 1).centre()),
-                _ if journey.is_row => JigsawLayout::new(placed.rect).row,
-                _ => JigsawLayout::new(placed.rect).record,
+                _ if journey.is_row => LineLayout::new(placed.rect).row,
+                _ => LineLayout::new(placed.rect).record,
             })
         }
     }
