@@ -41,6 +41,8 @@ const THIN_WIDTH: f64 = 3.0;
 
 /// A backlog gets a label once it is this long, in pixels.
 const MIN_LABELLED_LENGTH: f64 = 16.0;
+/// The most cells that the eye counts. A label on them would only hide their keys.
+const MAX_COUNTABLE: u64 = 6;
 
 /// What a strip must show of a log.
 #[derive(Debug, Clone, Default)]
@@ -121,7 +123,7 @@ impl Sheet<'_> {
         let (left, right) = (strip.border(cursor), strip.end());
         let is_long = match strip.is_zoomed_out() {
             true => right - left >= MIN_LABELLED_LENGTH && waiting > 2,
-            false => right - left > 0.5 * strip.pitch.room && waiting > 3,
+            false => right - left > 0.5 * strip.pitch.room && waiting > MAX_COUNTABLE,
         };
         if !self.state.has_held((part, "lag"), is_long, LABEL_MS) || waiting == 0 && self.style.is_at_rest {
             return false;

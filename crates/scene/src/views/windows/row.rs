@@ -93,6 +93,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, lev
         shapes.push(if is_shut { Ink::Text } else { Ink::Soft }.text(label.fit(0.7 * rect.w)));
     }
     sheet.layer(id.clone(), shapes);
+    sheet.keep_clear(rect);
 
     let state = if window.is_closed { "closed" } else { "open" };
     let from = axis.time_text(window.start);

@@ -106,6 +106,8 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, index: usize, consumer: &Co
     };
     let is_thrown_out = consumer.busy && listed.is_none() && group.view.group.members > 0;
     look.notes = match mood {
+        // The time left could give away the answer to the lesson's open question.
+        ConsumerStatus::Crashed if sheet.style.hides_results => Vec::new(),
         _ if let Some((_, notes)) = &timeout => notes.clone(),
         ConsumerStatus::Works | ConsumerStatus::Waits if is_thrown_out => vec!["thrown out".to_owned()],
         ConsumerStatus::Works if is_failing => vec!["fails".to_owned()],

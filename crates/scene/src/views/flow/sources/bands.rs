@@ -169,7 +169,12 @@ fn two_producers(sheet: &Sheet, flow: &Flow, key: &Source, row_of: &dyn Fn(u16) 
             subject: key.subject,
             name,
             is_producer: true,
-            bands: vec![band],
+            // Until a record is sent, the band would give away the answer to the lesson's open question.
+            bands: if per_s == 0.0 && sheet.style.hides_results {
+                Vec::new()
+            } else {
+                vec![band]
+            },
         })
     };
     let both = producer_labels(sheet, flow).into_iter().zip(partitioners(sheet, flow));
