@@ -46,6 +46,8 @@ pub(crate) enum AppCommand {
     Seek(SeekTo, Option<TopicId>),
     /// Consumer that is driven from outside: make this `KafkaConsumer` call.
     Call(ConsumerCall),
+    /// Consumer: its calls get the sink's lock earlier than planned, because another consumer has died.
+    LockMovedUp,
     /// Consumer: crash right after this call next returns.
     CrashAfter(CallName),
 }

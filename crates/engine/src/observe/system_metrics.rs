@@ -108,7 +108,7 @@ impl<'w> Focus<'w> {
     /// How long each call to the group's database holds the lock that its consumers share; 0 if there is none.
     #[must_use]
     pub fn sink_lock_us(&self) -> Micros {
-        self.downstreams[self.group].lock_us()
+        self.downstreams[self.group].lock.hold_us
     }
 
     /// Returns the applications of the consumers that the group should have, running or not, each with its consumer

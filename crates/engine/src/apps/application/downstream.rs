@@ -1,7 +1,7 @@
 //! The external systems of a consumer group: the service that its application calls, the sink that it writes to, and
 //! the store of keys in retry.
 
-use super::{HandledRecords, KeysInRetry, Poison, Sink, SinkMetrics};
+use super::{HandledRecords, KeysInRetry, Poison, Sink, SinkLock, SinkMetrics};
 use crate::base::{KeyId, Micros, Offset, PartitionId, Random, config, grown};
 use crate::log::{FailureWhy, Record};
 
@@ -69,9 +69,7 @@ pub(crate) struct Downstream {
     failure_percent: u8,
     down: bool,
     dedup: bool,
-    lock_us: Micros,
-    /// The time at which the last call that has asked for the lock releases it.
-    locked_until_us: Micros,
+    pub lock: SinkLock,
     poison_subjects: Vec<(KeyId, bool)>,
     poison_offsets: Vec<(u16, Offset, bool)>,
     /// Keys with records in retry topics.
@@ -94,7 +92,7 @@ impl Downstream {
             failure_percent: config.failure_percent,
             down: config.down,
             dedup: config.dedup,
-            lock_us: config.lock_us,
+            lock: SinkLock::new(config.lock_us),
             ..Self::default()
         }
     }
@@ -122,25 +120,6 @@ impl Downstream {
     /// Changes the percentage of attempts that fail at random.
     pub(crate) fn set_failure_percent(&mut self, percent: u8) {
         self.failure_percent = percent;
-    }
-
-    /// How long each call holds the lock that the group shares; 0 if there is none.
-    pub(crate) fn lock_us(&self) -> Micros {
-        self.lock_us
-    }
-
-    /// Changes how long later calls hold the lock.
-    pub(crate) fn set_lock_us(&mut self, lock_us: Micros) {
-        self.lock_us = lock_us;
-    }
-
-    /// Queues a call for the lock, first come, first served. Returns the time until the call has released it again, or
-    /// `None` if there is no lock.
-    pub(crate) fn lock(&mut self, now: Micros) -> Option<Micros> {
-        (self.lock_us > 0).then(|| {
-            self.locked_until_us = self.locked_until_us.max(now) + self.lock_us;
-            self.locked_until_us - now
-        })
     }
 
     /// Replaces the poison records, given by subject or by partition and offset. The flag tells whether the

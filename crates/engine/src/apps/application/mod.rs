@@ -17,6 +17,7 @@ mod retry_record_config;
 mod retry_step;
 mod role;
 mod sink;
+mod sink_lock;
 mod slow_records;
 mod stream;
 
@@ -39,6 +40,7 @@ pub(crate) use retry_step::{FailedAttempt, RetryStep};
 pub use role::ConsumerRole;
 pub(crate) use sink::Sink;
 pub use sink::SinkMetrics;
+pub(crate) use sink_lock::{LockTicket, SinkLock};
 pub use slow_records::{SlowRecords, SlowTarget};
 pub use stream::{Emit, Restore, StreamConfig, StreamOperation, StreamRefusal};
 pub(crate) use stream::{RepartitionTopic, StreamMetrics, stream_settings};

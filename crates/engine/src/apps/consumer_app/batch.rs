@@ -5,7 +5,6 @@
 
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
-use crate::apps::application::AttemptOutcome;
 use crate::apps::ctx::AppCtx;
 use crate::log::FailureWhy;
 
@@ -30,31 +29,6 @@ impl ConsumerApp {
     pub(super) fn batch(&self) -> impl Iterator<Item = CurrentRecord> {
         self.rest_of_partition()
             .take(self.config.application.batch_size as usize)
-    }
-
-    /// Tries to process the next batch. Returns whether the application continues immediately.
-    pub(super) fn attempt_batch(&mut self, ctx: &mut AppCtx) -> bool {
-        let Some(first) = self.current_record() else {
-            return true;
-        };
-        let batch: Vec<CurrentRecord> = self.batch().collect();
-        for current in &batch {
-            match ctx.attempt(&current.record, current.original_position()) {
-                AttemptOutcome::Done => {}
-                AttemptOutcome::Failed(why) => return self.fail(first, why, ctx),
-                AttemptOutcome::Crash => {
-                    self.die_of(current, ctx);
-                    return false;
-                }
-            }
-        }
-        self.forget_failures(&first);
-        for _ in &batch {
-            if let Some(record) = self.take_one() {
-                self.process(&record, ctx);
-            }
-        }
-        self.survives_record(ctx)
     }
 
     /// Calls `handle` for the failed record, and then for each other record of its batch, which fails with it.

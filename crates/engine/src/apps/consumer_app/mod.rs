@@ -10,6 +10,7 @@ mod blocked_partitions;
 mod commit;
 mod config;
 mod deserializer;
+mod downstream_call;
 mod emit;
 mod failed_retry_write;
 mod failing;
@@ -184,6 +185,8 @@ impl ConsumerApp {
             AppCommand::Redrive(requests) => self.state.redrive.request(requests),
             AppCommand::Stall(stalled) => self.stall(stalled, ctx),
             AppCommand::Slow(processing_us) => self.state.pace.processing_us = processing_us,
+            AppCommand::LockMovedUp if self.has_workers() => self.run_workers(ctx),
+            AppCommand::LockMovedUp if self.state.call.waits_for_lock() => self.on_processed(self.state.timer, ctx),
             AppCommand::Seek(to, topic) => self.consumer.seek(to, topic),
             AppCommand::Call(call) => self.on_call(call, ctx),
             AppCommand::CrashAfter(call) => self.state.transform.maybe_crash_after = Some(call),

@@ -25,10 +25,18 @@ pub(super) struct ProcessingSpeed {
     recent_records: u64,
     /// The time that the slow ones among them took beyond the usual.
     recent_extra_us: Micros,
-    /// The number of the processing timer that ends the wait for the sink's lock.
-    lock_timer: Option<u32>,
     /// The moving average of the time that a record has waited for that lock, and held it.
     recent_lock_us: Micros,
+}
+
+impl ProcessingSpeed {
+    /// Adds a record's wait for the sink's lock to the average. `None` means that there is no lock.
+    pub(super) fn note_lock_wait(&mut self, wait_us: Option<Micros>) {
+        self.recent_lock_us = match wait_us {
+            Some(wait_us) => (self.recent_lock_us * (RECENT_CALLS - 1) + wait_us) / RECENT_CALLS,
+            None => 0,
+        };
+    }
 }
 
 impl ConsumerApp {
@@ -41,41 +49,6 @@ impl ConsumerApp {
         let pace = &self.state.pace;
         let extra_us = pace.recent_extra_us.checked_div(pace.recent_records).unwrap_or(0);
         self.usual_record_us() + extra_us + call_us + pace.recent_lock_us
-    }
-
-    /// The duration of the next call to the downstream service, including all of its records.
-    pub(super) fn next_call_us(&self, ctx: &AppCtx) -> Micros {
-        let application = &self.config.application;
-        let records_us = match application.slow_records {
-            None => self.usual_record_us() * self.batch_len() as u64,
-            Some(_) => self.batch().map(|current| self.record_us(&current.record, ctx)).sum(),
-        };
-        application.call_us + records_us
-    }
-
-    /// Queues a call with that many `records` for the sink's lock. Returns the time until the call is over, or `None` if
-    /// there is no lock.
-    pub(super) fn lock_sink(&mut self, records: usize, ctx: &mut AppCtx) -> Option<Micros> {
-        let now = ctx.now();
-        let wait_us = ctx.downstream.lock(now);
-        let recent_us = &mut self.state.pace.recent_lock_us;
-        *recent_us = wait_us.map_or(0, |us| {
-            (*recent_us * (RECENT_CALLS - 1) + us / records as u64) / RECENT_CALLS
-        });
-        wait_us
-    }
-
-    /// Handles the end of the processing timer `number`. Returns whether the call must still wait for the sink's lock.
-    pub(super) fn waits_for_lock(&mut self, number: u32, ctx: &mut AppCtx) -> bool {
-        if self.state.pace.lock_timer == Some(number) {
-            return false;
-        }
-        let Some(wait_us) = self.lock_sink(self.batch_len(), ctx) else {
-            return false;
-        };
-        self.try_in(wait_us, ctx);
-        self.state.pace.lock_timer = Some(self.state.timer);
-        true
     }
 
     /// The processing time of one record, without the fixed cost of its call.

@@ -1,5 +1,6 @@
 //! The application's loop: it polls, processes record after record, and commits.
 
+use super::downstream_call::DownstreamCall;
 use super::blocked_partitions::BlockedPartitions;
 use super::forwarding::ForwardedRecords;
 use super::interval_commit::IntervalCommit;
@@ -46,6 +47,8 @@ pub(super) struct AppState {
     own_phase: Phase,
     /// The polled records that are not processed yet.
     pub(super) work: VecDeque<RecordRange>,
+    /// The call that the thread itself makes.
+    pub(super) call: DownstreamCall,
     pub(super) workers: Workers,
     /// The version of the consumer's assignment that the slots in `work` refer to.
     pub(super) assignment: u32,

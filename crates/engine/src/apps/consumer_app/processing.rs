@@ -1,15 +1,18 @@
 //! Processes the records that `poll()` has returned, one after the other.
 
 use super::ConsumerApp;
+use super::downstream_call::{CallOutcome, DownstreamCall};
 use super::poll::Phase;
 use super::seek_back::BackOff;
-use crate::apps::application::{AttemptOutcome, CallName, CommitStrategy, ConsumerRole, StreamOperation};
+use crate::apps::application::{CallName, CommitStrategy, ConsumerRole, StreamOperation};
 use crate::apps::ctx::AppCtx;
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{FailureWhy, Record, RetryHeaders};
 use crate::node::{AppTimer, Bug, Shortcut};
 use crate::trace::{Fact, FatalError};
+use std::mem::take;
+use std::slice;
 
 /// A polled record that the application is processing, with its partition, offset and headers.
 #[derive(Debug, Clone, Copy)]
@@ -97,14 +100,16 @@ impl ConsumerApp {
                 }
             }
 
-            let call_us = self.next_call_us(ctx);
-            if call_us > 0 || self.is_stalled() || ctx.downstream.lock_us() > 0 {
-                return self.try_in(call_us, ctx);
-            }
-            if !self.handle_front(ctx) {
+            self.state.call = DownstreamCall::until(ctx.now() + self.next_call_us(ctx));
+            if !self.continue_call(ctx) {
                 return;
             }
         }
+    }
+
+    /// The processing time of the thread's next call.
+    pub(super) fn next_call_us(&self, ctx: &AppCtx) -> Micros {
+        self.call_us(self.batch().map(|current| current.record), ctx)
     }
 
     /// Schedules the next attempt at the current record.
@@ -124,26 +129,54 @@ impl ConsumerApp {
         } else if self.state.back_off == Some(BackOff::UntilDue) {
             self.state.back_off = None;
             self.work(ctx);
-        } else if !self.state.work.is_empty() && !self.waits_for_lock(number, ctx) && self.handle_front(ctx) {
+        } else if !self.state.work.is_empty() && self.continue_call(ctx) {
             self.work(ctx);
         }
     }
 
-    /// Tries to process the next record or batch. Returns whether the application continues immediately.
-    fn handle_front(&mut self, ctx: &mut AppCtx) -> bool {
-        if self.has_batches() {
-            self.attempt_batch(ctx)
+    /// Continues the thread's call. Returns whether it is over, and the application continues immediately.
+    fn continue_call(&mut self, ctx: &mut AppCtx) -> bool {
+        let mut call = take(&mut self.state.call);
+        if !self.advance(&mut call, self.batch_len(), ctx) {
+            self.state.call = call;
+            self.try_in(call.until_us.saturating_sub(ctx.now()), ctx);
+            return false;
+        }
+        let Some(first) = self.current_record() else {
+            return true;
+        };
+
+        let batch: Vec<CurrentRecord>;
+        let records = if self.has_batches() {
+            batch = self.batch().collect();
+            &batch
         } else {
-            self.attempt(ctx)
+            slice::from_ref(&first)
+        };
+        match self.outcome_of(records, ctx) {
+            CallOutcome::Succeeded => {
+                self.forget_failures(&first);
+                for _ in records {
+                    if let Some(done) = self.take_done(ctx) {
+                        self.process(&done, ctx);
+                    }
+                }
+                self.survives_record(ctx)
+            }
+            CallOutcome::Failed(why) => self.fail(first, why, ctx),
+            CallOutcome::Interrupted => false,
         }
     }
 
     /// Removes a record that has succeeded from the unprocessed ones. The rest of its range comes with it if nothing
     /// can happen between two records.
     fn take_done(&mut self, ctx: &mut AppCtx) -> Option<RecordRange> {
-        let is_whole = self.next_call_us(ctx) == 0
-            && ctx.downstream.lock_us() == 0
-            && self.config.application.slow_records.is_none()
+        let application = &self.config.application;
+        let is_whole = self.usual_record_us() == 0
+            && application.call_us == 0
+            && application.slow_records.is_none()
+            && ctx.downstream.lock.hold_us == 0
+            && !self.has_batches()
             && !self.may_hold_up_record(ctx)
             && !self.has_step_after_record(ctx)
             && ctx.shortcuts.take(Shortcut::WholeRange);
@@ -155,7 +188,7 @@ impl ConsumerApp {
     }
 
     /// Whether a record may have to wait, or may fail.
-    fn may_hold_up_record(&self, ctx: &AppCtx) -> bool {
+    pub(super) fn may_hold_up_record(&self, ctx: &AppCtx) -> bool {
         self.config.role != ConsumerRole::Main || self.config.has_registry || !ctx.downstream.is_failure_free()
     }
 
@@ -209,37 +242,6 @@ impl ConsumerApp {
     pub(super) fn after_record(&mut self) {
         if self.commits_by_itself(CommitStrategy::EachRecord) {
             self.flush_and_commit();
-        }
-    }
-
-    /// Tries to process the current record. Returns whether the application continues immediately.
-    fn attempt(&mut self, ctx: &mut AppCtx) -> bool {
-        let Some(current) = self.current_record() else {
-            return true;
-        };
-        let outcome = if self.may_hold_up_record(ctx) {
-            match self.deserialize(current.partition.topic, &current.record, ctx) {
-                None => return false,
-                Some(AttemptOutcome::Done) => ctx.attempt(&current.record, current.original_position()),
-                Some(failed) => failed,
-            }
-        } else {
-            AttemptOutcome::Done
-        };
-        match outcome {
-            AttemptOutcome::Done => {
-                self.forget_failures(&current);
-                ctx.downstream.keys.leave(current.record.id());
-                if let Some(record) = self.take_done(ctx) {
-                    self.process(&record, ctx);
-                }
-                self.survives_record(ctx)
-            }
-            AttemptOutcome::Failed(why) => self.fail(current, why, ctx),
-            AttemptOutcome::Crash => {
-                self.die_of(&current, ctx);
-                false
-            }
         }
     }
 

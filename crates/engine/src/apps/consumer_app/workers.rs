@@ -6,14 +6,17 @@
 //! and commits all that was polled.
 
 use super::ConsumerApp;
+use super::downstream_call::{CallOutcome, DownstreamCall};
 use super::processing::CurrentRecord;
-use crate::apps::application::{AttemptOutcome, CallName, FailurePolicy, WorkerOrder};
+use crate::apps::application::{CallName, FailurePolicy, WorkerOrder};
 use crate::apps::ctx::AppCtx;
 use crate::base::{EventId, KeyId, Micros, Offset, PartitionId, ShortMap};
 use crate::client::consumer::RecordRange;
 use crate::log::{FailureWhy, Record};
 use crate::node::{Alarm, AppTimer};
 use std::collections::VecDeque;
+use std::iter::once;
+use std::mem::take;
 use std::ops::Range;
 
 /// The minimum wait between two attempts, which keeps a run from spinning.
@@ -37,8 +40,6 @@ struct Task {
     /// The index of the worker that processes the record.
     worker: u8,
     failed_attempts: u32,
-    /// Whether the attempt has already queued for the sink's lock.
-    has_lock: bool,
     /// The event of the poll that returned the record.
     cause: EventId,
 }
@@ -50,8 +51,7 @@ type OrderingScope = Option<(PartitionId, Option<KeyId>)>;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum TaskState {
     Waiting,
-    /// The attempt ends at this time.
-    Working(Micros),
+    Working(DownstreamCall),
     /// The worker waits until its retry record or dead letter is acknowledged.
     Forwarding,
     /// The record stays until all records before it are finished, too.
@@ -123,7 +123,7 @@ impl Workers {
     pub(super) fn end_retry_write(&mut self, at: (PartitionId, Offset), again_at: Option<Micros>) {
         let is_it = |task: &&mut Task| task.state == TaskState::Forwarding && (task.run.partition, task.offset()) == at;
         if let Some(task) = self.tasks.iter_mut().find(is_it) {
-            task.state = again_at.map_or(TaskState::Finished, TaskState::Working);
+            task.state = again_at.map_or(TaskState::Finished, |at_us| TaskState::Working(DownstreamCall::until(at_us)));
         }
     }
 
@@ -138,7 +138,7 @@ impl Workers {
             if task.scope.is_none() || busy.iter().all(|(_, lane)| *lane != task.scope) {
                 let is_free = |worker: &u8| busy.iter().all(|(other, _)| other != worker);
                 task.worker = (0..workers).find(is_free).unwrap_or(0);
-                task.state = TaskState::Working(until(&task.run.records()[0]));
+                task.state = TaskState::Working(DownstreamCall::until(until(&task.run.records()[0])));
                 busy.push((task.worker, task.scope));
             }
         }
@@ -257,7 +257,6 @@ impl ConsumerApp {
                 state: TaskState::Waiting,
                 worker: 0,
                 failed_attempts: 0,
-                has_lock: false,
                 cause: ctx.cause(),
             });
         }
@@ -273,34 +272,33 @@ impl ConsumerApp {
     /// Ends the attempts that are due, and begins the next ones.
     #[inline(never)]
     pub(super) fn run_workers(&mut self, ctx: &mut AppCtx) {
-        let now = ctx.now();
-        let is_stalled = self.is_stalled();
-        let is_due = |task: &Task| !is_stalled && matches!(task.state, TaskState::Working(until) if until <= now);
-        while let Some(index) = self.state.workers.tasks.iter().position(is_due) {
-            let has_lock = std::mem::take(&mut self.state.workers.tasks[index].has_lock);
-            if !has_lock && let Some(wait_us) = self.lock_sink(1, ctx) {
-                let task = &mut self.state.workers.tasks[index];
-                (task.state, task.has_lock) = (TaskState::Working(now + wait_us), true);
-            } else {
-                self.end_attempt(index, ctx);
+        // An attempt can kill the process, which clears the tasks.
+        let mut index = 0;
+        while let Some(task) = self.state.workers.tasks.get(index) {
+            if let TaskState::Working(mut call) = task.state {
+                if self.advance(&mut call, 1, ctx) {
+                    self.end_attempt(index, ctx);
+                } else {
+                    self.state.workers.tasks[index].state = TaskState::Working(call);
+                }
             }
+            index += 1;
         }
         self.store_finished_prefix();
 
-        let application = &self.config.application;
-        let usual_us = self.usual_record_us();
-        let until = |record: &Record| {
-            now + application.call_us + application.record_us(record.id(), usual_us, ctx.dictionary())
-        };
-        let workers = &mut self.state.workers;
-        workers.hand_out(application.workers, until);
+        let mut workers = take(&mut self.state.workers);
+        let until = |record: &Record| ctx.now() + self.call_us(once(*record), ctx);
+        workers.hand_out(self.config.application.workers, until);
         let ends = workers.tasks.iter().filter_map(|task| match task.state {
-            TaskState::Working(until) => Some(until),
+            TaskState::Working(call) => Some(call.until_us),
             _ => None,
         });
-        if !is_stalled && let Some(next) = ends.min() {
+        if let Some(next) = ends.min()
+            && !self.is_stalled()
+        {
             workers.alarm.arm(next, AppTimer::Workers, ctx);
         }
+        self.state.workers = workers;
     }
 
     fn end_attempt(&mut self, index: usize, ctx: &mut AppCtx) {
@@ -316,17 +314,18 @@ impl ConsumerApp {
             return;
         };
         ctx.set_cause(task.cause);
-        match ctx.attempt(&current.record, current.original_position()) {
-            AttemptOutcome::Done => {
+        match self.outcome_of(&[current], ctx) {
+            CallOutcome::Succeeded => {
                 self.process(&run, ctx);
                 self.maybe_crash_after(CallName::Process, ctx);
             }
-            AttemptOutcome::Failed(why) => {
+            CallOutcome::Failed(why) => {
                 let state = self.after_failure(&current, attempt, why, ctx);
                 let task = &mut self.state.workers.tasks[index];
-                (task.state, task.failed_attempts) = (state, attempt);
+                task.state = state;
+                task.failed_attempts = attempt;
             }
-            AttemptOutcome::Crash => self.die_of(&current, ctx),
+            CallOutcome::Interrupted => {}
         }
     }
 
@@ -345,8 +344,8 @@ impl ConsumerApp {
         };
         match delay_us {
             Some(delay_us) => {
-                let wait_us = self.jittered(delay_us, ctx) + application.call_us + self.record_us(&current.record, ctx);
-                return TaskState::Working(ctx.now() + wait_us.max(MIN_WAIT_US));
+                let wait_us = self.jittered(delay_us, ctx) + self.call_us(once(current.record), ctx);
+                return TaskState::Working(DownstreamCall::until(ctx.now() + wait_us.max(MIN_WAIT_US)));
             }
             None if policy == FailurePolicy::RetryTopics && !is_fatal => self.retry_later(current, attempt, why, ctx),
             None => self.give_up_on(current, attempt, why, ctx),

@@ -234,7 +234,7 @@ impl World {
             }
             Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
             Command::Downstream { down } => return self.downstreams[group].set_down(*down),
-            Command::SinkLock(lock_us) => return self.downstreams[group].set_lock_us(*lock_us),
+            Command::SinkLock(lock_us) => return self.downstreams[group].lock.hold_us = *lock_us,
             Command::Redrive(only) => {
                 return self
                     .redrive(group, *only, cause)

@@ -282,6 +282,19 @@ impl World {
             Some((Node::ShareConsumer(app), _)) => app.killed(node.number(), bootstrap),
             _ => {}
         }
+        if let NodeId::Consumer(number) = node {
+            self.release_sink_lock(number);
+        }
+    }
+
+    /// Drops a dead consumer's calls from the queue for its sink's lock, and tells those behind them.
+    fn release_sink_lock(&mut self, consumer: u8) {
+        let node = NodeId::Consumer(consumer);
+        let Some(group) = self.application_of(node) else { return };
+        let died = self.processes.resident(node).map_or(0, |resident| resident.died);
+        for other in self.downstreams[group].lock.drop_calls_of(consumer, self.now) {
+            self.send_app_command(NodeId::Consumer(other), AppCommand::LockMovedUp, died);
+        }
     }
 
     /// Closes all connections of a dead node. Each peer gets a disconnect, after the messages that were sent before.

@@ -1,0 +1,103 @@
+//! The one way in which a record is processed, by the consumer's own thread or by a worker.
+//!
+//! A call to the downstream service has one record, or a batch. It takes its processing time, which can be 0, and then
+//! waits for the sink's lock, if there is one. When it is over, its records succeed or fail together. The callers only
+//! decide when a call begins, and what follows a failure.
+
+use super::ConsumerApp;
+use super::processing::CurrentRecord;
+use crate::apps::application::{AttemptOutcome, LockTicket};
+use crate::apps::ctx::AppCtx;
+use crate::base::Micros;
+use crate::log::{FailureWhy, Record};
+
+/// A call that is under way.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct DownstreamCall {
+    /// When the call's present wait ends.
+    pub(super) until_us: Micros,
+    /// The call's place in the queue for the lock, once it has got that far.
+    ticket: Option<LockTicket>,
+}
+
+impl DownstreamCall {
+    /// Creates a call whose processing time ends at `until_us`.
+    pub(super) fn until(until_us: Micros) -> Self {
+        Self { until_us, ticket: None }
+    }
+
+    pub(super) fn waits_for_lock(self) -> bool {
+        self.ticket.is_some()
+    }
+}
+
+/// How a call has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum CallOutcome {
+    Succeeded,
+    Failed(FailureWhy),
+    /// The process has died, or it waits for the schema registry.
+    Interrupted,
+}
+
+impl ConsumerApp {
+    /// Returns the processing time of a call with these records.
+    pub(super) fn call_us(&self, records: impl Iterator<Item = Record>, ctx: &AppCtx) -> Micros {
+        let records_us: Micros = records.map(|record| self.record_us(&record, ctx)).sum();
+        self.config.application.call_us + records_us
+    }
+
+    /// Continues a call with that many `records`, and returns whether it is over. If not, it must be continued at its
+    /// `until_us`, or when the application no longer hangs.
+    pub(super) fn advance(&mut self, call: &mut DownstreamCall, records: usize, ctx: &mut AppCtx) -> bool {
+        let now = ctx.now();
+        // The call moves up if a consumer in front of it dies.
+        if let Some(release_us) = call.ticket.and_then(|ticket| ctx.downstream.lock.release_us(ticket)) {
+            call.until_us = release_us;
+        } else if call.waits_for_lock() {
+            call.until_us = call.until_us.min(now);
+        }
+        if now < call.until_us || self.is_stalled() {
+            return false;
+        }
+        if call.waits_for_lock() {
+            return true;
+        }
+
+        let consumer = ctx.me().number();
+        let Some((ticket, release_us)) = ctx.downstream.lock.enqueue(consumer, now) else {
+            self.state.pace.note_lock_wait(None);
+            return true;
+        };
+        self.state.pace.note_lock_wait(Some((release_us - now) / records as u64));
+        call.ticket = Some(ticket);
+        call.until_us = release_us;
+        false
+    }
+
+    /// Decides the outcome of a call that is over. The first record that does not succeed ends it.
+    pub(super) fn outcome_of(&mut self, records: &[CurrentRecord], ctx: &mut AppCtx) -> CallOutcome {
+        if !self.may_hold_up_record(ctx) {
+            return CallOutcome::Succeeded;
+        }
+        for current in records {
+            let outcome = match self.deserialize(current.partition.topic, &current.record, ctx) {
+                None => return CallOutcome::Interrupted,
+                Some(AttemptOutcome::Done) => ctx.attempt(&current.record, current.original_position()),
+                Some(failed) => failed,
+            };
+            match outcome {
+                AttemptOutcome::Done => {}
+                AttemptOutcome::Failed(why) => return CallOutcome::Failed(why),
+                AttemptOutcome::Crash => {
+                    self.die_of(current, ctx);
+                    return CallOutcome::Interrupted;
+                }
+            }
+        }
+        for current in records {
+            ctx.downstream.keys.leave(current.record.id());
+        }
+        CallOutcome::Succeeded
+    }
+}
