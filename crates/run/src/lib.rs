@@ -368,31 +368,25 @@ impl Run {
     /// The value of a setting of any topic or group at this moment, after all commands.
     pub fn value_of(&self, setting: &ScopedSetting) -> String {
         let current = self.world.setup();
-        if let Ok(index) = setting.index(current) {
-            let index = index.unwrap_or(0);
-            if setting.setting.is_redeployable() {
-                let is_of_group = setting.setting.scope() == Scope::Group;
-                let desired = if is_of_group {
-                    self.world.desired_setup(GroupIndex(index))
-                } else {
-                    current
-                };
-                return setting.setting.read_of(Some(index), desired);
-            }
-            if setting.setting == Setting::PARTITIONS && self.is_continuous() {
-                let count = self.world.on_topic(TopicIndex(index)).partition_count();
-                return count.max(current.topics[index].partitions).to_string();
-            }
-        }
-
-        // Only the world has the groups that were created during the run.
-        let setup = if setting.of.is_some() || self.is_live() {
-            current
-        } else {
-            &*self.setup
+        let Ok(index) = setting.index(current) else {
+            return setting.read(current);
         };
-        let commanded = self.world.commanded_value(setting);
-        commanded.unwrap_or_else(|| setting.read(setup))
+        let ScopedSetting { setting: own, of } = setting;
+        let index = index.unwrap_or(0);
+        if own.is_redeployable() && !own.is_live() && own.scope() == Scope::Group {
+            // The value shows at once, although the old consumers are still stopping.
+            own.read_of(Some(index), self.world.desired_setup(GroupIndex(index)))
+        } else if own.is_redeployable() || own.is_live() {
+            own.read_of(Some(index), current)
+        } else if *own == Setting::PARTITIONS && self.is_continuous() {
+            let count = self.world.on_topic(TopicIndex(index)).partition_count();
+            count.max(current.topics[index].partitions).to_string()
+        } else if of.is_some() || self.is_live() {
+            // Only the world has the groups that were created during the run.
+            setting.read(current)
+        } else {
+            setting.read(&self.setup)
+        }
     }
 
     /// The value of a setting at this moment without the actions of the person.

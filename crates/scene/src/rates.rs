@@ -3,7 +3,7 @@
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::command::Region;
 use partitura_engine::observe::PartitionView;
-use partitura_engine::sim::{Command, Focus};
+use partitura_engine::sim::Focus;
 use partitura_format::two_digits_rounded;
 use partitura_run::Run;
 use partitura_run::projections::system::{Party, RecordFlow};
@@ -11,15 +11,7 @@ use partitura_run::projections::system::{Party, RecordFlow};
 /// Returns the highest produce rate of the scenario in records per second, or the current rate if that is higher. This
 /// keeps the scales stable during playback.
 pub(crate) fn usual_rate(world: Focus) -> f64 {
-    let later = world
-        .setup()
-        .commands_for(world.topic)
-        .filter_map(|(_, command)| match command {
-            Command::Rate(rate) => Some(*rate),
-            _ => None,
-        });
-    let rates = later.chain([world.topic().workload.rate.per_second, world.rate()]);
-    rates.max().unwrap_or(0).into()
+    world.highest_scripted_rate().max(world.rate()).into()
 }
 
 /// Returns the records that a partition's log gets in a second. Those that wait in the producers do not count.

@@ -1,12 +1,13 @@
-//! The history of the settings that have changed during a run.
+//! The settings that have changed during a run.
 //!
-//! [`World::setup`] has what the clients run with now. Anything that explains the past must ask this module instead.
+//! [`World::setup`] has the one current value of each setting. Anything that explains the past must ask this module instead.
 
 use super::{Command, Focus, World};
 use crate::apps::workload::KeyRule;
-use crate::base::Micros;
+use crate::base::{Micros, TopicIndex};
 use crate::client::producer::ProducerConfig;
-use crate::setup::{GroupSetup, ScopedSetting, Setting, Setup};
+use crate::setup::{GroupSetup, Scope, Setting, Setup};
+use crate::wire::ConfigEntry;
 use std::mem::replace;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -16,8 +17,8 @@ use std::sync::Arc;
 pub(super) struct SettingsHistory {
     /// The setups that redeployments have replaced, each with the time of its end.
     replaced: Vec<(Micros, Arc<Setup>)>,
-    /// The commands that have changed a [live](Setting::is_live) setting, each with its time.
-    commands: Vec<(Micros, Arc<Command>)>,
+    /// The key rules that commands have replaced, each with the time of its end.
+    key_rules: Vec<(Micros, TopicIndex, KeyRule)>,
 }
 
 impl World {
@@ -27,20 +28,52 @@ impl World {
         self.settings_history.replaced.push((self.now, old));
     }
 
-    /// Remembers a command, if it changes a setting.
-    pub(super) fn note_setting_change(&mut self, command: &Command) {
-        let (_, action) = command.split();
-        if matches!(action, Command::Group { .. }) || Setting::of_command(action).is_some() {
-            let change = (self.now, Arc::new(command.clone()));
-            self.settings_history.commands.push(change);
+    /// Writes the value of a command that has taken effect into the setup, if it changes a [live](Setting::is_live)
+    /// setting.
+    pub(super) fn adopt_value_of(&mut self, command: &Command) {
+        let (name, action) = command.split();
+        let (name, change) = match action {
+            Command::Group { group, consumers } => (Some(&**group), Some((Setting::CONSUMERS, consumers.to_string()))),
+            _ => (name, Setting::of_command(action)),
+        };
+        let Some((setting, value)) = change else { return };
+        let Some(index) = self.setup.addressee(setting.scope(), name) else {
+            return;
+        };
+        if let Command::Key(rule) = action {
+            let topic = TopicIndex(index);
+            // A rule that needs too many keys is refused.
+            if self.on_topic(topic).key_rule() != rule {
+                return;
+            }
+            let old = self.setup.topics[topic].workload.key.clone();
+            self.settings_history.key_rules.push((self.now, topic, old));
+        }
+        if setting == Setting::RATE && self.setup.topics[index].workload.rate.per_second > 0 {
+            Arc::make_mut(&mut self.setup).topics[index].workload.had_rate = true;
+        }
+        self.adopt_value(setting, index, &value);
+    }
+
+    /// Writes a topic config that an admin tool has altered into the setup, if it is a live setting.
+    pub(super) fn adopt_config(&mut self, entry: &ConfigEntry) {
+        let topic = entry.resource.strip_prefix("topics/");
+        if let Some(topic) = topic.and_then(|name| self.setup.find_topic(name))
+            && let Ok(setting) = Setting::named(&entry.name)
+            && setting.is_live()
+        {
+            let value = match &entry.value {
+                Some(value) => value.to_string(),
+                None => setting.inherited_value(&self.setup),
+            };
+            self.adopt_value(setting, topic.0, &value);
         }
     }
 
-    /// The value that the last command for a [live](Setting::is_live) setting has given it, if there was one.
-    #[must_use]
-    pub fn commanded_value(&self, setting: &ScopedSetting) -> Option<String> {
-        let mut latest_first = self.settings_history.commands.iter().rev();
-        latest_first.find_map(|(_, command)| setting.value_of(command, &self.setup))
+    fn adopt_value(&mut self, setting: &Setting, index: usize, value: &str) {
+        let only = (setting.scope() != Scope::Run).then_some(index);
+        // Kafka accepts some values that the simulator cannot play. `note_configs_without_effect` reports those.
+        _ = setting.apply_to(only, value, Arc::make_mut(&mut self.setup));
     }
 
     /// The setups that were in force at any of these times, the oldest first. An old setup lacks the topics and groups
@@ -83,12 +116,10 @@ impl<'w> Focus<'w> {
 
     /// The key rules that the topic has had up to and including a time, the oldest first.
     pub fn key_rules_until(self, until_us: Micros) -> impl Iterator<Item = &'w KeyRule> {
-        let commands = self.world().settings_history.commands.iter();
-        let early = commands.take_while(move |(at_us, _)| *at_us <= until_us);
-        let commanded = early.filter_map(move |(_, command)| match command.split() {
-            (name, Command::Key(rule)) if self.setup.addressed_topic(name) == Some(self.topic) => Some(rule),
-            _ => None,
-        });
-        [&self.topic().workload.key].into_iter().chain(commanded)
+        let all = self.world().settings_history.key_rules.iter();
+        let replaced = all.filter(move |(_, topic, _)| *topic == self.topic);
+        let ended = replaced.clone().take_while(move |(end_us, ..)| *end_us <= until_us).count();
+        let rules = replaced.map(|(.., rule)| rule).chain([&self.topic().workload.key]);
+        rules.take(ended + 1)
     }
 }

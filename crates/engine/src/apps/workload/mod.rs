@@ -25,6 +25,8 @@ config! {
     pub struct Workload as workload_settings {
         /// Rate over all producers.
         pub rate: Rate = Rate::default(),
+        /// Whether the rate was above 0 earlier in the run.
+        pub had_rate: bool = false,
         /// The keys, one per line: at most 10 000 of at most 256 bytes each. The first is the hot one.
         #[setting(460, own.keys, Workload, Keys, live(keys => Command::Keys(keys)))]
         pub keys: Vec<String> = Vec::new(),

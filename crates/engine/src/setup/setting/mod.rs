@@ -237,7 +237,7 @@ impl Setting {
     }
 
     /// Sets the value for the topic or group at index `only`. With `None`, acts like [`Setting::apply`].
-    fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
+    pub(crate) fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
         match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
             (Some(via), SettingValue::Number(n), _) => (via.write)(setup, n),
             (_, value, Some((topic, (_, own)))) => own(setup, Some(topic)).set(&value),
@@ -307,6 +307,11 @@ impl Setting {
             (_, Some(own @ SettingValue::Number(_))) => own,
             _ => (self.field)(setup, self.targets(index, setup).first().copied()).get(),
         })
+    }
+
+    /// Returns the value that a topic or group has if it does not set its own.
+    pub(crate) fn inherited_value(&self, setup: &Setup) -> String {
+        self.kind.write((self.field)(setup, None).get())
     }
 
     /// Whether the setting was set by name for the topic or group at `index`.

@@ -8,7 +8,6 @@ use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, World};
 use crate::trace::Fact;
 use crate::wire::KafkaVersion;
-use std::sync::Arc;
 
 /// The interval at which the operator checks the cluster.
 const ROUND_US: Micros = 250_000;
@@ -70,13 +69,8 @@ impl World {
         self.roll();
     }
 
-    pub(crate) fn set_restart_order(&mut self, order: RestartOrder) {
-        Arc::make_mut(&mut self.setup).systems.restart_order = order;
-    }
-
     /// Gives all brokers disks of that size, also those that are added later.
     pub(crate) fn resize_disks(&mut self, bytes: u64) {
-        Arc::make_mut(&mut self.setup).broker.disk_bytes = bytes;
         for (broker, _) in &mut self.nodes.brokers {
             broker.resize_disk(bytes);
         }

@@ -57,6 +57,8 @@ pub(super) struct RegionLink {
     crossing: Vec<Crossing>,
     /// The rate of the mirrored topic before its region went down, in records per second. A failover continues with it.
     interrupted_rate: u32,
+    /// The number of consumers with which the mirrored topic's group starts, also after a failover.
+    consumers: u8,
 }
 
 impl World {
@@ -65,6 +67,7 @@ impl World {
             && let Some(mirrored) = self.mirrored()
         {
             let setup = west_of(&self.setup, mirrored.topic, mirrored.group);
+            self.operations.regions.consumers = mirrored.group().consumers;
             self.operations.regions.west = Some(Box::new(World::with_dictionary(&setup, (*self.dictionary).clone())));
             self.queue.push(0, QueuedEvent::Task(ScheduledTask::SyncRegions));
         }
@@ -204,7 +207,7 @@ impl World {
         let rate = Some(rate_in(self).max(rate_in(&west)))
             .filter(|rate| *rate > 0)
             .unwrap_or(self.operations.regions.interrupted_rate);
-        let consumers = self.mirrored().map_or(0, |east| east.group().consumers);
+        let consumers = self.operations.regions.consumers;
         self.operations.regions.interrupted_rate = if matches!(command, Command::Region { .. }) {
             rate
         } else {

@@ -9,7 +9,7 @@ use crate::command::CommandFact;
 use crate::log::timestamp_from_millis;
 use crate::setup::{DEFAULT_KEYS, Limits, Scope, Setting, TopicSetup};
 use crate::sim::event_loop::queue::QueuedEvent;
-use crate::sim::{Focus, World};
+use crate::sim::{Command, Focus, World};
 use crate::trace::Fact;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -21,6 +21,8 @@ pub(crate) struct Source {
     pub(crate) subjects: Subjects,
     /// Rate outside of bursts.
     per_second: u32,
+    /// That rate at the start of the run.
+    first_per_second: u32,
     /// Bursts of the workload. A command that sets the rate ends them.
     bursts: Vec<Burst>,
     /// The last rate sent to the producers; `None` before they start.
@@ -48,6 +50,7 @@ impl Source {
         let mut source = Self {
             subjects: Subjects::default(),
             per_second,
+            first_per_second: per_second,
             bursts,
             last_sent_rate: None,
             known: keys.clone(),
@@ -67,6 +70,7 @@ impl Source {
     pub(crate) fn continue_from(&mut self, old: Self) {
         self.subjects = old.subjects;
         self.per_second = old.per_second;
+        self.first_per_second = old.first_per_second;
         self.bursts = old.bursts;
     }
 
@@ -120,6 +124,18 @@ impl<'w> Focus<'w> {
     #[must_use]
     pub fn distribution(self) -> KeyDistribution {
         self.sources[self.topic].distribution
+    }
+
+    /// The highest rate that the scenario asks of the topic's producers outside of bursts, in records per second.
+    #[must_use]
+    pub fn highest_scripted_rate(self) -> u32 {
+        let mut highest = self.sources[self.topic].first_per_second;
+        for (_, command) in self.setup.commands_for(self.topic) {
+            if let Command::Rate(per_second) = command {
+                highest = highest.max(*per_second);
+            }
+        }
+        highest
     }
 
     /// The current target rate of the topic's producers together, in records per second.

@@ -255,7 +255,6 @@ impl World {
 
     /// Deploys another schema to the consumers of a group, including those that start later.
     pub(crate) fn deploy_consumers(&mut self, group: GroupIndex, schema: Schema) {
-        Arc::make_mut(&mut self.setup).groups[group].application.schema = schema;
         for number in (1..=u8::MAX).take(self.nodes.consumers.len()) {
             if self.application_of(NodeId::Consumer(number)) == Some(group) {
                 self.nodes.consumers[usize::from(number) - 1].0.deploy(schema);

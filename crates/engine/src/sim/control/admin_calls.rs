@@ -95,12 +95,13 @@ impl World {
                 self.note_configs_without_effect(entries, command);
                 self.note_quotas_without_client(entries, command);
                 for entry in entries {
+                    self.adopt_config(entry);
                     if let Some(request) = self.effect_of(entry) {
                         self.ask_controller(request, command, cause);
                     }
                 }
             }
-            _ => {}
+            _ => self.adopt_value_of(command),
         }
     }
 

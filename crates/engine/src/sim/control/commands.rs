@@ -35,34 +35,47 @@ impl World {
         };
         let fact = self.fact_of(action);
         let cause = self.note(fact, named);
-        self.note_setting_change(command);
         self.share_command(action, cause);
+        if let Some(request) = self.controller_request(action, topic) {
+            // Its value takes effect when a controller accepts it.
+            return self.ask_controller(request, command, cause);
+        }
+        let failures = self.not_done.failures();
+        self.carry_out_command(command, topic, group, cause);
+        if self.not_done.failures() == failures {
+            self.adopt_value_of(command);
+        }
+    }
+
+    /// Carries out a command that needs no controller, for the topic or the group that it addresses.
+    fn carry_out_command(&mut self, command: &Command, topic: TopicIndex, group: GroupIndex, cause: EventId) {
+        let (name, action) = command.split();
         let topic_name: Arc<str> = self.setup.topics[topic].name.as_str().into();
-        let request = match action {
-            Command::For { .. } => return self.had_no_effect(command, "an action has at most one name in front"),
+        match action {
+            Command::For { .. } => self.had_no_effect(command, "an action has at most one name in front"),
             Command::Rate(1..) | Command::Send { .. } if self.setup.topics[topic].producers == 0 => {
-                return self.had_no_effect(command, "the topic has no producers");
+                self.had_no_effect(command, "the topic has no producers");
             }
             Command::Rate(per_second) => {
                 if *per_second > 0 {
                     self.ensure_keys(topic, name);
                 }
-                return self.set_rate(topic, *per_second, cause);
+                self.set_rate(topic, *per_second, cause);
             }
             Command::Distribution(distribution) => {
                 self.sources[topic].distribution = *distribution;
-                return self.resample(topic, cause);
+                self.resample(topic, cause);
             }
             Command::Weights(weights) => {
                 self.sources[topic].weights.clone_from(weights);
-                return self.resample(topic, cause);
+                self.resample(topic, cause);
             }
-            Command::Keys(keys) => return self.set_keys(topic, keys, cause),
-            Command::Key(rule) => return self.set_key_rule(topic, rule, cause),
-            Command::SendLimits(limits) => return self.set_send_limits(topic, limits, cause),
-            Command::Consumers(count) => return self.resize(group, *count, command, cause),
+            Command::Keys(keys) => self.set_keys(topic, keys, cause),
+            Command::Key(rule) => self.set_key_rule(topic, rule, cause),
+            Command::SendLimits(limits) => self.set_send_limits(topic, limits, cause),
+            Command::Consumers(count) => self.resize(group, *count, command, cause),
             Command::Group { group, consumers } => {
-                return match self.find_or_create_group(group, topic) {
+                match self.find_or_create_group(group, topic) {
                     Ok(group) => self.resize(group, *consumers, command, cause),
                     Err(why) => self.had_no_effect(command, why),
                 };
@@ -79,21 +92,21 @@ impl World {
                     Some(own) => [own.into()].into(),
                     None => names.collect(),
                 };
-                return self.ask_coordinator(group, GroupOperation::Reset(names, *to), command, cause);
+                self.ask_coordinator(group, GroupOperation::Reset(names, *to), command, cause);
             }
             Command::DeleteGroup { group } if self.is_share_group(group) => {
-                return self
+                self
                     .delete_share_group(group)
                     .unwrap_or_else(|error| self.refused(command, error));
             }
             Command::DeleteGroup { group } => {
-                return self.ask_coordinator(group, GroupOperation::Delete, command, cause);
+                self.ask_coordinator(group, GroupOperation::Delete, command, cause);
             }
             Command::Admin { call, resource, value } => {
-                return self.admin_call(*call, &resource.0, value, command, cause);
+                self.admin_call(*call, &resource.0, value, command, cause);
             }
             Command::Stall { consumer, stalled } => {
-                return self.order_consumer(*consumer, AppCommand::Stall(*stalled), command, cause);
+                self.order_consumer(*consumer, AppCommand::Stall(*stalled), command, cause);
             }
             Command::CrashAfter { consumer, call } => {
                 if self
@@ -102,7 +115,7 @@ impl World {
                 {
                     return self.had_no_effect(command, "its application never makes that call");
                 }
-                return self.order_consumer(*consumer, AppCommand::CrashAfter(*call), command, cause);
+                self.order_consumer(*consumer, AppCommand::CrashAfter(*call), command, cause);
             }
             Command::Transaction { producer, end } => {
                 let found = self.nodes.producers.get(usize::from(*producer).wrapping_sub(1));
@@ -114,79 +127,78 @@ impl World {
                     Some(true) => ProducerCall::Commit,
                     Some(false) => ProducerCall::Abort,
                 };
-                return self.send_command(NodeId::Producer(*producer), NodeCommand::Transaction(call), cause);
+                self.send_command(NodeId::Producer(*producer), NodeCommand::Transaction(call), cause);
             }
             Command::TransactionalId { producer, id } => {
-                return self.set_transactional_id(*producer, id, command, cause);
+                self.set_transactional_id(*producer, id, command, cause);
             }
             Command::RedeployProducers(fields) => {
-                return self
+                self
                     .redeploy_producers(topic, fields, cause)
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
             Command::RedeployConsumers(fields) => {
-                return self
+                self
                     .redeploy_consumers(group, fields, command, cause)
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
-            Command::ClientRack(rack) => return self.set_client_rack(group, rack, command),
+            Command::ClientRack(rack) => self.set_client_rack(group, rack, command),
             Command::Slow {
                 consumer,
                 processing_us,
-            } => return self.order_consumer(*consumer, AppCommand::Slow(*processing_us), command, cause),
+            } => self.order_consumer(*consumer, AppCommand::Slow(*processing_us), command, cause),
             Command::Seek { consumer, to } => {
                 // A consumer of retries reads a topic that has no name in the setup.
                 let has_choice = self
                     .consumer_app(*consumer)
                     .is_some_and(|app| app.role() == ConsumerRole::Main);
                 let topic = name.filter(|_| has_choice).and(self.trace.statistics.id(topic));
-                return self.order_consumer(*consumer, AppCommand::Seek(*to, topic), command, cause);
+                self.order_consumer(*consumer, AppCommand::Seek(*to, topic), command, cause);
             }
             Command::Send { key, value, partition } => {
-                return self.send_by_hand(topic, key.as_deref(), value, *partition, cause);
+                self.send_by_hand(topic, key.as_deref(), value, *partition, cause);
             }
             Command::Process {
                 node: NodeId::System(System::Mirror),
                 fault,
-            } if self.mirror().is_none() => return self.fault_mirror_in_west(*fault, command),
+            } if self.mirror().is_none() => self.fault_mirror_in_west(*fault, command),
             Command::Process { node, fault } => {
-                return match self.why_not(*node, *fault) {
+                match self.why_not(*node, *fault) {
                     Some(why) => self.had_no_effect(command, why),
                     None => self.fault(*node, *fault, cause),
                 };
             }
-            Command::Rack { rack, fault } => return self.fault_rack(rack, (*fault).into(), command, cause),
-            Command::Leader(fault) => return self.fault_leader(*fault, command),
-            Command::Recover => return self.recover(command),
-            Command::LoseAnswer => return self.lose_answer(command),
-            Command::AddBroker(rack) => return self.add_broker(rack.as_deref(), command, cause),
-            Command::RemoveBroker(broker) => return self.remove_broker(*broker, command, cause),
-            Command::ReassignTopic(to) => return self.reassign_topics(Some(&topic_name), to, command, cause),
-            Command::ReassignAll(to) => return self.reassign_topics(None, to, command, cause),
+            Command::Rack { rack, fault } => self.fault_rack(rack, (*fault).into(), command, cause),
+            Command::Leader(fault) => self.fault_leader(*fault, command),
+            Command::Recover => self.recover(command),
+            Command::LoseAnswer => self.lose_answer(command),
+            Command::AddBroker(rack) => self.add_broker(rack.as_deref(), command, cause),
+            Command::RemoveBroker(broker) => self.remove_broker(*broker, command, cause),
+            Command::ReassignTopic(to) => self.reassign_topics(Some(&topic_name), to, command, cause),
+            Command::ReassignAll(to) => self.reassign_topics(None, to, command, cause),
             Command::SlowDisk {
                 broker,
                 bytes_per_s: None,
             } if self.disk_of(*broker).is_none() => {
-                return self.had_no_effect(command, "the disk has no limit");
+                self.had_no_effect(command, "the disk has no limit");
             }
-            Command::SlowDisk { broker, bytes_per_s } => return self.set_disk(*broker, *bytes_per_s, cause),
+            Command::SlowDisk { broker, bytes_per_s } => self.set_disk(*broker, *bytes_per_s, cause),
             Command::StoreFails(_) | Command::StoreWorks | Command::SlowStore(_)
                 if !self.setup.broker.has_remote_store =>
             {
-                return self.had_no_effect(
+                self.had_no_effect(
                     command,
                     "there is no remote store: see remote.log.storage.system.enable",
                 );
             }
-            Command::StoreFails(call) => return self.remote_store.refuse(*call),
-            Command::StoreWorks => return self.remote_store.recover(),
-            Command::SlowStore(read_us) => return self.remote_store.set_read_time(*read_us),
+            Command::StoreFails(call) => self.remote_store.refuse(*call),
+            Command::StoreWorks => self.remote_store.recover(),
+            Command::SlowStore(read_us) => self.remote_store.set_read_time(*read_us),
             Command::Cut { from, to, both_ways } => {
                 self.cut(*from, *to);
                 if *both_ways {
                     self.cut(*to, *from);
                 }
-                return;
             }
             Command::Impair {
                 from,
@@ -194,7 +206,7 @@ impl World {
                 delay_us,
                 loss_permille,
             } => {
-                return self.impair(Impairment {
+                self.impair(Impairment {
                     from: *from,
                     to: *to,
                     delay_us: *delay_us,
@@ -202,27 +214,26 @@ impl World {
                 });
             }
             Command::ServiceRate(_) | Command::Deploy(_) | Command::CrashBetween => {
-                return self.order_service(action, cause);
+                self.order_service(action, cause);
             }
-            Command::ServiceWrites(writes) => return self.set_service_writes(*writes, command, cause),
-            Command::DeployConsumers(schema) => return self.deploy_consumers(group, *schema),
-            Command::Region { .. } | Command::Failover(_) => return self.order_regions(action, cause),
-            Command::Roll { is_upgrade } => return self.begin_rolling(*is_upgrade, command, cause),
+            Command::ServiceWrites(writes) => self.set_service_writes(*writes, command, cause),
+            Command::DeployConsumers(schema) => self.deploy_consumers(group, *schema),
+            Command::Region { .. } | Command::Failover(_) => self.order_regions(action, cause),
+            Command::Roll { is_upgrade } => self.begin_rolling(*is_upgrade, command, cause),
             Command::Restart { node, .. } if self.version_of(*node).is_none() => {
-                return self.had_no_effect(command, "there is no such broker or controller");
+                self.had_no_effect(command, "there is no such broker or controller");
             }
             Command::Restart { node, version } if self.is_alive(*node) && self.version_of(*node) == Some(*version) => {
-                return self.had_no_effect(command, "it runs with that version already");
+                self.had_no_effect(command, "it runs with that version already");
             }
-            Command::Restart { node, version } => return self.restart_with(*node, *version, cause),
-            Command::RestartOrder(order) => return self.set_restart_order(*order),
-            Command::DiskSize(bytes) => return self.resize_disks(*bytes),
-            Command::FixCredentials => return self.fix_credentials(topic, command, cause),
-            Command::Migration(step) => return self.migrate(*step, command, cause),
-            Command::MigrationSwitch { by_send_time } => return self.switch_migration_by(*by_send_time, command),
-            Command::Heal if self.network.is_sound() => return self.had_no_effect(command, "the network has no fault"),
-            Command::Heal => return self.heal(),
-            Command::HoldScript => return self.hold_script(),
+            Command::Restart { node, version } => self.restart_with(*node, *version, cause),
+            Command::DiskSize(bytes) => self.resize_disks(*bytes),
+            Command::FixCredentials => self.fix_credentials(topic, command, cause),
+            Command::Migration(step) => self.migrate(*step, command, cause),
+            Command::MigrationSwitch { by_send_time } => self.switch_migration_by(*by_send_time, command),
+            Command::Heal if self.network.is_sound() => self.had_no_effect(command, "the network has no fault"),
+            Command::Heal => self.heal(),
+            Command::HoldScript => self.hold_script(),
             Command::Poison(rules) => {
                 if self.is_past_all(group, rules) {
                     self.stored_without_effect(
@@ -230,13 +241,13 @@ impl World {
                         "the group is past that offset, so the record fails only in a replay",
                     );
                 }
-                return self.set_poison(group, rules);
+                self.set_poison(group, rules);
             }
-            Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
-            Command::Downstream { down } => return self.downstreams[group].set_down(*down),
-            Command::SinkLock(lock_us) => return self.downstreams[group].lock.hold_us = *lock_us,
+            Command::FailurePercent(percent) => self.downstreams[group].set_failure_percent(*percent),
+            Command::Downstream { down } => self.downstreams[group].set_down(*down),
+            Command::SinkLock(lock_us) => self.downstreams[group].lock.hold_us = *lock_us,
             Command::Redrive(only) => {
-                return self
+                self
                     .redrive(group, *only, cause)
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
@@ -245,16 +256,14 @@ impl World {
                 if let Err(error) = self.fall_behind(id, *broker, cause) {
                     self.refused(command, error);
                 }
-                return;
             }
             Command::CatchUp if !self.has_fallen_behind() => {
-                return self.had_no_effect(command, "no follower has fallen behind by an action");
+                self.had_no_effect(command, "no follower has fallen behind by an action");
             }
             Command::CatchUp => {
                 for broker in 1..=self.setup.brokers {
                     self.send_command(NodeId::Broker(broker), NodeCommand::CatchUp, cause);
                 }
-                return;
             }
             Command::DeleteRecords { partition, offset } => {
                 let id = self.trace.statistics.id(topic).map(|id| id.partition_at(*partition));
@@ -264,17 +273,32 @@ impl World {
                 {
                     self.refused(command, error);
                 }
-                return;
             }
-            // The remaining commands are requests to the active controller.
+            Command::AddPartitions(_) => self.had_no_effect(command, "all topics together can have 128 partitions"),
+            // These are requests to the active controller. The setup is all that the restart order changes.
+            Command::ElectLeaders { .. }
+            | Command::Reassign { .. }
+            | Command::Unregister(_)
+            | Command::EligibleLeaderReplicas(_)
+            | Command::Finalize(_)
+            | Command::Unclean(_)
+            | Command::MinInsyncReplicas(_)
+            | Command::Retention(_)
+            | Command::CleanupPolicy(_)
+            | Command::ClientQuota(..)
+            | Command::RestartOrder(_) => {}
+        }
+    }
+
+    /// Returns the request to the active controller that an action stands for, if any.
+    fn controller_request(&self, action: &Command, topic: TopicIndex) -> Option<AdminRequest> {
+        let topic_name: Arc<str> = self.setup.topics[topic].name.as_str().into();
+        Some(match action {
             Command::ElectLeaders { unclean } => AdminRequest::ElectLeaders {
                 topic: topic_name,
                 unclean: *unclean,
             },
-            Command::AddPartitions(count) if !self.has_capacity_for(topic, *count) => {
-                return self.had_no_effect(command, "all topics together can have 128 partitions");
-            }
-            Command::AddPartitions(count) => AdminRequest::CreatePartitions {
+            Command::AddPartitions(count) if self.has_capacity_for(topic, *count) => AdminRequest::CreatePartitions {
                 topic: topic_name,
                 count: *count,
                 replicas: Vec::new(),
@@ -316,8 +340,8 @@ impl World {
                 quota: *quota,
                 bytes_per_s: *bytes_per_s,
             },
-        };
-        self.ask_controller(request, command, cause);
+            _ => return None,
+        })
     }
 
     /// Sends a command to a consumer's application.

@@ -7,7 +7,7 @@ use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Colour, Course, Ink, Point, Rect, Route, around, text_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
-use partitura_engine::sim::{Command, Focus};
+use partitura_engine::sim::Focus;
 use partitura_format::bytes_down;
 use partitura_run::projections::clients::Transfers;
 use std::rc::Rc;
@@ -141,14 +141,5 @@ pub(super) fn per_second(bytes: u64) -> String {
 /// Returns the bytes per second that a topic's producers must send at the scenario's highest rate. Band widths are
 /// scaled to it, so a drop in throughput stays visible.
 pub(super) fn highest_load(world: Focus) -> u64 {
-    let setup = world.setup();
-    let workload = &setup.topics[world.topic].workload;
-    let commanded = setup
-        .commands_for(world.topic)
-        .filter_map(|(_, command)| match command {
-            Command::Rate(per_second) => Some(*per_second),
-            _ => None,
-        });
-    let rate = commanded.fold(workload.rate.per_second, u32::max);
-    u64::from(rate) * u64::from(workload.value_bytes)
+    u64::from(world.highest_scripted_rate()) * u64::from(world.topic().workload.value_bytes)
 }
