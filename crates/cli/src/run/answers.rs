@@ -442,6 +442,12 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
         ),
         SummaryLine::if_any("skipped", outcome.skipped, "record", &about_skipped),
         SummaryLine::if_any(
+            "died with their producer",
+            outcome.abandoned,
+            "record",
+            "no result, and no error; those in flight may be stored",
+        ),
+        SummaryLine::if_any(
             "dropped before send()",
             dropped,
             "record",

@@ -260,7 +260,7 @@ commands! {
         | { node, fault: ProcessFault::Crash } [node]
             file "crash:{node}" "crash:b3"
                 "kills the process (`kill -9`), with the controller that shares it; `crash:ctrl2` is for a separate \
-                controller, `crash:c1` for a consumer"
+                controller, `crash:c1` for a consumer, and `crash:p1` for a producer, whose buffer dies with it"
             button "Crash" "kill -9."
             trace "crash {node}" page "crashed {node}" fault "crash {node}"
         | { node, fault: ProcessFault::Stop } [node]

@@ -15,6 +15,8 @@ pub struct TopicWrites {
     pub acknowledged: u64,
     /// Records for which the application got an error.
     pub failed: u64,
+    /// Records that had no result when their producer was killed.
+    pub abandoned: u64,
     /// Records dropped because the queue at the source was full.
     pub dropped: u64,
     /// Records that consumers' applications have produced: results, and redriven dead letters.
@@ -185,6 +187,7 @@ impl TopicWrites {
                 let drained = &mut grown(&mut self.partitions, partition.index.into()).drained;
                 *drained = (drained.0 + u64::from(records), drained.1 + u64::from(bytes));
             }
+            Fact::RecordsAbandoned { records, .. } => self.abandoned += u64::from(records),
             Fact::RecordsFailed { records, error, .. } => {
                 self.failed += u64::from(records);
                 *self.failed_by_error.entry(error).or_default() += u64::from(records);

@@ -147,6 +147,7 @@ impl SequenceTracker {
     fn note_retries(&mut self, event: &Event) {
         let (Fact::BatchRetried { partition, ordinal, .. }
         | Fact::BatchAcknowledged { partition, ordinal, .. }
+        | Fact::RecordsAbandoned { partition, ordinal, .. }
         | Fact::RecordsFailed { partition, ordinal, .. }) = event.fact
         else {
             return;

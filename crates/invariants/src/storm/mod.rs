@@ -11,6 +11,7 @@ mod draw;
 mod faults;
 mod groups;
 mod keys;
+mod killed_producers;
 mod logs;
 mod machines;
 mod mistakes;
@@ -90,6 +91,7 @@ impl Storm {
         let mut storm = draw::storm(seed, false);
         pacing::add(&mut storm.calm_setup);
         redeployments::add(&mut storm);
+        killed_producers::add(&mut storm);
         storm
     }
 
@@ -125,6 +127,7 @@ impl Storm {
         retry_topics::add_lasting_damage(&mut storm);
         pacing::add(&mut storm.calm_setup);
         redeployments::add(&mut storm);
+        killed_producers::add(&mut storm);
         storm
     }
 

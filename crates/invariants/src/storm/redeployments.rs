@@ -80,7 +80,7 @@ pub(super) fn add(storm: &mut Storm) {
 }
 
 /// Returns a time shortly after another fault, when retries, backoffs and rebalances are likely, or else any time.
-fn moment(storm: &Storm, draw: &mut StormRng) -> Micros {
+pub(super) fn moment(storm: &Storm, draw: &mut StormRng) -> Micros {
     let (first_us, last_us) = (4_000_000, storm.calm_us - 3_000_000);
     if storm.faults.is_empty() || draw.percent(40) {
         return draw.between(first_us, last_us);

@@ -188,26 +188,34 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
         Target::Group => Some(groups::group_menu(view, world)),
         Target::RetryTopic | Target::DeadLetterQueue => Some(failures::failed_records_menu(world)),
-        Target::Producers => Some(producers_menu()),
+        Target::Producers => Some(producers_menu(view, world)),
         Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
         Target::Permission(place) => permissions::menu(place, world.world()),
         _ => None,
     }
 }
 
-fn producers_menu() -> Menu {
+fn producers_menu(view: &ClusterView, world: Focus) -> Menu {
     let keys = MenuAction::OpenView(ViewId::Keys.into());
     let events = MenuAction::Events(Target::Producers);
+    let mut entries = vec![
+        entry("Show their keys", "The partition of each key. Opens the view Keys.", keys),
+        entry("Show events", "What happened at the producers.", events),
+    ];
+    // Real clients are not ours to kill.
+    let simulated = view.producers.iter().map(|producer| producer.node);
+    for node in simulated.filter(|node| matches!(node, NodeId::Producer(_))) {
+        let (fault, note) = match world.is_alive(node) {
+            true => (ProcessFault::Crash, "kill -9. The records in its buffer die with it."),
+            false => (ProcessFault::Start, "It starts with an empty buffer."),
+        };
+        let command = Command::Process { node, fault };
+        let label = format!("{} producer {}", command.button().0, node.number());
+        entries.push(entry(label, note, MenuAction::Act(command)).rare());
+    }
     Menu {
         title: "Producers".to_owned(),
-        entries: vec![
-            entry(
-                "Show their keys",
-                "The partition of each key. Opens the view Keys.",
-                keys,
-            ),
-            entry("Show events", "What happened at the producers.", events),
-        ],
+        entries,
     }
 }
 

@@ -47,6 +47,7 @@ lines! {
     SENT "sent" "accepted by send()" Some(LedgerColumn::Sent), false;
     ACKNOWLEDGED "acknowledged" "the producer counts them as stored" Some(LedgerColumn::Acknowledged), false;
     REFUSED (Refused.label()) (Refused.about()) Some(LedgerColumn::Refused), true;
+    ABANDONED "died with their producer" "no result, and no error. Some may be stored" None, true;
     RETRIED_RECORDS "retried by producers" "sent more than once, not counting consumers’ retries"
         Some(LedgerColumn::Retried), false;
     DUPLICATED (StoredTwice.label()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;

@@ -147,6 +147,9 @@ impl Evidence {
                 self.has_failed_sends = true;
                 self.finish_sends(partition, records);
             }
+            Fact::RecordsAbandoned { partition, records, .. } if is_shown(partition) => {
+                self.finish_sends(partition, records);
+            }
             Fact::SendBlocked => self.has_blocked_sends = true,
             Fact::SendTimedOut
             | Fact::SourceDropped { .. }

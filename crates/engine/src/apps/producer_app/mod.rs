@@ -60,6 +60,8 @@ pub(crate) struct ProducerApp {
     listed: VecDeque<(Micros, ListedRecord)>,
     listed_alarm: Alarm,
     stopped: bool,
+    /// Whether the process is dead. The application then only remembers its workload.
+    is_killed: bool,
     /// The other message brokers that also receive each record.
     destinations: Vec<NodeId>,
     /// Whether records go only to `destinations`, and not to Kafka.
@@ -73,6 +75,7 @@ impl ProducerApp {
     pub(crate) fn successor(&self) -> Self {
         Self {
             schedule: self.schedule + 1,
+            is_killed: self.is_killed,
             ..Self::default()
         }
     }
@@ -104,6 +107,13 @@ impl ProducerApp {
             }
             Input::Timer(Timer::App(AppTimer::Listed)) => return self.on_listed(producer, subjects, ctx),
             Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(producer, ctx),
+            Input::Start if self.is_killed => {
+                self.is_killed = false;
+                // The alarm's timer has died with the old process.
+                self.listed_alarm = Alarm::default();
+                producer.on_for(input, self, ctx);
+                return self.set_source(self.source.clone(), producer, ctx);
+            }
             _ => {}
         }
         // A blocked `send()` or `flush()` may continue even after an input that is not for the producer.
@@ -144,7 +154,9 @@ impl ProducerApp {
             AppCommand::Stop => self.stop(producer, ctx),
             _ => {}
         }
-        producer.on_for(Input::Command(NodeCommand::Wake), self, ctx);
+        if !self.is_killed {
+            producer.on_for(Input::Command(NodeCommand::Wake), self, ctx);
+        }
     }
 
     /// The number of records that wait for `send()` or for a rate limit, including the one that is blocked in `send()`.
@@ -155,8 +167,19 @@ impl ProducerApp {
     /// Stops the application. Records that wait for `send()` are dropped.
     fn stop(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
         self.stopped = true;
-        self.schedule += 1;
         self.listed.clear();
+        self.drop_backlog(producer, ctx);
+    }
+
+    /// Ends the process at once. Listed records that become due meanwhile are sent after its restart.
+    pub(crate) fn killed(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
+        self.is_killed = true;
+        self.drop_backlog(producer, ctx);
+        producer.killed(ctx);
+    }
+
+    fn drop_backlog(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
+        self.schedule += 1;
         for pending in producer.take_blocked(ctx.now()).into_iter().chain(self.limits.clear()) {
             ctx.never_sent(pending.record.subject, pending.record.sequence);
         }

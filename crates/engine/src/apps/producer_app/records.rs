@@ -17,6 +17,9 @@ impl ProducerApp {
         ctx: &mut Ctx,
     ) {
         self.source = source;
+        if self.is_killed {
+            return;
+        }
         if !self.is_source_paused(producer) {
             self.schedule_arrivals(ctx);
         }

@@ -63,6 +63,14 @@ impl Accumulator {
         }
     }
 
+    /// Creates an empty accumulator whose ordinals continue after the records that `old` has drained.
+    pub(super) fn after(old: &Self, config: &ProducerConfig) -> Self {
+        let mut new = Self::new(config);
+        new.resize(old.partitions());
+        new.drained_records.clone_from(&old.drained_records);
+        new
+    }
+
     /// Adds queues until there are `partitions` of them. The number never shrinks.
     pub(super) fn resize(&mut self, partitions: u32) {
         let partitions = partitions as usize;

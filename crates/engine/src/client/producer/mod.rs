@@ -17,6 +17,7 @@ mod idempotence;
 pub mod key_hash;
 pub(crate) mod key_part;
 pub mod keyless;
+mod killed;
 mod metadata;
 pub mod murmur2_steps;
 mod outcome;

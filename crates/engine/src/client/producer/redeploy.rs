@@ -43,10 +43,23 @@ impl Producer {
     #[cold]
     pub(super) fn finish_redeployment(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
         let is_closed = self.waiting() == 0 && self.in_flight() == 0;
-        let Some(closing) = self.closing.take_if(|_| is_closed) else {
-            return;
-        };
-        let new = Self::new(ctx.me().number(), closing.config, self.metadata.bootstrap().into());
+        if is_closed && let Some(config) = self.end_closing(ctx.now()) {
+            self.replace_with(config, ctx);
+            self.send_blocked(caller, ctx);
+            self.run_sender(ctx);
+        }
+    }
+
+    /// Ends the wait in `close()`, if there is one, and returns the settings of the next producer.
+    pub(super) fn end_closing(&mut self, now: Micros) -> Option<Arc<ProducerConfig>> {
+        let closing = self.closing.take()?;
+        self.closed_us += now - closing.since_us;
+        Some(closing.config)
+    }
+
+    /// Replaces a producer that has no batches with a new one.
+    pub(crate) fn replace_with(&mut self, config: Arc<ProducerConfig>, ctx: &Ctx) {
+        let new = Self::new(ctx.me().number(), config, self.metadata.bootstrap().into());
         let mut old = replace(self, new);
 
         // The ledger identifies a record by its ordinal in the accumulator, so the count must continue.
@@ -57,10 +70,7 @@ impl Producer {
         self.last_sent = old.last_sent;
         self.blocked = old.blocked;
         self.blocked.forget_chosen_partitions();
-        self.closed_us = old.closed_us + ctx.now() - closing.since_us;
+        self.closed_us = old.closed_us;
         self.source.has_queued = self.is_blocked();
-
-        self.send_blocked(caller, ctx);
-        self.run_sender(ctx);
     }
 }

@@ -119,6 +119,8 @@ measures! { |s|
         );
     failed (Run) "records that failed, as the application was told; also those that send() itself refused"
         = s.writes().failed;
+    abandoned (Run) "records that had no result when their producer was killed. Those in flight may be stored"
+        = s.writes().abandoned;
     refused (RunOrPartition) "records that failed, as the application was told"
         [RECORDS (Refused.label()) Less] = s.ledger().outcomes.refused;
     lost (RunOrPartition) "acknowledged records that are missing in the leader’s log, also those of applications and \

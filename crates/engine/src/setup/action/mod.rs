@@ -253,6 +253,8 @@ impl Argument for NodeId {
             Some(node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::System(_))) if !is_machine => {
                 Ok(node)
             }
+            Some(node @ NodeId::Producer(_)) if matches!(action, "crash" | "start") => Ok(node),
+            Some(NodeId::Producer(_)) => Err("a producer can only be crashed and started".to_owned()),
             None if is_former_worker(text) => Err(format!(
                 "{} was a worker of the work queue, which SQS has replaced",
                 shown(text)

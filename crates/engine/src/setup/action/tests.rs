@@ -229,8 +229,8 @@ fn invalid_actions_are_reported() {
             "expected a broker, controller or consumer, found nothing: write it as crash:b3",
         ),
         (
-            "crash:p1",
-            "expected a broker, controller or consumer, found \"p1\": write it as crash:b3",
+            "stop:p1",
+            "a producer can only be crashed and started: write it as stop:b3",
         ),
         (
             "lose-disk:c1",

@@ -344,10 +344,8 @@ impl World {
         value: &str,
         partition: Option<u16>,
         cause: EventId,
-    ) {
-        let Some(subject) = self.key(key.unwrap_or("(no key)")) else {
-            return;
-        };
+    ) -> Result<(), &'static str> {
+        let subject = self.key(key.unwrap_or("(no key)")).ok_or("the run has too many keys")?;
         let key = key.map(|_| subject);
         let value = Arc::make_mut(&mut self.dictionary).value(value);
         add_new(&mut self.sources[topic].known, key.as_slice());
@@ -359,6 +357,9 @@ impl World {
         }
         let index = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
         if let Some(producer) = self.setup.producers_of(topic).nth(index) {
+            if !self.is_alive(NodeId::Producer(producer)) {
+                return Err("the producer of that key does not run");
+            }
             let send = AppCommand::Send {
                 key,
                 subject,
@@ -367,5 +368,6 @@ impl World {
             };
             self.send_app_command(NodeId::Producer(producer), send, cause);
         }
+        Ok(())
     }
 }

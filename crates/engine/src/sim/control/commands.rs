@@ -156,7 +156,9 @@ impl World {
                 self.order_consumer(*consumer, AppCommand::Seek(*to, topic), command, cause);
             }
             Command::Send { key, value, partition } => {
-                self.send_by_hand(topic, key.as_deref(), value, *partition, cause);
+                if let Err(why) = self.send_by_hand(topic, key.as_deref(), value, *partition, cause) {
+                    self.had_no_effect(command, why);
+                }
             }
             Command::Process {
                 node: NodeId::System(System::Mirror),

@@ -142,7 +142,10 @@ impl World {
         } else {
             self.sources.push(source);
             self.audits.push(Audit::default());
-            self.nodes.producers.extend(producers);
+            for producer in producers {
+                self.nodes.producers.push(producer);
+                self.processes.add_producer();
+            }
             (self.nodes.producer_apps).resize_with(self.nodes.producers.len(), Default::default);
             self.trace.statistics.add_topic(1);
             self.open_group();

@@ -116,6 +116,12 @@ impl World {
         let Some(process) = self.processes.of(node) else {
             return Some("there is no such process");
         };
+        if let Some(topic) = self.topic_of(node)
+            && matches!(node, NodeId::Producer(_))
+            && self.now < self.setup.topics[topic].producers_start_us
+        {
+            return Some("the producers have not started yet");
+        }
         let is_up = process.is_up();
         let is_paused = process.state == ProcessState::Paused;
         match fault {

@@ -83,9 +83,13 @@ impl World {
         let next = Redeployment::from_fields(Scope::Topic, fields)?.applied_to(&self.setup, topic.0)?;
         self.replace_setup(next);
         for (number, (next, _)) in self.setup.producers_of(topic).zip(producers_of(&self.setup, topic)) {
+            let is_alive = self.is_alive(NodeId::Producer(number));
             self.visit(NodeId::Producer(number), cause, |node, _, ctx| {
-                if let Node::Producer(application, producer) = node {
+                let Node::Producer(application, producer) = node else { return };
+                if is_alive {
                     producer.redeploy(next.config().clone(), application, ctx);
+                } else {
+                    producer.replace_with(next.config().clone(), ctx);
                 }
             });
         }

@@ -100,8 +100,8 @@ impl World {
     }
 
     /// Lets the producers' applications send up to `max_records` records, until another event is due or `moment` has
-    /// passed. Returns the number sent. This is the hot path, and needs no incarnation check, because a producer has
-    /// only one.
+    /// passed. Returns the number sent. This is the hot path, and needs no incarnation check, because a killed
+    /// application ignores its old schedule.
     #[inline(never)]
     fn send_records(&mut self, moment: Micros, max_records: u32) -> u32 {
         let mut sent = 0;

@@ -1,4 +1,4 @@
-//! The processes of brokers, controllers and consumers: their states, and the incarnations of the nodes in them.
+//! The processes of brokers, controllers and clients: their states, and the incarnations of the nodes in them.
 //!
 //! **Invariant:** this module only tracks which nodes are running; `faults` carries out the consequences.
 
@@ -31,19 +31,20 @@ pub enum ProcessState {
 }
 
 /// A counter of the starts and deaths of a node: even while the node runs, odd while it is dead. Inputs for an earlier
-/// incarnation are dropped. A producer has only one incarnation.
+/// incarnation are dropped.
 pub(in crate::sim) type Incarnation = u32;
 
-/// All processes that can have faults, in this order: the brokers, the controllers with their own process, the systems,
-/// the share consumers, and all consumers that ever started.
+/// All processes that can have faults, in this order: the brokers, the controllers with their own process, the
+/// producers, the systems, the share consumers, and all consumers that ever started.
 #[derive(Debug, Clone)]
 pub(crate) struct Processes {
     all: Vec<Process>,
     brokers: u8,
     controllers: u8,
+    producers: u8,
     consumers: u8,
     /// The systems around Kafka that run in a process of their own. Their processes come after those of the
-    /// controllers.
+    /// producers.
     systems: Vec<System>,
     /// Number of share consumers. Their processes come before those of the consumers.
     share_consumers: u8,
@@ -160,6 +161,7 @@ impl Processes {
         });
         let own = if setup.combined { 0 } else { setup.controllers };
         let controllers = (1..=own).map(|n| vec![NodeId::Controller(n)]);
+        let producers = (1..=setup.producer_count()).map(|n| vec![NodeId::Producer(n)]);
         let sharing = setup.share_consumer_count();
         let sharers = (1..=sharing).map(|n| vec![NodeId::ShareConsumer(n)]);
         let mut systems = System::ALL.to_vec();
@@ -168,6 +170,7 @@ impl Processes {
         Self {
             all: brokers
                 .chain(controllers)
+                .chain(producers)
                 .chain(around)
                 .chain(sharers)
                 .map(Process::new)
@@ -176,6 +179,7 @@ impl Processes {
             share_consumers: sharing,
             brokers: setup.brokers,
             controllers: setup.controllers,
+            producers: setup.producer_count(),
             consumers: 0,
             combined: setup.combined,
         }
@@ -209,6 +213,18 @@ impl Processes {
         self.brokers += 1;
     }
 
+    /// Adds the process of the next producer.
+    pub(in crate::sim) fn add_producer(&mut self) {
+        let index = self.servers() + usize::from(self.producers);
+        self.producers += 1;
+        self.all.insert(index, Process::new(vec![NodeId::Producer(self.producers)]));
+    }
+
+    /// The number of processes of brokers and controllers.
+    fn servers(&self) -> usize {
+        usize::from(self.brokers) + if self.combined { 0 } else { usize::from(self.controllers) }
+    }
+
     /// Adds the process of a system that the run did not have at its start.
     pub(in crate::sim) fn add_system(&mut self, system: System, now: Micros) {
         let mut process = Process::new(vec![NodeId::System(system)]);
@@ -218,8 +234,7 @@ impl Processes {
         self.systems.push(system);
     }
 
-    /// The index of a node's process, and the node's index in it. `None` for producers, and for nodes that do not
-    /// exist.
+    /// The index of a node's process, and the node's index in it. `None` for a node without a process.
     fn indices_of(&self, node: NodeId) -> Option<(usize, usize)> {
         let index = |n: u8, max: u8| (1..=max).contains(&n).then(|| usize::from(n) - 1);
         let clients = || self.all.len() - usize::from(self.consumers);
@@ -227,6 +242,7 @@ impl Processes {
             NodeId::Broker(n) => Some((index(n, self.brokers)?, 0)),
             NodeId::Controller(n) if self.combined => Some((index(n, self.controllers)?, 1)),
             NodeId::Controller(n) => Some((index(n, self.controllers)? + usize::from(self.brokers), 0)),
+            NodeId::Producer(n) => Some((index(n, self.producers)? + self.servers(), 0)),
             NodeId::ShareConsumer(n) => {
                 let first = clients() - usize::from(self.share_consumers);
                 Some((index(n, self.share_consumers)? + first, 0))
@@ -342,10 +358,10 @@ mod tests {
         let apart = processes(3, false);
         assert_eq!(
             (apart.all.len(), apart.indices_of(B1), apart.indices_of(C1)),
-            (6, Some((0, 0)), Some((3, 0)))
+            (8, Some((0, 0)), Some((3, 0)))
         );
         let together = processes(1, true);
-        assert_eq!((together.all.len(), together.indices_of(C1)), (3, Some((0, 1))));
+        assert_eq!((together.all.len(), together.indices_of(C1)), (5, Some((0, 1))));
         assert_eq!(together.indices_of(NodeId::Broker(2)), Some((1, 0)));
         assert_eq!([1, 2].map(|n| together.controller_of(BrokerId(n))), [Some(1), None]);
         assert_eq!(
@@ -363,7 +379,7 @@ mod tests {
         processes.add_consumer(vec![c(2)]);
         assert_eq!(
             [c(1), c(2), c(3)].map(|c| processes.indices_of(c)),
-            [Some((3, 0)), Some((4, 0)), None]
+            [Some((5, 0)), Some((6, 0)), None]
         );
         assert_eq!(processes.with_colocated(NodeSet::only(c(2))), NodeSet::only(c(2)));
     }

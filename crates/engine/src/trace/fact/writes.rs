@@ -96,6 +96,13 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         settings settings_of(error, &["retries", "delivery.timeout.ms"]),
         mark Symptom "records failed",
         event "send failed" "the application is told that records were not sent",
+    /// Producer: its process has died before these records had a result. Those that were in flight may be stored.
+    254 RecordsAbandoned { partition: PartitionId, records: u32, ordinal: u32 } is MILESTONE =>
+        trace "abandoned {partition} {records}",
+        page "died with {records} for {partition} in its buffer, and no error is reported",
+        settings &["linger.ms", "buffer.memory"],
+        mark Symptom "buffer lost",
+        event "buffer lost" "a producer dies with records that have no result yet",
     /// Producer: `send()` blocks, waiting for metadata or buffer memory.
     46 SendBlocked is MILESTONE =>
         trace "send() blocks",

@@ -120,7 +120,8 @@ impl Merge {
                 ordinal,
                 records,
                 ..
-            } => {
+            }
+            | Fact::RecordsAbandoned { partition, ordinal, records } => {
                 for (subject, sequence) in self.settle(event.node, partition, ordinal, records) {
                     self.never_comes(subject, sequence, event.at);
                 }

@@ -270,6 +270,14 @@ impl World {
         if let NodeId::Relay(number) = node {
             return self.forget_relay(number);
         }
+        if let NodeId::Producer(_) = node {
+            let died = self.processes.resident(node).map_or(0, |resident| resident.died);
+            return self.visit(node, died, |node, _, ctx| {
+                if let Node::Producer(application, producer) = node {
+                    application.killed(producer, ctx);
+                }
+            });
+        }
         if node == NodeId::System(System::Connect) {
             self.lose_connect_worker(clean);
         }
@@ -381,6 +389,10 @@ impl World {
 
     /// Like [`World::send_command`], for the node's application.
     pub(in crate::sim) fn send_app_command(&mut self, node: NodeId, command: AppCommand, cause: EventId) {
+        // The workload of a dead producer can change, and its next process must know.
+        if matches!(node, NodeId::Producer(_)) && !matches!(command, AppCommand::Send { .. }) {
+            return self.tell_app(node, command, cause);
+        }
         match self.processes.reach(node, self.processes.incarnation(node), false) {
             Reachability::Handled => self.tell_app(node, command, cause),
             Reachability::Waits => self.keep_until_resumed(node, Delivery::ToApp(command), cause),
