@@ -448,6 +448,12 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
             "no result, and no error; those in flight may be stored",
         ),
         SummaryLine::if_any(
+            "without a producer id",
+            outcome.without_producer_id,
+            "producer",
+            "its records wait, and never time out; brokers get their ids from the active controller",
+        ),
+        SummaryLine::if_any(
             "dropped before send()",
             dropped,
             "record",

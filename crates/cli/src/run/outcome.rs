@@ -43,6 +43,8 @@ pub(crate) struct Outcome {
     pub(super) dropped_before_send: u64,
     /// Records that had no result when their producer was killed.
     pub(super) abandoned: u64,
+    /// The producers whose records wait for a producer id at the end of the run.
+    pub(super) without_producer_id: u64,
     /// How long the producer applications were blocked in `send()` or waiting for its result.
     pub(super) send_blocked_us: Micros,
     /// Records that share groups have rejected, or that were delivered too often.
@@ -330,6 +332,7 @@ impl Outcome {
             actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
             dropped_before_send: read(Measure::DROPPED),
             abandoned: origin.writes().abandoned,
+            without_producer_id: origin.without_producer_id(),
             send_blocked_us: origin.blocked_us(),
             given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
             skipped: world.groups().map(|group| group.reads().retries.skipped).sum::<u64>()

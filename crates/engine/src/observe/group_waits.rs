@@ -107,6 +107,13 @@ impl Focus<'_> {
         Some(waits)
     }
 
+    /// The number of the topic's producers whose records wait for a producer id.
+    #[must_use]
+    pub fn without_producer_id(self) -> u64 {
+        let producers = self.setup().producers_of(self.topic).filter_map(|number| self.producer(number));
+        producers.filter(|producer| producer.waits_for_producer_id()).count() as u64
+    }
+
     /// The first record of each batch that only its producer has. A stored one may lack just its acknowledgement.
     fn waiting_in_producers(self) -> impl Iterator<Item = WaitingRecord> {
         let audit = self.audited();

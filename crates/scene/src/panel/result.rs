@@ -48,6 +48,7 @@ lines! {
     ACKNOWLEDGED "acknowledged" "the producer counts them as stored" Some(LedgerColumn::Acknowledged), false;
     REFUSED (Refused.label()) (Refused.about()) Some(LedgerColumn::Refused), true;
     ABANDONED "died with their producer" "no result, and no error. Some may be stored" None, true;
+    WITHOUT_PRODUCER_ID "without a producer id" "producers that cannot send until a broker gives them one" None, false;
     RETRIED_RECORDS "retried by producers" "sent more than once, not counting consumers’ retries"
         Some(LedgerColumn::Retried), false;
     DUPLICATED (StoredTwice.label()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;

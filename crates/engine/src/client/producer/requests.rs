@@ -82,6 +82,12 @@ impl Producer {
         false
     }
 
+    /// Whether an idempotent producer has records, and cannot send them because no broker has given it an id.
+    pub(crate) fn waits_for_producer_id(&self) -> bool {
+        let needs_id = self.config.is_idempotent() && self.transactions.is_none();
+        needs_id && self.idempotence.identity().is_none() && self.waiting() > 0
+    }
+
     pub(super) fn on_producer_id_timer(&mut self, ctx: &mut Ctx) {
         if self.sender.id_alarm.rang(ctx.now()) {
             self.run_sender(ctx);

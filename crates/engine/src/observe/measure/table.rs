@@ -119,6 +119,8 @@ measures! { |s|
         );
     failed (Run) "records that failed, as the application was told; also those that send() itself refused"
         = s.writes().failed;
+    without_producer_id (Run) "idempotent producers whose records wait, because no broker has given them a producer id"
+        = s.world.without_producer_id();
     abandoned (Run) "records that had no result when their producer was killed. Those in flight may be stored"
         = s.writes().abandoned;
     refused (RunOrPartition) "records that failed, as the application was told"
