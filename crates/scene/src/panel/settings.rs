@@ -74,8 +74,10 @@ impl Values {
 #[must_use]
 pub fn notes(run: &Run) -> Vec<String> {
     let actions = run.plan().actions.iter();
-    notes_with_actions(
+    let mut notes = notes_with_actions(
         run.world().setup(),
         actions.map(|action| (action.at_us, action.command.clone())),
-    )
+    );
+    notes.extend(run.world().narrow_side_topics());
+    notes
 }

@@ -80,7 +80,9 @@ impl GroupReadProgress {
         let owned = members
             .flat_map(|member| &member.owned)
             .find(|owned| owned.partition == id.index);
-        let position = owned.map(|owned| owned.processed).max(own.committed).unwrap_or(0);
+        // Without a position, the group stands where its lag is counted from.
+        let start = focus.lag_start(&group.id, id, own.committed);
+        let position = owned.map_or(start, |owned| owned.processed.max(start));
         let hides = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
         let is_skipped = |index: &usize| matches!(strip.columns[*index].content, ColumnContent::Record { id, .. } if focus.has_skipped(id));
         let has_got = |index: &usize| {
