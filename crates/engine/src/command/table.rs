@@ -822,6 +822,14 @@ commands! {
             page "made each call to the database hold one lock for {lock_us:ms} ms"
             mark "database lock";
 
+    /// Sets how much later than usual the group's database answers each call.
+    110 SinkDelay(delay_us: Micros) for Group
+        | (0) [] trace "no delay" page "made the database answer in its usual time" mark "database fast"
+        | (delay_us) [delay_us]
+            trace "each call takes {delay_us} µs longer"
+            page "made the database answer {delay_us:ms} ms later"
+            mark "database slow";
+
     // The systems around Kafka.
 
     /// Sets the request rate of the simulated service, in requests per second.

@@ -38,6 +38,7 @@ impl Causes {
                 | CommandFact::Downstream { down: true }
                 | CommandFact::Poison(1..)
                 | CommandFact::SinkLock(1..)
+                | CommandFact::SinkDelay(1..)
                 | CommandFact::FailurePercent(1..),
             ) => self.slowdown = event.id,
             _ => {}

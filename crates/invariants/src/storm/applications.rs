@@ -179,6 +179,9 @@ impl Applications {
         if at.is_multiple_of(3) {
             faults.push((at, Command::SinkLock(1_000 + at % 100_000)));
         }
+        if at.is_multiple_of(5) {
+            faults.push((at, Command::SinkDelay(1_000 + at % 100_000)));
+        }
     }
 
     fn poison(&mut self) -> Vec<Poison> {
@@ -281,6 +284,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
         let ends = match command {
             Command::Downstream { down: true } => Command::Downstream { down: false },
             Command::SinkLock(1..) => Command::SinkLock(0),
+            Command::SinkDelay(1..) => Command::SinkDelay(0),
             Command::FailurePercent(1..) => Command::FailurePercent(0),
             Command::Poison(rules) if !rules.is_empty() => {
                 kills |= rules.iter().any(|rule| rule.crash);

@@ -54,6 +54,13 @@ config! {
             live(us => Command::SinkLock(us)), inherited(false)
         )]
         pub lock_us: Micros = 0,
+        /// How much later than usual the database answers each call. It is not saturated, so calls do not wait for
+        /// each other, and more consumers or workers get more done.
+        #[setting(
+            1008, sink.delay.ms, Consumers, millis(0, HOUR_MS),
+            live(us => Command::SinkDelay(us)), inherited(false)
+        )]
+        pub delay_us: Micros = 0,
     }
 }
 
@@ -70,6 +77,8 @@ pub(crate) struct Downstream {
     down: bool,
     dedup: bool,
     pub lock: SinkLock,
+    /// How much longer than usual each call takes (`sink.delay.ms`).
+    pub delay_us: Micros,
     poison_subjects: Vec<(KeyId, bool)>,
     poison_offsets: Vec<(u16, Offset, bool)>,
     /// Keys with records in retry topics.
@@ -93,6 +102,7 @@ impl Downstream {
             down: config.down,
             dedup: config.dedup,
             lock: SinkLock::new(config.lock_us),
+            delay_us: config.delay_us,
             ..Self::default()
         }
     }

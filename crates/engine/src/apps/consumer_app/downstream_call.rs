@@ -44,7 +44,7 @@ impl ConsumerApp {
     /// Returns the processing time of a call with these records.
     pub(super) fn call_us(&self, records: impl Iterator<Item = Record>, ctx: &AppCtx) -> Micros {
         let records_us: Micros = records.map(|record| self.record_us(&record, ctx)).sum();
-        self.config.application.call_us + records_us
+        self.config.application.call_us + ctx.downstream.delay_us + records_us
     }
 
     /// Continues a call with that many `records`, and returns whether it is over. If not, it must be continued at its
@@ -65,11 +65,12 @@ impl ConsumerApp {
         }
 
         let consumer = ctx.me().number();
-        let Some((ticket, release_us)) = ctx.downstream.lock.enqueue(consumer, now) else {
-            self.state.pace.note_lock_wait(None);
+        let queued = ctx.downstream.lock.enqueue(consumer, now);
+        let lock_us = queued.map_or(0, |(_, release_us)| release_us - now);
+        self.state.pace.note_sink_wait(ctx.downstream.delay_us + lock_us, records);
+        let Some((ticket, release_us)) = queued else {
             return true;
         };
-        self.state.pace.note_lock_wait(Some((release_us - now) / records as u64));
         call.ticket = Some(ticket);
         call.until_us = release_us;
         false

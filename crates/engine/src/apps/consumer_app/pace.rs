@@ -8,7 +8,7 @@ use crate::trace::Fact;
 
 /// The number of records after which older ones count half in the average processing time.
 const RECENT_RECORDS: u64 = 1_000;
-/// The last call counts as one of this many in the average wait for the sink's lock.
+/// The last call counts as one of this many in the average wait for the sink.
 const RECENT_CALLS: u64 = 8;
 
 /// The application's speed.
@@ -25,22 +25,23 @@ pub(super) struct ProcessingSpeed {
     recent_records: u64,
     /// The time that the slow ones among them took beyond the usual.
     recent_extra_us: Micros,
-    /// The moving average of the time that a record has waited for that lock, and held it.
-    recent_lock_us: Micros,
+    /// The moving average of the time that a record has waited for the sink's delay and for its lock.
+    recent_sink_us: Micros,
 }
 
 impl ProcessingSpeed {
-    /// Adds a record's wait for the sink's lock to the average. `None` means that there is no lock.
-    pub(super) fn note_lock_wait(&mut self, wait_us: Option<Micros>) {
-        self.recent_lock_us = match wait_us {
-            Some(wait_us) => (self.recent_lock_us * (RECENT_CALLS - 1) + wait_us) / RECENT_CALLS,
-            None => 0,
+    /// Adds the wait of a call with that many `records` to the average. A call without a wait ends it: the sink has
+    /// recovered.
+    pub(super) fn note_sink_wait(&mut self, wait_us: Micros, records: usize) {
+        self.recent_sink_us = match wait_us {
+            0 => 0,
+            _ => (self.recent_sink_us * (RECENT_CALLS - 1) + wait_us / records as u64) / RECENT_CALLS,
         };
     }
 }
 
 impl ConsumerApp {
-    /// The average processing time per record. It includes the recent slow records and waits for a lock, and with batch
+    /// The average processing time per record. It includes the recent slow records and waits for the sink, and with batch
     /// processing the record's share of the fixed cost of a full batch.
     #[must_use]
     pub fn processing_us(&self) -> Micros {
@@ -48,7 +49,7 @@ impl ConsumerApp {
         let call_us = application.call_us_per_record(self.consumer.config().max_poll_records);
         let pace = &self.state.pace;
         let extra_us = pace.recent_extra_us.checked_div(pace.recent_records).unwrap_or(0);
-        self.usual_record_us() + extra_us + call_us + pace.recent_lock_us
+        self.usual_record_us() + extra_us + call_us + pace.recent_sink_us
     }
 
     /// The processing time of one record, without the fixed cost of its call.

@@ -176,6 +176,7 @@ impl ConsumerApp {
             && application.call_us == 0
             && application.slow_records.is_none()
             && ctx.downstream.lock.hold_us == 0
+            && ctx.downstream.delay_us == 0
             && !self.has_batches()
             && !self.may_hold_up_record(ctx)
             && !self.has_step_after_record(ctx)

@@ -7,7 +7,7 @@ use crate::setup::{Setup, check_command, check_nodes};
 use crate::trace::{Fact, Names, Trace};
 
 /// Actions that the examples of the reference lack, so that the tests cover each text of a command.
-const MORE: [&str; 56] = [
+const MORE: [&str; 58] = [
     "send-to:0:no key",
     "send-to:63:key:text: with colons",
     "crash:ctrl2",
@@ -60,6 +60,8 @@ const MORE: [&str; 56] = [
     "failure.percent:30",
     "sink.lock.ms:50",
     "sink.lock.ms:0",
+    "sink.delay.ms:50",
+    "sink.delay.ms:0",
     "downstream:up",
     "downstream:down",
     "heal",
@@ -146,8 +148,9 @@ fn commands_keep_their_digest() {
     let is_redeployment =
         |command: &Command| matches!(command, Command::RedeployProducers(_) | Command::RedeployConsumers(_));
     let is_lock = |command: &Command| matches!(command, Command::SinkLock(_));
+    let is_delay = |command: &Command| matches!(command, Command::SinkDelay(_));
     let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
-        digest_of_any(&|one| is_wanted(one) && !is_newest(one) && !is_redeployment(one) && !is_lock(one))
+        digest_of_any(&|one| is_wanted(one) && !is_newest(one) && !is_redeployment(one) && !is_lock(one) && !is_delay(one))
     };
     let came_later = |command: &Command| {
         matches!(

@@ -105,6 +105,7 @@ const LABELS: &[(&str, &str)] = &[
     ("dead.letter.max.message.bytes", "max.message.bytes of the DLQ"),
     ("sink.dedup", "idempotent consumer"),
     ("sink.name", "database name"),
+    ("sink.delay.ms", "database delay (ms)"),
     ("sink.lock.ms", "shared database lock (ms)"),
     ("more.groups", "more groups"),
     ("unconnected.parts", "unconnected parts"),

@@ -16,6 +16,7 @@ const FOR_CONSUMER_GROUPS: &[&Setting] = &[
     Setting::OUTPUT_TOPIC, Setting::COMMIT, Setting::ENABLE_AUTO_COMMIT, Setting::GROUP_PROTOCOL,
     Setting::PARTITION_ASSIGNMENT_STRATEGY, Setting::MAX_POLL_INTERVAL_MS, Setting::SESSION_TIMEOUT_MS,
     Setting::CONSUMER_BYTE_RATE, Setting::ISOLATION_LEVEL, Setting::AUTO_OFFSET_RESET, Setting::SINK_LOCK_MS,
+    Setting::SINK_DELAY_MS,
 ];
 
 fn is_for_consumer_groups(setting: &'static Setting) -> bool {

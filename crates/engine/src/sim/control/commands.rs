@@ -247,6 +247,7 @@ impl World {
             }
             Command::FailurePercent(percent) => self.downstreams[group].set_failure_percent(*percent),
             Command::Downstream { down } => self.downstreams[group].set_down(*down),
+            Command::SinkDelay(delay_us) => self.downstreams[group].delay_us = *delay_us,
             Command::SinkLock(lock_us) => self.downstreams[group].lock.hold_us = *lock_us,
             Command::Redrive(only) => {
                 self
