@@ -32,7 +32,12 @@ fn the_group_keeps_up_with_batches_or_once_the_lock_is_gone() {
 
 #[test]
 fn no_consumer_stays_busy_after_the_lock_is_gone() {
-    let settings = [("rate", "100"), ("processing.ms", "0"), ("sink.lock.ms", "20")];
+    let settings = [
+        ("rate", "100"),
+        ("consumers", "1"),
+        ("processing.ms", "0"),
+        ("sink.lock.ms", "20"),
+    ];
     let times = [19_000, 59_000].map(|ms| {
         let world = play(1, &settings, &[(20_000, "sink.lock.ms:0")], ms);
         world.consumer_app(1).unwrap().processing_us()

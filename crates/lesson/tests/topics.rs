@@ -294,7 +294,7 @@ fn the_script_loses_what_a_chosen_setting_replaces_or_removes() {
 fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     let mut setup = two(
         "group.topics=payments consumers=5 share.groups=s:1 poison=key:a failure.percent=5 \
-                         downstream=down sink.lock.ms=5 failure.policy=skip order.repair=on",
+                         downstream=down sink.lock.ms=5 sink.delay.ms=5 failure.policy=skip order.repair=on",
     )
     .unwrap();
     setup.topics[0].producer.transactional_id = "first".into();

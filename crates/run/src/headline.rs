@@ -225,7 +225,11 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
                 format!("{} deletes {records} of {}", who(), of(partition.index)),
             )
         }
-        Fact::RecordsAbandoned { .. } => (6, HeadlineTone::Bad, format!("{} crashed with records in its buffer", who())),
+        Fact::RecordsAbandoned { .. } => (
+            6,
+            HeadlineTone::Bad,
+            format!("{} crashed with records in its buffer", who()),
+        ),
         Fact::RecordsFailed { records, .. } => {
             let records = counted(records.into(), "record");
             (6, HeadlineTone::Bad, format!("{records} could not be sent"))

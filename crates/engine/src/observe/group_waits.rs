@@ -110,7 +110,10 @@ impl Focus<'_> {
     /// The number of the topic's producers whose records wait for a producer id.
     #[must_use]
     pub fn without_producer_id(self) -> u64 {
-        let producers = self.setup().producers_of(self.topic).filter_map(|number| self.producer(number));
+        let producers = self
+            .setup()
+            .producers_of(self.topic)
+            .filter_map(|number| self.producer(number));
         producers.filter(|producer| producer.waits_for_producer_id()).count() as u64
     }
 

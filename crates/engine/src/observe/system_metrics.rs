@@ -102,13 +102,13 @@ impl<'w> Focus<'w> {
     /// Whether the service that the group's application calls is down.
     #[must_use]
     pub fn is_sink_down(self) -> bool {
-        self.downstreams[self.group].is_down()
+        self.group().downstream.down
     }
 
     /// How long each call to the group's database holds the lock that its consumers share; 0 if there is none.
     #[must_use]
     pub fn sink_lock_us(&self) -> Micros {
-        self.downstreams[self.group].lock.hold_us
+        self.group().downstream.lock_us
     }
 
     /// Returns the applications of the consumers that the group should have, running or not, each with its consumer

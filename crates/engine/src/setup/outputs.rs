@@ -26,7 +26,8 @@ impl Setup {
     pub fn has_own_records(&self, topic: TopicIndex) -> bool {
         let own = &self.topics[topic];
         let sends = |(_, command): (_, &Command)| matches!(command, Command::Rate(1..) | Command::Send { .. });
-        let has_workload = own.workload.rate != Rate::default() || own.workload.had_rate || !own.workload.listed.is_empty();
+        let has_workload =
+            own.workload.rate != Rate::default() || own.workload.had_rate || !own.workload.listed.is_empty();
         own.producers > 0 && (has_workload || self.commands_for(topic).any(sends))
     }
 

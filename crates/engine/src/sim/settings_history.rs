@@ -118,7 +118,10 @@ impl<'w> Focus<'w> {
     pub fn key_rules_until(self, until_us: Micros) -> impl Iterator<Item = &'w KeyRule> {
         let all = self.world().settings_history.key_rules.iter();
         let replaced = all.filter(move |(_, topic, _)| *topic == self.topic);
-        let ended = replaced.clone().take_while(move |(end_us, ..)| *end_us <= until_us).count();
+        let ended = replaced
+            .clone()
+            .take_while(move |(end_us, ..)| *end_us <= until_us)
+            .count();
         let rules = replaced.map(|(.., rule)| rule).chain([&self.topic().workload.key]);
         rules.take(ended + 1)
     }

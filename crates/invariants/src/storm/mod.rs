@@ -11,7 +11,6 @@ mod draw;
 mod faults;
 mod groups;
 mod keys;
-mod killed_producers;
 mod logs;
 mod machines;
 mod mistakes;
@@ -91,7 +90,7 @@ impl Storm {
         let mut storm = draw::storm(seed, false);
         pacing::add(&mut storm.calm_setup);
         redeployments::add(&mut storm);
-        killed_producers::add(&mut storm);
+        redeployments::kill_producers(&mut storm);
         storm
     }
 
@@ -127,7 +126,7 @@ impl Storm {
         retry_topics::add_lasting_damage(&mut storm);
         pacing::add(&mut storm.calm_setup);
         redeployments::add(&mut storm);
-        killed_producers::add(&mut storm);
+        redeployments::kill_producers(&mut storm);
         storm
     }
 

@@ -1,5 +1,5 @@
-//! Clean stops, scaling and redeployments of clients in a storm. Drawn from a random stream of its own, so that the
-//! rest of the storm does not change.
+//! Clean stops, scaling and redeployments of clients in a storm, and killed producers. Drawn from random streams of
+//! their own, so that the rest of the storm does not change.
 
 use super::Storm;
 use super::draw::StormRng;
@@ -11,6 +11,8 @@ use partitura_engine::sim::Command;
 
 /// Percentage of storms in which clients are stopped, scaled and redeployed.
 const SHARE_PERCENT: u32 = 45;
+/// Percentage of storms in which producers are killed.
+const KILL_PERCENT: u32 = 25;
 /// The time before a stop from which the consumers are slow, so that they hold polled records at the stop.
 const SLOW_FOR_US: Micros = 1_200_000;
 
@@ -79,8 +81,27 @@ pub(super) fn add(storm: &mut Storm) {
     storm.faults.sort_by_key(|(at, _)| *at);
 }
 
+/// Kills producers in some storms, and starts them again.
+pub(super) fn kill_producers(storm: &mut Storm) {
+    let mut draw = StormRng::named(storm.calm_setup.seed, "storm kills producers");
+    let producers = storm.calm_setup.producer_count();
+    if producers == 0 || !draw.percent(KILL_PERCENT) {
+        return;
+    }
+    for _ in 0..draw.small(1, 3) {
+        let node = NodeId::Producer(draw.small(1, producers));
+        let process = |fault| Command::Process { node, fault };
+        let at = moment(storm, &mut draw);
+        storm.faults.push((at, process(ProcessFault::Crash)));
+        storm
+            .faults
+            .push((at + draw.millis(0, 2_900), process(ProcessFault::Start)));
+    }
+    storm.faults.sort_by_key(|(at, _)| *at);
+}
+
 /// Returns a time shortly after another fault, when retries, backoffs and rebalances are likely, or else any time.
-pub(super) fn moment(storm: &Storm, draw: &mut StormRng) -> Micros {
+fn moment(storm: &Storm, draw: &mut StormRng) -> Micros {
     let (first_us, last_us) = (4_000_000, storm.calm_us - 3_000_000);
     if storm.faults.is_empty() || draw.percent(40) {
         return draw.between(first_us, last_us);

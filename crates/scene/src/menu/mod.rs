@@ -199,7 +199,11 @@ fn producers_menu(view: &ClusterView, world: Focus) -> Menu {
     let keys = MenuAction::OpenView(ViewId::Keys.into());
     let events = MenuAction::Events(Target::Producers);
     let mut entries = vec![
-        entry("Show their keys", "The partition of each key. Opens the view Keys.", keys),
+        entry(
+            "Show their keys",
+            "The partition of each key. Opens the view Keys.",
+            keys,
+        ),
         entry("Show events", "What happened at the producers.", events),
     ];
     // Real clients are not ours to kill.

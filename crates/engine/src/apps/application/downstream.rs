@@ -73,12 +73,9 @@ pub(crate) struct Downstream {
     pub migration: Option<Box<super::Migration>>,
     /// The stream processing metrics, summed over the group's consumers.
     pub stream: super::StreamMetrics,
-    failure_percent: u8,
-    down: bool,
-    dedup: bool,
+    /// The group's part of the setup, which the consumers cannot read themselves.
+    pub config: DownstreamConfig,
     pub lock: SinkLock,
-    /// How much longer than usual each call takes (`sink.delay.ms`).
-    pub delay_us: Micros,
     poison_subjects: Vec<(KeyId, bool)>,
     poison_offsets: Vec<(u16, Offset, bool)>,
     /// Keys with records in retry topics.
@@ -98,11 +95,7 @@ impl Downstream {
     /// they refer to subjects.
     pub(crate) fn new(config: &DownstreamConfig) -> Self {
         Self {
-            failure_percent: config.failure_percent,
-            down: config.down,
-            dedup: config.dedup,
-            lock: SinkLock::new(config.lock_us),
-            delay_us: config.delay_us,
+            config: config.clone(),
             ..Self::default()
         }
     }
@@ -110,26 +103,11 @@ impl Downstream {
     /// Whether every attempt is certain to succeed now: there is no outage, random failure, poison pill or key in
     /// retry.
     pub(crate) fn is_failure_free(&self) -> bool {
-        !self.down
-            && self.failure_percent == 0
+        !self.config.down
+            && self.config.failure_percent == 0
             && self.poison_subjects.is_empty()
             && self.poison_offsets.is_empty()
             && self.keys.is_empty()
-    }
-
-    /// Whether the service is down.
-    pub(crate) fn is_down(&self) -> bool {
-        self.down
-    }
-
-    /// Stops or starts the service.
-    pub(crate) fn set_down(&mut self, down: bool) {
-        self.down = down;
-    }
-
-    /// Changes the percentage of attempts that fail at random.
-    pub(crate) fn set_failure_percent(&mut self, percent: u8) {
-        self.failure_percent = percent;
     }
 
     /// Replaces the poison records, given by subject or by partition and offset. The flag tells whether the
@@ -159,8 +137,8 @@ impl Downstream {
         match kills {
             Some(true) => AttemptOutcome::Crash,
             Some(false) => AttemptOutcome::Failed(FailureWhy::Poison),
-            None if self.down => AttemptOutcome::Failed(FailureWhy::Outage),
-            None if self.failure_percent > 0 && random.below(100) < u32::from(self.failure_percent) => {
+            None if self.config.down => AttemptOutcome::Failed(FailureWhy::Outage),
+            None if self.config.failure_percent > 0 && random.below(100) < u32::from(self.config.failure_percent) => {
                 AttemptOutcome::Failed(FailureWhy::Transient)
             }
             None => AttemptOutcome::Done,
@@ -171,7 +149,7 @@ impl Downstream {
     /// injected bug ([`crate::node::Bug::DedupForgets`]).
     #[inline]
     pub(crate) fn apply(&mut self, subscription: usize, records: &[Record], forgets: bool) {
-        let dedup = self.dedup && !forgets;
+        let dedup = self.config.dedup && !forgets;
         let sink = grown(&mut self.sinks, subscription);
         for record in records {
             sink.apply(record.subject, record.sequence, dedup);

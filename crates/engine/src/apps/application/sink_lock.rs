@@ -19,36 +19,22 @@ struct QueuedCall {
 /// A lock that serves calls in the order of their arrival.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SinkLock {
-    /// How long each later call holds the lock; 0 if there is none.
-    pub(crate) hold_us: Micros,
     queue: VecDeque<QueuedCall>,
     last_ticket: LockTicket,
 }
 
 impl SinkLock {
-    pub(super) fn new(hold_us: Micros) -> Self {
-        Self {
-            hold_us,
-            ..Self::default()
-        }
-    }
-
-    /// Queues a call of `consumer`. Returns its ticket and the time at which it releases the lock, or `None` if there is
-    /// no lock.
-    pub(crate) fn enqueue(&mut self, consumer: u8, now: Micros) -> Option<(LockTicket, Micros)> {
-        if self.hold_us == 0 {
-            return None;
-        }
+    /// Queues a call of `consumer` that holds the lock for `hold_us`, and returns its ticket.
+    pub(crate) fn enqueue(&mut self, consumer: u8, hold_us: Micros, now: Micros) -> LockTicket {
         self.forget_finished(now);
         self.last_ticket += 1;
-        let call = QueuedCall {
+        self.queue.push_back(QueuedCall {
             ticket: self.last_ticket,
             consumer,
-            hold_us: self.hold_us,
-            release_us: self.queue.back().map_or(now, |last| last.release_us) + self.hold_us,
-        };
-        self.queue.push_back(call);
-        Some((call.ticket, call.release_us))
+            hold_us,
+            release_us: self.queue.back().map_or(now, |last| last.release_us) + hold_us,
+        });
+        self.last_ticket
     }
 
     /// Returns when the call with `ticket` releases the lock. `None` if it has done so, and is forgotten.
@@ -90,8 +76,8 @@ mod tests {
 
     #[test]
     fn the_calls_behind_those_of_a_dead_consumer_move_up() {
-        let mut lock = SinkLock::new(100);
-        let tickets = [1, 2, 1, 3].map(|consumer| lock.enqueue(consumer, 0).unwrap().0);
+        let mut lock = SinkLock::default();
+        let tickets = [1, 2, 1, 3].map(|consumer| lock.enqueue(consumer, 100, 0));
         let releases = |lock: &SinkLock| tickets.map(|ticket| lock.release_us(ticket));
 
         assert_eq!(lock.drop_calls_of(2, 30), [1, 3]);

@@ -6,7 +6,7 @@
 
 use super::ConsumerApp;
 use super::processing::CurrentRecord;
-use crate::apps::application::{AttemptOutcome, LockTicket};
+use crate::apps::application::{AttemptOutcome, DownstreamConfig, LockTicket};
 use crate::apps::ctx::AppCtx;
 use crate::base::Micros;
 use crate::log::{FailureWhy, Record};
@@ -29,6 +29,12 @@ impl DownstreamCall {
     pub(super) fn waits_for_lock(self) -> bool {
         self.ticket.is_some()
     }
+
+    /// Returns when the call releases the lock, or the present time if it does not wait for one.
+    fn release_us(self, ctx: &AppCtx) -> Micros {
+        let queued_us = self.ticket.and_then(|ticket| ctx.downstream.lock.release_us(ticket));
+        queued_us.unwrap_or(ctx.now())
+    }
 }
 
 /// How a call has ended.
@@ -44,36 +50,26 @@ impl ConsumerApp {
     /// Returns the processing time of a call with these records.
     pub(super) fn call_us(&self, records: impl Iterator<Item = Record>, ctx: &AppCtx) -> Micros {
         let records_us: Micros = records.map(|record| self.record_us(&record, ctx)).sum();
-        self.config.application.call_us + ctx.downstream.delay_us + records_us
+        self.config.application.call_us + ctx.downstream.config.delay_us + records_us
     }
 
     /// Continues a call with that many `records`, and returns whether it is over. If not, it must be continued at its
     /// `until_us`, or when the application no longer hangs.
     pub(super) fn advance(&mut self, call: &mut DownstreamCall, records: usize, ctx: &mut AppCtx) -> bool {
         let now = ctx.now();
+        if call.ticket.is_none() {
+            if now < call.until_us || self.is_stalled() {
+                return false;
+            }
+            let DownstreamConfig { delay_us, lock_us, .. } = ctx.downstream.config;
+            let consumer = ctx.me().number();
+            call.ticket = (lock_us > 0).then(|| ctx.downstream.lock.enqueue(consumer, lock_us, now));
+            let wait_us = delay_us + call.release_us(ctx) - now;
+            self.state.pace.note_sink_wait(wait_us, records);
+        }
         // The call moves up if a consumer in front of it dies.
-        if let Some(release_us) = call.ticket.and_then(|ticket| ctx.downstream.lock.release_us(ticket)) {
-            call.until_us = release_us;
-        } else if call.waits_for_lock() {
-            call.until_us = call.until_us.min(now);
-        }
-        if now < call.until_us || self.is_stalled() {
-            return false;
-        }
-        if call.waits_for_lock() {
-            return true;
-        }
-
-        let consumer = ctx.me().number();
-        let queued = ctx.downstream.lock.enqueue(consumer, now);
-        let lock_us = queued.map_or(0, |(_, release_us)| release_us - now);
-        self.state.pace.note_sink_wait(ctx.downstream.delay_us + lock_us, records);
-        let Some((ticket, release_us)) = queued else {
-            return true;
-        };
-        call.ticket = Some(ticket);
-        call.until_us = release_us;
-        false
+        call.until_us = call.release_us(ctx);
+        call.until_us <= now && !self.is_stalled()
     }
 
     /// Decides the outcome of a call that is over. The first record that does not succeed ends it.

@@ -20,7 +20,7 @@ pub(super) struct ProcessingSpeed {
     stalled: bool,
     /// The number of the processing timer that expired while the application was hanging. The record is finished when
     /// it resumes.
-    done: Option<u32>,
+    pub(super) done: Option<u32>,
     /// The number of recently processed records. Only counted with `slow.records`.
     recent_records: u64,
     /// The time that the slow ones among them took beyond the usual.
@@ -111,15 +111,5 @@ impl ConsumerApp {
                 self.on_processed(number, ctx);
             }
         }
-    }
-
-    /// Handles the end of the current record's processing time. Returns whether the application hangs, in which case
-    /// the record is finished later.
-    pub(super) fn hangs(&mut self, number: u32) -> bool {
-        let pace = &mut self.state.pace;
-        if pace.stalled {
-            pace.done = Some(number);
-        }
-        pace.stalled
     }
 }

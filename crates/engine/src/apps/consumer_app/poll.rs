@@ -1,7 +1,7 @@
 //! The application's loop: it polls, processes record after record, and commits.
 
-use super::downstream_call::DownstreamCall;
 use super::blocked_partitions::BlockedPartitions;
+use super::downstream_call::DownstreamCall;
 use super::forwarding::ForwardedRecords;
 use super::interval_commit::IntervalCommit;
 use super::pace::ProcessingSpeed;

@@ -120,10 +120,12 @@ impl ConsumerApp {
 
     /// Handles the end of a record's processing time. `run_thread` does the rest.
     pub(super) fn on_processed(&mut self, number: u32, ctx: &mut AppCtx) {
-        if number != self.state.timer || self.phase() != Phase::Processing || self.hangs(number) {
+        if number != self.state.timer || self.phase() != Phase::Processing {
             return;
         }
-        if self.state.back_off == Some(BackOff::Sleeping) {
+        if self.is_stalled() {
+            self.state.pace.done = Some(number);
+        } else if self.state.back_off == Some(BackOff::Sleeping) {
             self.seek_back(ctx);
             self.work(ctx);
         } else if self.state.back_off == Some(BackOff::UntilDue) {
@@ -175,8 +177,8 @@ impl ConsumerApp {
         let is_whole = self.usual_record_us() == 0
             && application.call_us == 0
             && application.slow_records.is_none()
-            && ctx.downstream.lock.hold_us == 0
-            && ctx.downstream.delay_us == 0
+            && ctx.downstream.config.lock_us == 0
+            && ctx.downstream.config.delay_us == 0
             && !self.has_batches()
             && !self.may_hold_up_record(ctx)
             && !self.has_step_after_record(ctx)

@@ -123,7 +123,9 @@ impl Workers {
     pub(super) fn end_retry_write(&mut self, at: (PartitionId, Offset), again_at: Option<Micros>) {
         let is_it = |task: &&mut Task| task.state == TaskState::Forwarding && (task.run.partition, task.offset()) == at;
         if let Some(task) = self.tasks.iter_mut().find(is_it) {
-            task.state = again_at.map_or(TaskState::Finished, |at_us| TaskState::Working(DownstreamCall::until(at_us)));
+            task.state = again_at.map_or(TaskState::Finished, |at_us| {
+                TaskState::Working(DownstreamCall::until(at_us))
+            });
         }
     }
 

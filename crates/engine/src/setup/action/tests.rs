@@ -150,7 +150,9 @@ fn commands_keep_their_digest() {
     let is_lock = |command: &Command| matches!(command, Command::SinkLock(_));
     let is_delay = |command: &Command| matches!(command, Command::SinkDelay(_));
     let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
-        digest_of_any(&|one| is_wanted(one) && !is_newest(one) && !is_redeployment(one) && !is_lock(one) && !is_delay(one))
+        digest_of_any(&|one| {
+            is_wanted(one) && !is_newest(one) && !is_redeployment(one) && !is_lock(one) && !is_delay(one)
+        })
     };
     let came_later = |command: &Command| {
         matches!(

@@ -79,7 +79,12 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         }
         Command::Process {
             node: node @ NodeId::Producer(_),
-            fault: ProcessFault::Stop | ProcessFault::Pause | ProcessFault::Resume | ProcessFault::LoseDisk | ProcessFault::PowerCut,
+            fault:
+                ProcessFault::Stop
+                | ProcessFault::Pause
+                | ProcessFault::Resume
+                | ProcessFault::LoseDisk
+                | ProcessFault::PowerCut,
         }
         | Command::Process {
             node: node @ NodeId::Consumer(_),

@@ -32,8 +32,6 @@ pub(crate) struct Source {
     known: Vec<KeyId>,
     /// The subjects that only records sent by hand have, and that the key rule applies to.
     salted_by_hand: Vec<KeyId>,
-    pub(crate) distribution: KeyDistribution,
-    pub(crate) weights: Vec<u32>,
     /// How records get their keys.
     keying: KeyGenerator,
     /// One sampler for each producer.
@@ -56,8 +54,6 @@ impl Source {
             known: keys.clone(),
             salted_by_hand: Vec::new(),
             keys,
-            distribution: workload.distribution,
-            weights: workload.weights.clone(),
             keying: KeyGenerator::default(),
             samplers: Vec::new(),
         };
@@ -75,9 +71,14 @@ impl Source {
     }
 
     fn sample(&mut self, topic: &TopicSetup) {
-        let dealing = topic.workload.subjects;
-        let producers = topic.producers;
-        let split = KeySampler::split(&self.keys, self.distribution, &self.weights, dealing, producers);
+        let own = &topic.workload;
+        let split = KeySampler::split(
+            &self.keys,
+            own.distribution,
+            &own.weights,
+            own.subjects,
+            topic.producers,
+        );
         self.samplers = split.into_iter().map(|sampler| sampler.map(Arc::new)).collect();
     }
 
@@ -123,7 +124,7 @@ impl<'w> Focus<'w> {
     /// How the workload currently spreads its records over the keys.
     #[must_use]
     pub fn distribution(self) -> KeyDistribution {
-        self.sources[self.topic].distribution
+        self.topic().workload.distribution
     }
 
     /// The highest rate that the scenario asks of the topic's producers outside of bursts, in records per second.

@@ -40,9 +40,9 @@ impl World {
             // Its value takes effect when a controller accepts it.
             return self.ask_controller(request, command, cause);
         }
-        let failures = self.not_done.failures();
+        let failures = self.actions_without_effect() + self.refused_requests();
         self.carry_out_command(command, topic, group, cause);
-        if self.not_done.failures() == failures {
+        if self.actions_without_effect() + self.refused_requests() == failures {
             self.adopt_value_of(command);
         }
     }
@@ -62,12 +62,8 @@ impl World {
                 }
                 self.set_rate(topic, *per_second, cause);
             }
-            Command::Distribution(distribution) => {
-                self.sources[topic].distribution = *distribution;
-                self.resample(topic, cause);
-            }
-            Command::Weights(weights) => {
-                self.sources[topic].weights.clone_from(weights);
+            Command::Distribution(_) | Command::Weights(_) => {
+                self.adopt_value_of(command);
                 self.resample(topic, cause);
             }
             Command::Keys(keys) => self.set_keys(topic, keys, cause),
@@ -95,8 +91,7 @@ impl World {
                 self.ask_coordinator(group, GroupOperation::Reset(names, *to), command, cause);
             }
             Command::DeleteGroup { group } if self.is_share_group(group) => {
-                self
-                    .delete_share_group(group)
+                self.delete_share_group(group)
                     .unwrap_or_else(|error| self.refused(command, error));
             }
             Command::DeleteGroup { group } => {
@@ -133,13 +128,11 @@ impl World {
                 self.set_transactional_id(*producer, id, command, cause);
             }
             Command::RedeployProducers(fields) => {
-                self
-                    .redeploy_producers(topic, fields, cause)
+                self.redeploy_producers(topic, fields, cause)
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
             Command::RedeployConsumers(fields) => {
-                self
-                    .redeploy_consumers(group, fields, command, cause)
+                self.redeploy_consumers(group, fields, command, cause)
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
             Command::ClientRack(rack) => self.set_client_rack(group, rack, command),
@@ -243,15 +236,15 @@ impl World {
                         "the group is past that offset, so the record fails only in a replay",
                     );
                 }
+                self.adopt_value_of(command);
                 self.set_poison(group, rules);
             }
-            Command::FailurePercent(percent) => self.downstreams[group].set_failure_percent(*percent),
-            Command::Downstream { down } => self.downstreams[group].set_down(*down),
-            Command::SinkDelay(delay_us) => self.downstreams[group].delay_us = *delay_us,
-            Command::SinkLock(lock_us) => self.downstreams[group].lock.hold_us = *lock_us,
+            Command::FailurePercent(_) | Command::Downstream { .. } | Command::SinkDelay(_) | Command::SinkLock(_) => {
+                self.adopt_value_of(command);
+                self.downstreams[group].config = self.setup.groups[group].downstream.clone();
+            }
             Command::Redrive(only) => {
-                self
-                    .redrive(group, *only, cause)
+                self.redrive(group, *only, cause)
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
             Command::FallBehind { partition, broker } => {

@@ -27,15 +27,6 @@ pub(crate) struct FailedCommandLog {
     last: Option<FailedCommand>,
     refused: u64,
     without_effect: u64,
-    /// The part of `without_effect` that has changed the cluster all the same.
-    stored: u64,
-}
-
-impl FailedCommandLog {
-    /// The number of commands that have changed nothing.
-    pub(super) fn failures(&self) -> u64 {
-        self.refused + self.without_effect - self.stored
-    }
 }
 
 impl World {
@@ -84,7 +75,6 @@ impl World {
     /// Records that an action has stored something that has no effect, or none yet.
     pub(crate) fn stored_without_effect(&mut self, command: &Command, why: &'static str) {
         self.not_done.without_effect += 1;
-        self.not_done.stored += 1;
         self.note_not_done(FailedCommand {
             is_stored: true,
             ..self.failed(command, why.into())

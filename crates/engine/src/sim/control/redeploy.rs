@@ -85,7 +85,9 @@ impl World {
         for (number, (next, _)) in self.setup.producers_of(topic).zip(producers_of(&self.setup, topic)) {
             let is_alive = self.is_alive(NodeId::Producer(number));
             self.visit(NodeId::Producer(number), cause, |node, _, ctx| {
-                let Node::Producer(application, producer) = node else { return };
+                let Node::Producer(application, producer) = node else {
+                    return;
+                };
                 if is_alive {
                     producer.redeploy(next.config().clone(), application, ctx);
                 } else {

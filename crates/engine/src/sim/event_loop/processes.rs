@@ -217,12 +217,18 @@ impl Processes {
     pub(in crate::sim) fn add_producer(&mut self) {
         let index = self.servers() + usize::from(self.producers);
         self.producers += 1;
-        self.all.insert(index, Process::new(vec![NodeId::Producer(self.producers)]));
+        self.all
+            .insert(index, Process::new(vec![NodeId::Producer(self.producers)]));
     }
 
     /// The number of processes of brokers and controllers.
     fn servers(&self) -> usize {
-        usize::from(self.brokers) + if self.combined { 0 } else { usize::from(self.controllers) }
+        usize::from(self.brokers)
+            + if self.combined {
+                0
+            } else {
+                usize::from(self.controllers)
+            }
     }
 
     /// Adds the process of a system that the run did not have at its start.

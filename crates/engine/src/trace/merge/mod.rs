@@ -121,7 +121,11 @@ impl Merge {
                 records,
                 ..
             }
-            | Fact::RecordsAbandoned { partition, ordinal, records } => {
+            | Fact::RecordsAbandoned {
+                partition,
+                ordinal,
+                records,
+            } => {
                 for (subject, sequence) in self.settle(event.node, partition, ordinal, records) {
                     self.never_comes(subject, sequence, event.at);
                 }

@@ -87,7 +87,9 @@ impl Traffic {
                 // No broker knows whether a real client is still waiting for a response.
                 *grown(&mut self.unacknowledged, partition.index.into()) += u64::from(!event.node.is_external());
             }
-            Fact::BatchAcknowledged { partition, records, .. } | Fact::RecordsFailed { partition, records, .. } | Fact::RecordsAbandoned { partition, records, .. }
+            Fact::BatchAcknowledged { partition, records, .. }
+            | Fact::RecordsFailed { partition, records, .. }
+            | Fact::RecordsAbandoned { partition, records, .. }
                 if is_shown(partition) =>
             {
                 let unanswered = grown(&mut self.unacknowledged, partition.index.into());
