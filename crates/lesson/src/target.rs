@@ -220,7 +220,7 @@ impl<'a> ReferenceScope<'a> {
         let mut names: Vec<&str> = systems
             .map(System::name)
             .chain(["effects", "east", "west", "mirror", "tail", "repeats", "waits"])
-            .chain(["quorum", "zookeeper"])
+            .chain(["quorum"])
             .collect();
         names.extend(setup.has_system(System::Connect).then_some("outbox"));
         names.extend(setup.names(Scope::Topic).into_iter().chain(all_groups(setup)));

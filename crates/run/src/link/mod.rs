@@ -99,21 +99,12 @@ impl Link {
     #[must_use]
     pub fn from_plan(plan: &Plan, step: Option<usize>, at_us: Option<Micros>) -> Self {
         Self {
-            scenario: plan.scenario.id.clone(),
-            origin: None,
             seed: plan.seed,
             settings: plan.settings.clone(),
             actions: plan.actions.clone(),
             step,
             at_us,
-            control: None,
-            versus: None,
-            selection: Selection::default(),
-            view_id: None,
-            view_key: String::new(),
-            record: None,
-            view_as: KeyEncoding::Text,
-            path: None,
+            ..Self::from_scenario(&plan.scenario)
         }
     }
 
