@@ -12,6 +12,9 @@ use partitura_engine::command::Region;
 use partitura_engine::sim::World;
 use tiny_sort::stable::sort_by_key;
 
+/// The note on the card of a part that nothing is connected to.
+pub(super) const NOT_CONNECTED: &str = "not connected";
+
 impl<'w> Graph<'w> {
     /// Adds the parts of the board that the run has not shown yet.
     pub(super) fn add_board(&mut self, board: &Board, world: &'w World) {
@@ -135,7 +138,7 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
     }
     let heading = Heading {
         facts: vec![id.kind_label().to_owned()],
-        ..Heading::new(&id.name, "not connected", Click::NOTHING)
+        ..Heading::new(&id.name, NOT_CONNECTED, Click::NOTHING)
     };
     card.head(rect.y, heading);
 }

@@ -212,8 +212,11 @@ impl<'c, 'w> Card<'c, 'w> {
                     .strong()
                     .fitting(&variants, body.w)
             });
-            let plain = note(heading.note.clone()).ink(Ink::Soft).fit_parts(body.w);
-            self.shapes.push(Shape::Text(symptom.unwrap_or(plain)));
+            // A part of a note can stand alone, but its first word cannot: "not connected" would read "not".
+            let first_part = heading.note.split([',', '·']).next().unwrap_or_default();
+            let variants = [heading.note.clone(), first_part.trim_end().to_owned()];
+            let plain = note(String::new()).ink(Ink::Soft).fitting(&variants, body.w);
+            self.shapes.extend(symptom.or(plain).map(Shape::Text));
         }
         self.describe(heading);
     }

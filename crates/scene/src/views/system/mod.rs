@@ -89,7 +89,9 @@ fn min_widths(sheet: &Sheet, graph: &Graph, names: &[String]) -> Vec<f64> {
     let min_width = |(index, name): (usize, &String)| {
         // The user has named the parts of the board, and must be able to tell them apart.
         if let Some(Some(part)) = graph.part_ids.get(index) {
-            return min_width_for(&part.name, Tile::MIN_FONT);
+            let is_loose = matches!(graph.nodes[index].part, Part::Loose(_));
+            let note = if is_loose { board::NOT_CONNECTED } else { "" };
+            return min_width_for(&part.name, Tile::MIN_FONT).max(min_width_for(note, Tile::MIN_FONT));
         }
         if !sheet.style.is_simplified {
             return 0.0;
