@@ -78,7 +78,7 @@ fn a_record_that_workers_have_overtaken_is_not_processed_again() {
     work.has_workers = true;
     let again = [0, 4, 2, 3, 2, 1, 4, 5].map(|offset| work.pass(0, offset));
     assert_eq!(again, [false, false, false, false, true, false, true, false]);
-    let run = lesson_at("many-workers", 40_000_000);
+    let run = lesson_at("many-workers", 80_000_000);
     let mut last = run.projections().traffic.work.last(Handler::Node(NodeId::Consumer(1)));
     assert!(last.all(|record| record.outcome == HandlingOutcome::Done));
 }

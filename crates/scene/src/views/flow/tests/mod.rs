@@ -79,7 +79,7 @@ fn a_run_without_producers_has_its_pictures() {
 #[test]
 fn the_strip_counts_all_records_that_workers_have_lost() {
     for seconds in [43, 51] {
-        assert!(picture(&open_step("many-workers", 3, seconds * SECOND)).says("29 never processed"));
+        assert!(picture(&open_step("many-workers", 4, (40 + seconds) * SECOND)).says("29 never processed"));
     }
 }
 
