@@ -27,7 +27,7 @@ jobs:
           rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
           rustup default "$version"
       # Each summary in its output has the commands that replay the failed tests.
-      - run: PARTITURA_BROWSER_SWEEPS=all PROPTEST_RNG_SEED=$GITHUB_RUN_ID .ci/run
+      - run: PARTITURA_BROWSER_SWEEPS=all INCIDENTS=300 PROPTEST_RNG_SEED=$GITHUB_RUN_ID .ci/run
 
   storms:
     runs-on: ubuntu-latest

@@ -25,7 +25,7 @@ pub use best_design::{best_choices, best_design};
 pub use design_marks::{DesignMarks, plan_of};
 pub use homework::{AssignmentWork, Homework};
 pub use incident::{
-    CauseFacts, Evidence, Fix, FixFacts, FixOutcome, Incident, IncidentRun, Inspection, LagCause, LagChart,
+    CauseFacts, Evidence, Fix, FixFacts, FixMark, FixOutcome, Incident, IncidentRun, Inspection, LagCause, LagChart,
     Observation, OnCallMemory,
 };
 pub use marking::{FORGERY, Marking};

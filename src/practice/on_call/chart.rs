@@ -22,11 +22,11 @@ const COLOURS: usize = 8;
 pub(super) fn lag_chart(chart: &LagChart) -> Html {
     let width = if is_phone() { PHONE_WIDTH } else { DESK_WIDTH };
     let curves = &chart.curves;
-    let highest = curves.iter().flatten().copied().max().unwrap_or(0).max(1);
+    let highest = curves.iter().flatten().flatten().copied().max().unwrap_or(0).max(1);
     let right = width - NAME_WIDTH;
     let x = |second: u64| right * second as f64 / chart.end_s as f64;
     let y = |lag: u64| BOTTOM - (BOTTOM - TOP) * lag as f64 / highest as f64;
-    let last = |index: usize| curves[index].last().copied().unwrap_or(0);
+    let last = |index: usize| curves[index].last().copied().flatten();
     let colour = |index: usize| format!("var(--key-{})", index % COLOURS);
 
     // The names stand at the ends of their curves, and are pushed apart where those are close.
@@ -35,19 +35,28 @@ pub(super) fn lag_chart(chart: &LagChart) -> Html {
     let mut below = BOTTOM + NAME_PITCH;
     let names = order.iter().enumerate().map(|(rank, &index)| {
         let ceiling = NAME_PITCH * (order.len() - rank) as f64;
-        below = y(last(index)).min(below - NAME_PITCH).max(ceiling);
+        below = y(last(index).unwrap_or(0)).min(below - NAME_PITCH).max(ceiling);
         html! {
             <>
                 <circle cx={px(right + 7.0)} cy={px(below)} r="3" fill={colour(index)} />
-                <text x={px(right + 13.0)} y={px(below + 4.0)}>{ format!("P{index} {}", last(index)) }</text>
+                <text x={px(right + 13.0)} y={px(below + 4.0)}>{ format!("P{index} {}", or_dash(last(index))) }</text>
             </>
         }
     });
     let lines = curves.iter().enumerate().map(|(index, curve)| {
-        let points = (0..)
-            .zip(curve)
-            .map(|(scrape, lag)| format!("{},{}", px(x(scrape * LagChart::SCRAPE_INTERVAL_S)), px(y(*lag))));
-        html! { <polyline points={joined(points, " ")} stroke={colour(index)} /> }
+        // A scrape without a value ends the line.
+        let scrapes = Vec::from_iter((0..).zip(curve.iter().copied()));
+        let parts = scrapes.split(|(_, lag)| lag.is_none()).map(|part| {
+            let point = |(scrape, lag): &(u64, Option<u64>)| {
+                Some(format!(
+                    "{},{}",
+                    px(x(scrape * LagChart::SCRAPE_INTERVAL_S)),
+                    px(y((*lag)?))
+                ))
+            };
+            html! { <polyline points={joined(part.iter().filter_map(point), " ")} stroke={colour(index)} /> }
+        });
+        parts.collect::<Html>()
     });
 
     let labels_y = px(HEIGHT - 4.0);
@@ -73,13 +82,17 @@ pub(super) fn lag_chart(chart: &LagChart) -> Html {
 }
 
 /// Describes each curve by its value halfway and at the end, which says no more than the chart.
-fn description(curves: &[Vec<u64>]) -> String {
+fn description(curves: &[Vec<Option<u64>>]) -> String {
     let values = curves.iter().enumerate().filter_map(|(index, curve)| {
         Some(format!(
             "P{index} from {} to {}",
-            curve.get(curve.len() / 2)?,
-            curve.last()?
+            or_dash(*curve.get(curve.len() / 2)?),
+            or_dash(*curve.last()?)
         ))
     });
     format!("The lag in the second half of the chart: {}.", listed(values))
+}
+
+fn or_dash(lag: Option<u64>) -> String {
+    lag.map_or("–".to_owned(), |lag| lag.to_string())
 }

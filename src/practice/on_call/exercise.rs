@@ -11,7 +11,7 @@ use crate::practice::parts::prose;
 use crate::site::{heading, problem};
 use crate::worker::{AbortOnDrop, spawn_until_dropped};
 use gloo::timers::future::TimeoutFuture;
-use partitura_exam::{Fix, FixOutcome, Incident, IncidentRun, LagCause};
+use partitura_exam::{Fix, FixMark, FixOutcome, Incident, IncidentRun, LagCause};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -38,6 +38,9 @@ pub struct OnCallProps {
     /// Gets the outcome of each fix that has played to its end.
     #[prop_or_default]
     pub on_outcome: Callback<FixOutcome>,
+    /// Whether only a few causes and fixes are on offer at first.
+    #[prop_or_default]
+    pub is_beginner: bool,
     /// The button that leads on, after the reveal.
     pub next: Html,
 }
@@ -75,6 +78,7 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
     let attempt = use_state(|| None::<Result<IncidentRun, String>>);
     // The reveal stays while further fixes play.
     let is_revealed = use_state(|| false);
+    let has_all_choices = use_state(|| !exercise.is_beginner);
     let task = use_mut_ref(|| None::<AbortOnDrop>);
     let chart = use_node_ref();
     let on_fix = {
@@ -90,17 +94,23 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
         })
     };
 
-    let cause = run.0.cause;
+    let cause = run.0.incident.cause;
+    let (cause_choices, fix_choices) = match *has_all_choices {
+        true => (LagCause::ALL.into(), Fix::ALL.into()),
+        false => run.0.incident.few_choices(),
+    };
+    let show_all = has_all_choices.setter();
+    let show_all = button("quiet", "all-choices").on(Callback::from(move |_| show_all.set(true)));
     let shown = attempt.as_ref().and_then(|run| run.as_ref().ok()).unwrap_or(&run.0);
     let question = match exercise.named {
-        None => causes(&exercise.on_name.reform(move |named| [named, cause])),
+        None => causes(&cause_choices, &exercise.on_name.reform(move |named| [named, cause])),
         Some(named) if !*is_revealed => html! {
             <>
                 <p class="practice-lead">{ format!("You suspect: {}.", named.row().title) }</p>
-                { fixes("Choose a fix", shown.fix, &on_fix) }
+                { fixes("Choose a fix", &fix_choices, shown.fix, &on_fix) }
             </>
         },
-        Some(_) => fixes("Try another fix", shown.fix, &on_fix),
+        Some(_) => fixes("Try another fix", &fix_choices, shown.fix, &on_fix),
     };
     let reveal = exercise.named.filter(|_| *is_revealed).map(|named| {
         html! { <Reveal seed={exercise.seed} run={run.clone()} {named} next={exercise.next.clone()} /> }
@@ -109,12 +119,14 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
         <>
             <div ref={chart}>
                 <p class="practice-problem" data-testid="alert">{ prose(&run.0.alert()) }</p>
+                <p class="practice-lead" data-testid="requirement">{ run.0.requirement() }</p>
                 { lag_chart(&shown.chart()) }
                 <div aria-live="polite">{ attempt.as_ref().map(outcome) }</div>
             </div>
             <div>{ reveal }</div>
             <Inspector run={run.clone()} />
             { question }
+            if !*has_all_choices { <p class="practice-buttons">{ show_all.text("Show all choices") }</p> }
         </>
     }
 }
@@ -144,7 +156,7 @@ fn outcome(attempt: &Result<IncidentRun, String>) -> Html {
     match attempt.as_ref().map(|run| (run.fix, run.outcome())) {
         Err(why) => problem(why.clone()),
         Ok((_, Some(outcome))) => html! {
-            <section class={classes!("verdict", if outcome.works { "right" } else { "wrong" })} data-testid="outcome">
+            <section class={classes!("verdict", (outcome.mark == FixMark::Right).then_some("right"), (!outcome.mark.is_accepted()).then_some("wrong"))} data-testid="outcome">
                 <h2>{ outcome.heading }</h2>
                 <p>{ outcome.text }</p>
             </section>
@@ -153,7 +165,7 @@ fn outcome(attempt: &Result<IncidentRun, String>) -> Html {
     }
 }
 
-fn causes(on_name: &Callback<LagCause>) -> Html {
+fn causes(choices: &[LagCause], on_name: &Callback<LagCause>) -> Html {
     let choice = |cause: LagCause| {
         let facts = cause.row();
         let on_name = on_name.reform(move |_| cause);
@@ -161,10 +173,10 @@ fn causes(on_name: &Callback<LagCause>) -> Html {
             .on(on_name)
             .text(facts.title)
     };
-    html! { <section key="causes"><h2>{ "Name the cause" }</h2><div class="answers">{ for LagCause::ALL.map(choice) }</div></section> }
+    html! { <section key="causes"><h2>{ "Name the cause" }</h2><div class="answers">{ for choices.iter().copied().map(choice) }</div></section> }
 }
 
-fn fixes(title: &'static str, chosen: Option<Fix>, on_fix: &Callback<Fix>) -> Html {
+fn fixes(title: &'static str, choices: &[Fix], chosen: Option<Fix>, on_fix: &Callback<Fix>) -> Html {
     let choice = |fix: Fix| {
         let on_fix = on_fix.clone();
         let choose = Callback::from(move |event: MouseEvent| {
@@ -176,5 +188,5 @@ fn fixes(title: &'static str, chosen: Option<Fix>, on_fix: &Callback<Fix>) -> Ht
         let button = button("answer", "").current((chosen == Some(fix)).then_some("true"));
         button.on(choose).text(fix.title())
     };
-    html! { <section key="fixes"><h2>{ title }</h2><div class="answers">{ for Fix::ALL.map(choice) }</div></section> }
+    html! { <section key="fixes"><h2>{ title }</h2><div class="answers">{ for choices.iter().copied().map(choice) }</div></section> }
 }

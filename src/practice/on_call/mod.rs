@@ -10,6 +10,7 @@ pub(super) use exercise::OnCall;
 use super::progress::random;
 use crate::browser::now_ms;
 use crate::context::{Keep, Kept, Pace, address, use_run};
+use crate::lesson::progress::is_done;
 use crate::site::{heading, problem};
 use gloo::timers::future::TimeoutFuture;
 use partitura_exam::{LagCause, OnCallMemory};
@@ -47,9 +48,10 @@ pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
     let context = use_run(Pace::Still);
     let named = use_state(|| None::<LagCause>);
     let memory = context.dispatch::<Kept<OnCallMemory>>();
+    let is_beginner = memory.get().0.is_beginner();
     use_effect_with(seed.is_none(), move |is_new| {
         if *is_new {
-            let seed = memory.get().0.next_seed(&mut random());
+            let seed = memory.get().0.next_seed(is_done, &mut random());
             address::redirect(&PracticePage::OnCall(Some(seed.to_string())).to_string());
         }
     });
@@ -66,7 +68,9 @@ pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
         .map(|text| text.parse::<u32>().map_err(|_| shortened(text, 40)))
     {
         None => Html::default(),
-        Some(Ok(seed)) => html! { <OnCall {seed} named={*named} {on_name} next={new("Next incident")} /> },
+        Some(Ok(seed)) => {
+            html! { <OnCall {seed} named={*named} {on_name} {is_beginner} next={new("Next incident")} /> }
+        }
         Some(Err(text)) => html! {
             <>
                 { heading("On call") }

@@ -67,7 +67,7 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
     };
     // The picture comes late, and must not push the buttons away from under a finger.
     let (width, height) = picture_size();
-    let cause = run.0.cause;
+    let cause = run.0.incident.cause;
     let facts = cause.row();
     let is_right = *named == cause;
     html! {
@@ -79,7 +79,8 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
                     if let Some(seen) = run.0.observe(cause) {
                         { "The table " }<i>{ seen.inspection.name() }</i>{ " shows the cause. " }{ seen.text }{ " " }
                     }
-                    { format!("The right fix is “{}”.", facts.fix.title()) }
+                    { format!("The right fix is “{}”.", run.0.incident.fix.title()) }
+                    if let Some(reason) = run.0.reason_for_fix() { { " " }{ reason } }
                 </p>
             </section>
             <figure>

@@ -11,7 +11,7 @@ pub struct CauseFacts {
     pub id: &'static str,
     /// The cause as an answer, without a full stop.
     pub title: &'static str,
-    /// The fix that removes the cause.
+    /// The usual fix. The task or the evidence of an [incident](super::Incident::fix) can call for another.
     pub fix: Fix,
     /// The id of the lesson that teaches it.
     pub lesson: &'static str,
@@ -31,11 +31,12 @@ table! {
             id: "hot-key",
             title: "A hot key",
             fix: Fix::Salt,
-            lesson: "salting",
+            lesson: "hot-partition",
             step: 1,
             detail: Detail::Keys,
             answer: "One partition gets most of the traffic, and a sample shows a hot key. More consumers cannot share \
-                     one key. I salt it, if it can do without ordering.",
+                     one key. If it needs its ordering, I make its consumer faster, usually with batches. If not, I \
+                     can salt it.",
         },
         /// The traffic has outgrown the consumers.
         TooFewConsumers = CauseFacts {
@@ -53,7 +54,7 @@ table! {
             id: "slow-member",
             title: "One slow consumer",
             fix: Fix::ReplaceConsumer,
-            lesson: "one-owner",
+            lesson: "slow-not-dead",
             step: 1,
             detail: Detail::Load,
             answer: "The traffic is even, but the lag is on one consumer, which needs much longer per record. I \
@@ -76,7 +77,7 @@ table! {
             title: "A rebalance loop",
             fix: Fix::PollFewer,
             lesson: "slow-not-dead",
-            step: 1,
+            step: 2,
             detail: Detail::Commits,
             answer: "The records of one poll take longer than `max.poll.interval.ms`. So the consumer is removed, cannot \
                      commit, and gets the same records again. I lower `max.poll.records`.",
@@ -87,7 +88,7 @@ table! {
             title: "Missing commits",
             fix: Fix::Commit,
             lesson: "before-or-after",
-            step: 1,
+            step: 5,
             detail: Detail::Commits,
             answer: "The consumers keep up, but their committed offsets do not move, and lag is measured from those. \
                      Here auto-commit runs only hourly, and at a rebalance. I commit after processing.",
@@ -98,21 +99,23 @@ table! {
             title: "A partition without a leader",
             fix: Fix::StartBrokers,
             lesson: "last-replica",
-            step: 1,
+            step: 3,
             detail: Detail::Load,
-            answer: "The consumers are back after an outage, but a partition has no leader, so its backlog cannot be \
-                     read. I bring its broker back, and then raise the replication factor to 3.",
+            answer: "A partition has no leader, so no one can write or read it. Lag tools leave it out, so the alert \
+                     even clears. I bring its broker back, raise the replication factor to 3, and alert on offline \
+                     partitions.",
         },
-        /// All consumers wait for one lock in their database.
+        /// The consumers' database is saturated, or only answers later.
         SlowDependency = CauseFacts {
             id: "slow-dependency",
             title: "A slow dependency",
             fix: Fix::Batch,
-            lesson: "salting",
-            step: 5,
+            lesson: "many-workers",
+            step: 2,
             detail: Detail::Effects,
             answer: "The traffic is as usual, but all consumers got slower at once, so I suspect what they share: the \
-                     database. More consumers cannot speed that up. I batch the writes.",
+                     database. I check whether it is saturated. If so, I batch the writes, because more consumers \
+                     would only queue. If it only answers later, more consumers help.",
         },
         /// The assignor `uniform` of KIP-848 has given one member all partitions of the busy topic.
         UnevenAssignment = CauseFacts {
@@ -120,7 +123,7 @@ table! {
             title: "One consumer has the whole topic",
             fix: Fix::AssignByRange,
             lesson: "stop-the-world",
-            step: 1,
+            step: 4,
             detail: Detail::Load,
             answer: "KIP-848's assignor `uniform` evens out the number of partitions, not each topic. So one consumer \
                      got all of the busy topic. I set `group.remote.assignor=range`.",
@@ -130,16 +133,47 @@ table! {
             id: "catching-up",
             title: "The group is only catching up",
             fix: Fix::Wait,
-            lesson: "consumer-dies",
-            step: 1,
+            lesson: "how-big",
+            step: 3,
             detail: Detail::Load,
             answer: "The lag is left over from an outage. More goes out than comes in, so I estimate when it is gone, \
                      and wait.",
+        },
+        /// The traffic has outgrown the consumers, and each partition already has its own.
+        TooFewPartitions = CauseFacts {
+            id: "too-few-partitions",
+            title: "Too few partitions",
+            fix: Fix::AddPartitions,
+            lesson: "how-big",
+            step: 4,
+            detail: Detail::Load,
+            answer: "The traffic has grown, and each partition already has a saturated consumer, so more consumers \
+                     would be idle. Ordering does not matter here, so I add partitions, and then consumers.",
+        },
+        /// Since a release, the application fails on every record.
+        BadRelease = CauseFacts {
+            id: "bad-release",
+            title: "A release that fails on all records",
+            fix: Fix::RollBack,
+            lesson: "schema-registry",
+            step: 4,
+            detail: Detail::Load,
+            answer: "All partitions began to fail at once, so I ask what has changed: a release. The records are good, \
+                     so they do not belong in a DLQ. I roll back, and debug afterwards.",
         },
     }
 }
 
 impl LagCause {
+    /// The causes that a learner can recognise without any lesson, or rule out.
+    pub(super) const BASIC: [Self; 5] = [
+        Self::HotKey,
+        Self::TooFewConsumers,
+        Self::SlowMember,
+        Self::PoisonPill,
+        Self::CatchingUp,
+    ];
+
     /// Returns the cause with that [id](CauseFacts::id).
     #[must_use]
     pub fn from_id(id: &str) -> Option<Self> {

@@ -6,8 +6,8 @@ use super::{ALERT_S, CHART_FROM_S, INSPECTION_S, IncidentRun};
 /// The lag of each partition over time. Times are in seconds from the chart's start.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LagChart {
-    /// For each partition, its lag at each scrape so far. Without a leader, it keeps its last known lag.
-    pub curves: Vec<Vec<u64>>,
+    /// For each partition, its lag at each scrape so far. `None` while it has no leader, or does not exist.
+    pub curves: Vec<Vec<Option<u64>>>,
     /// The time of the alert.
     pub alert_s: u64,
     /// The time of the fix, once one is chosen.
@@ -28,7 +28,7 @@ impl IncidentRun {
         let last_s = self.fix.map_or(ALERT_S, |_| INSPECTION_S + FIX_S);
         let seconds = (CHART_FROM_S..=last_s).step_by(LagChart::SCRAPE_INTERVAL_S as usize);
         let scrapes = seconds.filter_map(|second| self.samples.get(second as usize - 1));
-        let curve = |index| Vec::from_iter(scrapes.clone().map(|one| one.lag.get(index).copied().unwrap_or(0)));
+        let curve = |index| Vec::from_iter(scrapes.clone().map(|one| one.reported_lag(index)));
         LagChart {
             curves: (0..self.world().first().partition_count().into()).map(curve).collect(),
             alert_s: ALERT_S - CHART_FROM_S,

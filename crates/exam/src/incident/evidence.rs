@@ -20,10 +20,14 @@ table! {
         Rates = "Rates",
         /// The consumers' utilization.
         Consumers = "Consumers",
+        /// The consumers' wait for their database, and whether that is saturated.
+        Database = "Database",
         /// The consumers' errors and rebalances.
         Errors = "Errors",
         /// A sample of keys.
         Keys = "Keys",
+        /// The timeline of the application's releases.
+        Releases = "Releases",
     }
 }
 
@@ -47,6 +51,8 @@ impl IncidentRun {
             Inspection::Topic => topic(self.world()),
             Inspection::Rates => rates(&self.readings()),
             Inspection::Consumers => consumers(&self.readings()),
+            Inspection::Database => database(&self.readings()),
+            Inspection::Releases => releases(&self.readings()),
             Inspection::Errors => errors(&self.readings()),
             Inspection::Keys => keys(&self.readings()),
         }
@@ -60,8 +66,13 @@ fn group(world: &World) -> Evidence {
         Vec::from_iter(view.partitions.iter().map(row))
     });
     let group = world.first().group().name();
+    let notice = match world.first().view().group.state {
+        "Stable" => String::new(),
+        "Empty" => format!(": Consumer group '{group}' has no active members."),
+        _ => format!(": Warning: Consumer group '{group}' is rebalancing."),
+    };
     Evidence {
-        caption: format!("From `kafka-consumer-groups --describe --group {group}`"),
+        caption: format!("From `kafka-consumer-groups --describe --group {group}`{notice}"),
         head: &["Partition", "Current offset", "Log end", "Lag", "Consumer"],
         rows: rows.collect(),
     }
@@ -117,7 +128,7 @@ fn rates(readings: &Readings) -> Evidence {
     let total = row("All".to_owned(), readings.rate_in, readings.rate_out);
     Evidence {
         caption: format!(
-            "Records written (in) and processed (out) per second, a minute ago and over the last {RECENT_S} s, rounded"
+            "Records written (in) and processed (out, with repeats) per second, a minute ago and over the last {RECENT_S} s, rounded"
         ),
         head: &["Partition", "In before", "Out before", "In now", "Out now"],
         rows: partitions.chain([total]).collect(),
@@ -142,6 +153,43 @@ fn consumers(readings: &Readings) -> Evidence {
         caption: format!("Utilization over the last {RECENT_S} s, and the time per record, a minute ago and now"),
         head: &["Consumer", "Utilization", "Time before", "Time now"],
         rows: rows.collect(),
+    }
+}
+
+fn database(readings: &Readings) -> Evidence {
+    let row = |name: &str, time: Change| vec![name.to_owned(), milliseconds(time.before), milliseconds(time.now)];
+    let total = readings.mean(|one| one.record_us);
+    let waiting = readings.mean(|one| one.database_us);
+    let own = Change {
+        before: total.before - waiting.before,
+        now: total.now - waiting.now,
+    };
+    // No incident has a lock before its fault.
+    let lock = [
+        "Utilization of the database",
+        "0 %",
+        &format!("{} %", readings.lock_percent),
+    ];
+    Evidence {
+        caption: "Where the time for a record goes, on average. Each record is one call to the database, whose limit is a lock".to_owned(),
+        head: &["Figure", "Before", "Now"],
+        rows: vec![
+            row("In the consumer's own code", own),
+            row("Waiting for the database", waiting),
+            lock.map(str::to_owned).into(),
+        ],
+    }
+}
+
+fn releases(readings: &Readings) -> Evidence {
+    let recent = readings
+        .released_s_ago
+        .map(|seconds| ["v2.8", &format!("{seconds} s ago")].map(str::to_owned));
+    let earlier = [["v2.7", "3 days ago"], ["v2.6", "9 days ago"]].map(|row| row.map(str::to_owned));
+    Evidence {
+        caption: "The last releases of the group's application".to_owned(),
+        head: &["Version", "Deployed"],
+        rows: recent.into_iter().chain(earlier).map(Vec::from).collect(),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The fixes on offer. Each incident has all of them, so that they give nothing away.
+//! The fixes on offer. Each incident has all of them, so that they give nothing away. Only a beginner gets fewer.
 
 use super::IncidentRun;
 use partitura_format::table;
@@ -23,14 +23,14 @@ table! {
         /// Doubles the consumers.
         AddConsumers = FixFacts {
             title: "Add consumers",
-            purpose: "healthy consumers whose traffic has grown on all partitions",
+            purpose: "a group with spare partitions, whose database can take more calls",
             trade_off: "each consumer is another process to pay for",
         },
-        /// Adds two partitions.
+        /// Doubles the partitions and the consumers.
         AddPartitions = FixFacts {
-            title: "Add partitions",
+            title: "Add partitions and consumers",
             purpose: "a group that needs more consumers than it has partitions",
-            trade_off: "most keys move, which breaks their ordering, and it cannot be undone",
+            trade_off: "half of the keys move, which breaks their ordering, and it cannot be undone",
         },
         /// Salts the most frequent key.
         Salt = FixFacts {
@@ -80,6 +80,12 @@ table! {
             purpose: "a group that reads several topics, and has divided them unevenly",
             trade_off: "more partitions move in a rebalance",
         },
+        /// Deploys the release before the last one.
+        RollBack = FixFacts {
+            title: "Roll back the last release",
+            purpose: "trouble that began with a release",
+            trade_off: "the release's other changes are gone, too",
+        },
         /// Changes nothing.
         Wait = FixFacts {
             title: "Wait",
@@ -96,30 +102,29 @@ impl Fix {
         self.row().title
     }
 
+    /// Whether records of one key can end up in two partitions, and so overtake each other.
+    pub(super) fn gives_up_ordering(self) -> bool {
+        matches!(self, Self::Salt | Self::AddPartitions)
+    }
+
     /// Returns the fix's actions, as a scenario writes them. They use only what can be inspected in `run`.
     pub(super) fn actions(self, run: &IncidentRun) -> Vec<String> {
         let readings = run.readings();
         let redeploy = |settings: &str| vec![format!("redeploy-consumers:{settings}")];
+        let more_consumers = format!("consumers:{}", 2 * readings.consumers.len());
         match self {
-            Self::AddConsumers => vec![format!("consumers:{}", 2 * readings.consumers.len())],
-            Self::AddPartitions => vec![format!("add-partitions:{}", readings.partitions.len() + 2)],
+            Self::AddConsumers => vec![more_consumers],
+            Self::AddPartitions => vec![
+                format!("add-partitions:{}", 2 * readings.partitions.len()),
+                more_consumers,
+            ],
             Self::Salt => Vec::from_iter(
                 readings
                     .keys
                     .first()
                     .map(|key| format!("key:salt:{SALTS}:{}", key.name)),
             ),
-            Self::ReplaceConsumer => {
-                let slowest = readings.consumers.iter().max_by_key(|one| one.record_us.now);
-                let restart = |number| {
-                    [
-                        format!("stop:c{number}"),
-                        format!("slow:c{number}:off"),
-                        format!("start:c{number}"),
-                    ]
-                };
-                slowest.into_iter().flat_map(|one| restart(one.number)).collect()
-            }
+            Self::ReplaceConsumer => restart(readings.slowest_consumer()),
             Self::AddDeadLetters => redeploy("failure.policy=in-place,retry.delays.ms=100,dead.letters=on"),
             Self::PollFewer => redeploy("max.poll.records=10"),
             Self::Commit => redeploy("enable.auto.commit=false"),
@@ -134,7 +139,17 @@ impl Fix {
             }
             Self::Batch => redeploy("processing.batch.size=20"),
             Self::AssignByRange => redeploy("group.remote.assignor=range"),
+            Self::RollBack => match &run.incident.rollback {
+                Some(actions) => actions.clone(),
+                None => restart(readings.consumers.iter().map(|one| one.number)),
+            },
             Self::Wait => Vec::new(),
         }
     }
+}
+
+/// Returns the actions that restart these consumers.
+pub(super) fn restart(numbers: impl IntoIterator<Item = u8>) -> Vec<String> {
+    let actions = |number| [format!("stop:c{number}"), format!("start:c{number}")];
+    numbers.into_iter().flat_map(actions).collect()
 }

@@ -1,11 +1,11 @@
-//! The causes that a learner has missed, which come back.
+//! The causes that a learner has met, which decide the next one.
 
 use super::{Incident, LagCause, pick};
 use rand::RngExt;
 use serde::{Deserialize, Serialize};
 
-/// Seeds below this are short enough to dictate to a class.
-const SEEDS: u32 = 100_000;
+/// The number of recognised causes from which a learner gets all choices.
+const BEGINNER_LIMIT: u32 = 5;
 
 /// What the on-call exercise remembers. Browsers keep it as JSON, so the names of its fields must not change.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +15,10 @@ pub struct OnCallMemory {
     missed: Vec<String>,
     /// The id of the last incident's cause.
     last: String,
+    /// The ids of the causes that have come in this round. A round has each cause once.
+    seen: Vec<String>,
+    /// How often the learner has recognised a cause.
+    recognised: u32,
 }
 
 impl OnCallMemory {
@@ -22,24 +26,54 @@ impl OnCallMemory {
     pub fn note(&mut self, cause: LagCause, is_recognised: bool) {
         cause.row().id.clone_into(&mut self.last);
         self.missed.retain(|id| *id != self.last);
-        if !is_recognised {
+        if is_recognised {
+            self.recognised = self.recognised.saturating_add(1);
+        } else {
             self.missed.push(self.last.clone());
+        }
+
+        if !self.seen.contains(&self.last) {
+            self.seen.push(self.last.clone());
+        }
+        if LagCause::ALL.into_iter().all(|cause| has(&self.seen, cause)) {
+            self.seen.clear();
         }
     }
 
+    /// Whether the learner gets only [a few choices](Incident::few_choices).
+    #[must_use]
+    pub fn is_beginner(&self) -> bool {
+        self.recognised < BEGINNER_LIMIT
+    }
+
     /// Draws the seed of the next incident. Every other one has a missed cause, so that it cannot be foreseen, and none
-    /// has that of the last.
-    pub fn next_seed(&self, random: &mut impl RngExt) -> u32 {
-        let others = Vec::from_iter(LagCause::ALL.into_iter().filter(|cause| cause.row().id != self.last));
-        let is_missed = |cause: &LagCause| self.missed.iter().any(|id| id == cause.row().id);
-        let missed = Vec::from_iter(others.iter().copied().filter(is_missed));
-        let repeats = !missed.is_empty() && random.random();
-        let cause = pick(random, if repeats { &missed } else { &others });
+    /// has that of the last. Any other cause waits for the next round. A round begins with the causes whose lesson
+    /// `is_finished`, and continues with the basic ones.
+    pub fn next_seed(&self, is_finished: impl Fn(&str) -> bool, random: &mut impl RngExt) -> u32 {
+        let all_with = |is_wanted: &dyn Fn(LagCause) -> bool| {
+            let others = LagCause::ALL.into_iter().filter(|cause| cause.row().id != self.last);
+            Vec::from_iter(others.filter(|cause| is_wanted(*cause)))
+        };
+        let is_new = |cause| !has(&self.seen, cause);
+        let repeats: bool = random.random();
+        let by_priority = [
+            all_with(&|cause| repeats && has(&self.missed, cause)),
+            all_with(&|cause| is_new(cause) && is_finished(cause.row().lesson)),
+            all_with(&|cause| is_new(cause) && LagCause::BASIC.contains(&cause)),
+            all_with(&is_new),
+        ];
+        // Only an edited store can leave no cause.
+        let causes = by_priority.into_iter().find(|causes| !causes.is_empty());
+        let cause = pick(random, &causes.unwrap_or(LagCause::ALL.into()));
         loop {
-            let seed = random.random_range(0..SEEDS);
+            let seed = random.random_range(0..Incident::SEEDS);
             if Incident::from_seed(seed).cause == cause {
                 return seed;
             }
         }
     }
+}
+
+fn has(ids: &[String], cause: LagCause) -> bool {
+    ids.iter().any(|id| id == cause.row().id)
 }

@@ -18,9 +18,10 @@ pub use evidence::{Evidence, Inspection};
 pub use fix::{Fix, FixFacts};
 pub use memory::OnCallMemory;
 pub use observation::Observation;
-pub use outcome::FixOutcome;
+pub use outcome::{FixMark, FixOutcome};
 pub use run::IncidentRun;
 
+use fix::restart;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::setup::Setting;
 use partitura_format::joined;
@@ -37,12 +38,20 @@ const FAULT_S: Range<u64> = 22..30;
 const ALERT_S: u64 = 52;
 /// The second at which the engineer has got to a computer. The alert's chart does not show what has happened since.
 const INSPECTION_S: u64 = 72;
-const KEYS_PER_PARTITION: usize = 4;
+/// The keys of each partition, once the partitions are doubled.
+const KEYS_PER_PARTITION: usize = 2;
+/// The share of a record's time that its call to the database takes: usually, and where batches are the cure.
+const USUAL_CALL_SHARE: f64 = 0.1;
+const HIGH_CALL_SHARE: f64 = 0.8;
+/// The seeds of the last two causes. All other seeds keep the cause that older links and reports have.
+const LATER_SEEDS: Range<u32> = 100_000..120_000;
+/// The number of choices that a beginner gets.
+const FEW_CHOICES: usize = 4;
 /// The factor by which the work exceeds the capacity, where that is the trouble. With more, the right fix would need
 /// minutes to show.
 const OVERLOAD: Range<f64> = 1.25..1.45;
 
-/// The names of a topic and its group, and the prefix of its keys.
+/// The names of a topic and its group, and the prefix of its keys. Those at even indexes need the ordering of each key.
 const SYSTEMS: [[&str; 3]; 6] = [
     ["orders", "billing", "shop"],
     ["clicks", "analytics", "ad"],
@@ -57,10 +66,20 @@ const SYSTEMS: [[&str; 3]; 6] = [
 pub struct Incident {
     /// Why the group lags.
     pub cause: LagCause,
+    /// The best fix, given the task and the evidence.
+    pub fix: Fix,
     /// The settings and actions of the run.
     pub script: Script,
+    /// Whether the task requires the ordering of each key.
+    needs_ordering: bool,
+    /// The actions that roll back the release which has brought the trouble. `None` if no release has.
+    rollback: Option<Vec<String>>,
+    /// The consumer on a slow host, and its time per record in milliseconds. A restart there does not help.
+    slow_host: Option<(u8, u64)>,
     random: Xoshiro256PlusPlus,
     topic: &'static str,
+    key_prefix: &'static str,
+    call_share: f64,
     partitions: u32,
     consumers: u32,
     /// Records per second.
@@ -69,6 +88,8 @@ pub struct Incident {
 }
 
 impl Incident {
+    /// Seeds below this have all causes equally often, and are short enough to dictate to a class.
+    pub const SEEDS: u32 = LATER_SEEDS.end;
     /// The question that each incident poses.
     pub const QUESTION: &str = "The lag is high. Why?";
     /// The time at which the learner inspects the run, in microseconds.
@@ -78,17 +99,29 @@ impl Incident {
     #[must_use]
     pub fn from_seed(seed: u32) -> Self {
         let mut random = Xoshiro256PlusPlus::seed_from_u64(seed.into());
-        let cause = pick(&mut random, &LagCause::ALL);
+        let (first, later) = LagCause::ALL.split_at(LagCause::TooFewPartitions as usize);
+        let cause = pick(&mut random, if LATER_SEEDS.contains(&seed) { later } else { first });
         let partitions = pick(&mut random, &[4, 6, 8]);
         let consumers = match cause {
-            LagCause::HotKey => partitions,
+            LagCause::HotKey | LagCause::TooFewPartitions => partitions,
             LagCause::TooFewConsumers => partitions / 2,
             LagCause::UnevenAssignment => 2,
             _ => pick(&mut random, &[partitions / 2, partitions]),
         };
-        let [topic, group, key] = pick(&mut random, &SYSTEMS);
+        let mut system = random.random_range(0..SYSTEMS.len() as u32) as usize;
+        // The fix of these gives up a key's ordering, so their task must not need it.
+        if matches!(cause, LagCause::PoisonPill | LagCause::TooFewPartitions) && system.is_multiple_of(2) {
+            system += 1;
+        }
+        let [topic, group, key_prefix] = SYSTEMS[system];
         let mut incident = Self {
             cause,
+            fix: cause.row().fix,
+            needs_ordering: system.is_multiple_of(2),
+            rollback: None,
+            slow_host: None,
+            key_prefix,
+            call_share: USUAL_CALL_SHARE,
             script: Script::default(),
             topic,
             partitions,
@@ -98,13 +131,13 @@ impl Incident {
             random,
         };
         incident.script.seed = seed.into();
-        incident.set_up(group, key);
+        incident.set_up(group);
         incident.add_fault();
-        // Other causes have it too, so that a second topic does not give the answer away. A poison pill needs a DLQ,
+        // Other causes have it too, so that a second topic does not give the answer away. Failing records invite a DLQ,
         // which is simulated only for a group with one topic.
         let has_quiet_topic = match cause {
             LagCause::UnevenAssignment => true,
-            LagCause::PoisonPill => false,
+            LagCause::PoisonPill | LagCause::BadRelease => false,
             _ => incident.random.random_ratio(1, 3),
         };
         if has_quiet_topic {
@@ -113,8 +146,31 @@ impl Incident {
         incident
     }
 
-    fn set_up(&mut self, group: &str, key_prefix: &str) {
-        let keys = self.even_keys(key_prefix);
+    /// Returns the causes and the fixes that a beginner chooses from, in the order of their tables.
+    #[must_use]
+    pub fn few_choices(&self) -> (Vec<LagCause>, Vec<Fix>) {
+        let mut random = self.random.clone();
+        let mut causes = vec![self.cause];
+        while causes.len() < FEW_CHOICES {
+            causes.extend(Some(pick(&mut random, &LagCause::BASIC)).filter(|cause| !causes.contains(cause)));
+        }
+        // The cause's usual fix comes first, because it is the most tempting one.
+        let mut fixes = vec![self.fix];
+        fixes.extend(
+            causes
+                .iter()
+                .map(|cause| cause.row().fix)
+                .filter(|fix| *fix != self.fix),
+        );
+        fixes.truncate(FEW_CHOICES);
+        (
+            Vec::from_iter(LagCause::ALL.into_iter().filter(|cause| causes.contains(cause))),
+            Vec::from_iter(Fix::ALL.into_iter().filter(|fix| fixes.contains(fix))),
+        )
+    }
+
+    fn set_up(&mut self, group: &str) {
+        let keys = self.even_keys();
         let script = &mut self.script;
         script.set(Setting::TOPIC, self.topic);
         script.set(Setting::PARTITIONS, self.partitions);
@@ -131,13 +187,15 @@ impl Incident {
         self.set_load(0.3..0.45);
     }
 
-    /// Draws keys until each partition has the same number, so that only a fault causes skew.
-    fn even_keys(&mut self, prefix: &str) -> Vec<String> {
+    /// Draws keys until each partition has the same number, so that only a fault causes skew. That also holds
+    /// with twice as many partitions.
+    fn even_keys(&mut self) -> Vec<String> {
         let mut keys = Vec::new();
-        let mut counts = vec![0; self.partitions as usize];
+        let partitions = 2 * self.partitions;
+        let mut counts = vec![0; partitions as usize];
         while keys.len() < KEYS_PER_PARTITION * counts.len() {
-            let key = format!("{prefix}-{}", self.random.random_range(10..1_000));
-            let count = &mut counts[partition_for_key(key.as_bytes(), self.partitions) as usize];
+            let key = format!("{}-{}", self.key_prefix, self.random.random_range(10..1_000));
+            let count = &mut counts[partition_for_key(key.as_bytes(), partitions) as usize];
             if *count < KEYS_PER_PARTITION && !keys.contains(&key) {
                 *count += 1;
                 keys.push(key);
@@ -156,7 +214,10 @@ impl Incident {
     fn set_load(&mut self, load: Range<f64>) -> f64 {
         let load = self.random.random_range(load);
         let record_ms = load * self.budget_ms();
-        self.script.set(Setting::PROCESSING_MS, format!("{record_ms:.1}"));
+        let call_ms = self.call_share * record_ms;
+        self.script
+            .set(Setting::PROCESSING_MS, format!("{:.1}", record_ms - call_ms));
+        self.script.set(Setting::PROCESSING_CALL_MS, format!("{call_ms:.1}"));
         load
     }
 
@@ -164,22 +225,34 @@ impl Incident {
         self.script.act(self.fault_ms, action);
     }
 
+    /// Deploys a release with other settings, which brings the trouble.
+    fn release(&mut self, settings: &str, old_settings: &str) {
+        self.act(format!("redeploy-consumers:{settings}"));
+        self.rollback = Some(vec![format!("redeploy-consumers:{old_settings}")]);
+    }
+
     fn add_fault(&mut self) {
         let overload = self.random.random_range(OVERLOAD);
         match self.cause {
             LagCause::HotKey => {
+                if self.needs_ordering {
+                    self.call_share = HIGH_CALL_SHARE;
+                    self.fix = Fix::Batch;
+                }
                 let percent = self.random.random_range(65..85);
                 let load = overload * 100.0 / f64::from(percent * self.consumers);
                 self.set_load(load..load + 0.01);
                 self.act(format!("keys:hot:{percent}"));
             }
-            LagCause::TooFewConsumers => {
+            LagCause::TooFewConsumers | LagCause::TooFewPartitions => {
                 let load = self.set_load(0.5..0.7);
                 self.act(format!("rate:{:.0}", self.rate * overload / load));
             }
             LagCause::SlowMember => {
-                let number = self.random.random_range(1..=self.consumers);
-                self.act(format!("slow:c{number}:{:.0}", 2.0 * overload * self.budget_ms()));
+                let number = self.random.random_range(1..=self.consumers) as u8;
+                let record_ms = (2.0 * overload * self.budget_ms()) as u64;
+                self.act(format!("slow:c{number}:{record_ms}"));
+                self.slow_host = Some((number, record_ms));
             }
             LagCause::PoisonPill => {
                 let partition = self.random.random_range(0..self.partitions);
@@ -197,7 +270,10 @@ impl Incident {
                 self.stop_consumers_until(ALERT_S - 4);
             }
             LagCause::MissingCommits => {
-                self.act("redeploy-consumers:enable.auto.commit=true,auto.commit.interval.ms=3600000".to_owned());
+                self.release(
+                    "enable.auto.commit=true,auto.commit.interval.ms=3600000",
+                    "enable.auto.commit=false",
+                );
             }
             LagCause::NoLeader => {
                 self.script.set(Setting::REPLICATION_FACTOR, 1);
@@ -207,7 +283,19 @@ impl Incident {
                 let broker = self.random.random_range(1..=3);
                 self.script.act(ALERT_S * 1_000 - 1_000, format!("stop:b{broker}"));
             }
+            LagCause::SlowDependency if self.consumers < self.partitions && self.random.random_ratio(2, 3) => {
+                let load = self.set_load(0.3..0.45);
+                self.act(format!("sink.delay.ms:{:.1}", (overload - load) * self.budget_ms()));
+                self.fix = Fix::AddConsumers;
+            }
             LagCause::SlowDependency => self.act(format!("sink.lock.ms:{:.1}", 1_200.0 * overload / self.rate)),
+            LagCause::BadRelease => {
+                self.script.set(Setting::RETRY_DELAYS_MS, 2_000);
+                let restarts = restart(1..=self.consumers as u8);
+                let version = |percent: u8| [restarts.clone(), vec![format!("failure.percent:{percent}")]].concat();
+                version(100).into_iter().for_each(|action| self.act(action));
+                self.rollback = Some(version(0));
+            }
             LagCause::UnevenAssignment => self.switch_assignor(overload),
             LagCause::CatchingUp => {
                 self.set_load(0.6..0.7);
@@ -239,7 +327,7 @@ impl Incident {
         // With the default, the group's start would still show in the chart.
         script.set(Setting::GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS, 1_000);
         script.set(Setting::GROUP_REMOTE_ASSIGNOR, "range");
-        self.act("redeploy-consumers:group.remote.assignor=uniform".to_owned());
+        self.release("group.remote.assignor=uniform", "group.remote.assignor=range");
     }
 }
 

@@ -2,9 +2,9 @@
 //! could not see.
 
 use super::evidence::milliseconds;
-use super::readings::{ConsumerReadings, Readings};
+use super::readings::{Change, ConsumerReadings, Readings};
 use super::run::LogLine;
-use super::{IncidentRun, Inspection, LagCause};
+use super::{Fix, IncidentRun, Inspection, LagCause};
 use partitura_format::listed;
 
 const HOT_PERCENT: u64 = 40;
@@ -26,28 +26,41 @@ impl IncidentRun {
         let readings = self.readings();
         let (inspection, text) = match cause {
             LagCause::HotKey => (Inspection::Keys, readings.hot_key()),
-            LagCause::TooFewConsumers => (Inspection::Rates, readings.too_few_consumers()),
+            LagCause::TooFewConsumers => (Inspection::Rates, readings.outgrown(false)),
+            LagCause::TooFewPartitions => (Inspection::Rates, readings.outgrown(true)),
+            LagCause::BadRelease => (Inspection::Releases, readings.bad_release()),
             LagCause::SlowMember => (Inspection::Consumers, readings.slow_member()),
             LagCause::PoisonPill => (Inspection::Errors, readings.poison_pill()),
             LagCause::RebalanceLoop => (Inspection::Errors, readings.rebalance_loop()),
             LagCause::MissingCommits => (Inspection::Rates, readings.missing_commits()),
             LagCause::NoLeader => (Inspection::Topic, readings.no_leader()),
-            LagCause::SlowDependency => (Inspection::Consumers, readings.slow_dependency()),
+            LagCause::SlowDependency => (Inspection::Database, readings.slow_dependency()),
             LagCause::UnevenAssignment => (Inspection::Group, readings.uneven_assignment()),
             LagCause::CatchingUp => (Inspection::Rates, readings.catching_up()),
         };
         text.map(|text| Observation { inspection, text })
+    }
+
+    /// Returns a sentence to follow the name of the right fix, such as the fact that decides between two fixes.
+    #[must_use]
+    pub fn reason_for_fix(&self) -> Option<&'static str> {
+        match (self.incident.cause, self.incident.fix) {
+            (LagCause::HotKey, Fix::Batch) => Some("The key needs its ordering, and most time goes to database calls."),
+            (LagCause::HotKey, _) => Some("The key needs no ordering, and batches would save little time."),
+            (LagCause::SlowDependency, Fix::Batch) => Some("The database is saturated, so it needs fewer calls."),
+            (LagCause::SlowDependency, _) => {
+                Some("The database has room for more calls, and there are spare partitions.")
+            }
+            (LagCause::MissingCommits | LagCause::UnevenAssignment, _) => Some("So is a rollback of the last release."),
+            (LagCause::NoLeader, _) => Some("The lag itself is left over from an outage of the consumers."),
+            _ => None,
+        }
     }
 }
 
 impl ConsumerReadings {
     fn has_slowed(&self) -> bool {
         self.record_us.now >= 2 * self.record_us.before
-    }
-
-    fn slowdown(&self) -> String {
-        let [now, before] = [self.record_us.now, self.record_us.before].map(milliseconds);
-        format!("needs {now} per record instead of {before}")
     }
 }
 
@@ -57,28 +70,43 @@ impl Readings {
         Some(format!("The key {} has {} % of the records.", key.name, key.percent))
     }
 
-    fn too_few_consumers(&self) -> Option<String> {
+    /// Looks for traffic that has outgrown the group. `is_at_limit` is whether each partition has its own consumer.
+    fn outgrown(&self, is_at_limit: bool) -> Option<String> {
         let is_saturated = |one: &ConsumerReadings| one.busy_percent >= SATURATED_PERCENT && !one.has_slowed();
-        let (before, now, out) = (self.rate_in.before, self.rate_in.now, self.rate_out.now);
-        (self.consumers.iter().all(is_saturated) && 2 * now >= 3 * before).then(|| {
-            format!("The rate in has risen from {before} to {now}. All consumers together process only {out}.")
-        })
+        let Change { before, now } = self.rate_in;
+        let has_outgrown = self.consumers.iter().all(is_saturated) && 2 * now >= 3 * before;
+        if !has_outgrown || is_at_limit != (self.consumers.len() >= self.partitions.len()) {
+            return None;
+        }
+        let limit = match is_at_limit {
+            true => "Each partition has its own consumer.",
+            false => "Each consumer reads several partitions.",
+        };
+        let out = self.rate_out.now;
+        Some(format!(
+            "The rate in has risen from {before} to {now}. All consumers together process only {out}. {limit}"
+        ))
     }
 
     fn slow_member(&self) -> Option<String> {
         let mut slow = self.consumers.iter().filter(|one| one.has_slowed());
         let one = slow.next().filter(|_| slow.next().is_none())?;
+        let [now, before] = [one.record_us.now, one.record_us.before].map(milliseconds);
+        let number = one.number;
         Some(format!(
-            "Only consumer {} is slower. It {}.",
-            one.number,
-            one.slowdown()
+            "Only consumer {number} is slower. It needs {now} per record instead of {before}."
         ))
     }
 
     fn slow_dependency(&self) -> Option<String> {
-        let one = self.consumers.first()?;
-        let are_slow = self.consumers.iter().all(ConsumerReadings::has_slowed);
-        are_slow.then(|| format!("All consumers are slower. Consumer {} {}.", one.number, one.slowdown()))
+        if !self.consumers.iter().all(ConsumerReadings::has_slowed) {
+            return None;
+        }
+        let waiting = self.mean(|one| one.database_us);
+        let [now, before] = [waiting.now, waiting.before].map(milliseconds);
+        Some(format!(
+            "All consumers wait {now} for the database, instead of {before}."
+        ))
     }
 
     fn repeated(&self, is_wanted: fn(LogLine) -> bool) -> Option<String> {
@@ -87,7 +115,23 @@ impl Readings {
     }
 
     fn poison_pill(&self) -> Option<String> {
+        if self.failing_records() > 1 {
+            return None;
+        }
         self.repeated(|line| matches!(line, LogLine::Failed { .. }))
+    }
+
+    fn failing_records(&self) -> usize {
+        self.log
+            .iter()
+            .filter(|one| matches!(one.line, LogLine::Failed { .. }))
+            .count()
+    }
+
+    fn bad_release(&self) -> Option<String> {
+        let seconds = self.released_s_ago?;
+        let all_fail = self.failing_records() >= self.partitions.len();
+        all_fail.then(|| format!("A release came {seconds} s ago, and since then all partitions fail."))
     }
 
     fn rebalance_loop(&self) -> Option<String> {

@@ -1,76 +1,156 @@
-//! Judges a fix by what the lag does.
+//! Marks a fix by what it does to the lag, and by its harm.
 
-use super::run::FIX_S;
-use super::{Fix, INSPECTION_S, IncidentRun};
-use partitura_format::grouped;
+use super::readings::RECENT_S;
+use super::run::{FIX_S, Sample};
+use super::{Fix, INSPECTION_S, IncidentRun, LagCause};
+use partitura_engine::observe::Measure;
+use partitura_format::{counted, grouped, table};
 
 /// A fix is judged by the lowest lag in the last seconds, and in as many seconds a while before. Commits and rebalances
 /// make single readings noisy.
 const JUDGED_S: usize = 10;
 /// The lag of a partition that keeps up, at most.
 const HEALTHY_LAG: u64 = 25;
-const NO_SPARE_PARTITION: &str = "Each partition already had its own consumer, so more consumers add no capacity.";
+/// The throughput from which a fix has made the group faster, in per cent of that at the inspection.
+const FASTER_PERCENT: u64 = 130;
+/// The seconds over which that throughput is measured. A faster group soon has no backlog left.
+const PEAK_S: usize = 3;
 
-/// What a fix has done to the lag.
+table! {
+    /// How good a fix is, with the words that follow its name.
+    pub enum FixMark {
+        /// It removes the cause.
+        Right = "that is right",
+        /// It helps, and does no harm.
+        Acceptable = "that is acceptable",
+        /// The lag falls, but the fix does harm, or has no part in that.
+        WrongAlthoughLagFell = "wrong, although the lag fell",
+        /// The lag stays.
+        DoesNotWork = "that does not work",
+    }
+}
+
+impl FixMark {
+    /// Whether a senior engineer would accept the fix.
+    #[must_use]
+    pub fn is_accepted(self) -> bool {
+        matches!(self, Self::Right | Self::Acceptable)
+    }
+}
+
+/// What a fix has done.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FixOutcome {
     /// The fix that was played.
     pub fix: Fix,
-    /// Whether the lag is gone, or falls.
-    pub works: bool,
-    /// The verdict, as a heading.
+    /// How good it is.
+    pub mark: FixMark,
+    /// The fix and its mark, as a heading.
     pub heading: String,
-    /// What the lag has done. Then the price of a fix that works, or else what the fix is good for.
+    /// What the lag has done. Then the harm or the trade-off of the fix, or else what it is good for.
     pub text: String,
 }
 
 impl IncidentRun {
-    /// Judges the fix by the lag alone. `None` until it has been played.
+    /// Marks the fix. `None` until it has been played.
     #[must_use]
     pub fn outcome(&self) -> Option<FixOutcome> {
         let fix = self.fix.filter(|_| self.is_over())?;
-        let lag = grouped(self.total_lag(INSPECTION_S + FIX_S));
-        let (works, trend) = if self.has_caught_up() {
-            (true, "the group has caught up".to_owned())
-        } else if self.lag_falls() {
-            (true, format!("the lag is {lag}, and falling"))
-        } else {
-            (false, format!("the lag is {lag}, and is not going away"))
+        let works = self.has_caught_up() || self.lag_falls();
+        let objection = self.harm_of(fix).or_else(|| self.why_useless(fix));
+        let removes_cause = fix == self.incident.fix || fix == Fix::RollBack && self.incident.rollback.is_some();
+        let mark = match (works, &objection) {
+            (false, _) => FixMark::DoesNotWork,
+            (true, Some(_)) => FixMark::WrongAlthoughLagFell,
+            (true, None) if removes_cause => FixMark::Right,
+            (true, None) => FixMark::Acceptable,
         };
 
         let facts = fix.row();
-        let adds_no_capacity = fix == Fix::AddConsumers && self.had_a_consumer_per_partition();
-        let (verdict, comment) = match (works, self.cause.row().fix) {
-            (false, _) if adds_no_capacity => ("that does not work", NO_SPARE_PARTITION.to_owned()),
-            (false, _) => ("that does not work", format!("This fix is for {}.", facts.purpose)),
-            (true, best) if best == fix => ("that works", String::new()),
-            (true, Fix::Wait) => (
-                "that was not needed",
-                "The lag had been falling since the alert. ".to_owned(),
-            ),
-            (true, Fix::ReplaceConsumer) if adds_no_capacity => {
-                let luck = "The rebalance happened to leave the slow one idle. ";
-                ("that works, but by luck", format!("{NO_SPARE_PARTITION} {luck}"))
-            }
-            (true, Fix::ReplaceConsumer) if !matches!(fix, Fix::AddConsumers | Fix::AddPartitions) => {
-                let luck = "The redeployment has replaced the slow consumer, too. ";
-                ("that works, but by luck", luck.to_owned())
-            }
-            (true, _) => ("that helps, but the cause stays", String::new()),
+        let comment = match objection {
+            Some(objection) => objection,
+            None if works => format!("The trade-off: {}.", facts.trade_off),
+            None => format!("This fix is for {}.", facts.purpose),
         };
-        let trade_off = works.then(|| format!("The trade-off: {}.", facts.trade_off));
         Some(FixOutcome {
             fix,
-            works,
-            heading: format!("{}: {verdict}.", facts.title),
-            text: format!("After {FIX_S} s, {trend}. {comment}{}", trade_off.unwrap_or_default()),
+            mark,
+            heading: format!("{}: {}.", facts.title, mark.name()),
+            text: format!("After {FIX_S} s, {}. {comment}", self.trend()?),
         })
     }
 
+    fn trend(&self) -> Option<String> {
+        let last = self.samples.last()?;
+        let lag: u64 = last.lag.iter().sum();
+        let unreported = lag - last.total_reported_lag();
+        Some(if unreported > 0 {
+            let waiting = counted(unreported, "record");
+            format!(
+                "the alert has cleared, because lag tools leave out a partition without a leader. It still has {waiting} to read"
+            )
+        } else if self.has_caught_up() {
+            "the group has caught up".to_owned()
+        } else if self.lag_falls() {
+            format!("the lag is {}, and falling", grouped(lag))
+        } else {
+            format!("the lag is {}, and is not going away", grouped(lag))
+        })
+    }
+
+    /// Returns the harm that the fix has done, if any, in sentences.
+    fn harm_of(&self, fix: Fix) -> Option<String> {
+        let read = |measure: &Measure| measure.read(self.world().first(), None, None);
+        let mut harms = Vec::new();
+        if self.incident.needs_ordering && fix.gives_up_ordering() {
+            harms.push(match read(Measure::OUT_OF_ORDER) {
+                0 => "The records of one key can now overtake each other.".to_owned(),
+                late => format!("It broke the ordering of {}.", counted(late, "record")),
+            });
+        }
+        let poison_pills = u64::from(self.incident.cause == LagCause::PoisonPill);
+        let good = read(Measure::DEAD_LETTERS).saturating_sub(poison_pills);
+        if good > 0 {
+            harms.push(format!(
+                "It retried {}, and moved them to the DLQ.",
+                counted(good, "good record")
+            ));
+        }
+        if fix == Fix::AddPartitions && fix != self.incident.fix {
+            harms.push("More partitions were not needed, and cannot be undone.".to_owned());
+        }
+        (!harms.is_empty()).then(|| harms.join(" "))
+    }
+
+    /// Returns why the fix can have no part in a falling lag, if that is so.
+    fn why_useless(&self, fix: Fix) -> Option<String> {
+        if fix == Fix::AddConsumers && self.had_a_consumer_per_partition() {
+            Some("Each partition already had its own consumer, so more consumers add no capacity.".to_owned())
+        } else if self.incident.fix == Fix::Wait && fix != Fix::Wait && !self.has_got_faster() {
+            Some("The lag would have fallen anyway, and this did not speed it up.".to_owned())
+        } else {
+            None
+        }
+    }
+
     /// Whether the group had at least as many consumers as its busy topic had partitions, before the fix.
-    pub(super) fn had_a_consumer_per_partition(&self) -> bool {
+    fn had_a_consumer_per_partition(&self) -> bool {
         let sample = &self.samples[INSPECTION_S as usize - 1];
         sample.record_us.len() >= sample.lag.len()
+    }
+
+    /// Whether the group's throughput has clearly risen at some time after the fix.
+    fn has_got_faster(&self) -> bool {
+        let processed = |sample: &Sample| sample.processed.iter().sum::<u64>();
+        let per_s = |window: &[Sample]| {
+            let seconds = window.len() - 1;
+            (processed(&window[seconds]) - processed(&window[0])) / seconds as u64
+        };
+        let (before, after) = self.samples.split_at(INSPECTION_S as usize);
+        let usual = per_s(&before[before.len() - RECENT_S - 1..]);
+        after
+            .windows(PEAK_S + 1)
+            .any(|window| 100 * per_s(window) >= FASTER_PERCENT * usual)
     }
 
     fn has_caught_up(&self) -> bool {

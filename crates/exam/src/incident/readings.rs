@@ -1,7 +1,7 @@
 //! The figures of an incident at its inspection. The tables and the reveal both use these, so that they agree.
 
 use super::run::{LogLine, Sample};
-use super::{CHART_FROM_S, FAULT_S, IncidentRun};
+use super::{CHART_FROM_S, FAULT_S, INSPECTION_S, IncidentRun};
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_engine::observe::ConsumerView;
 use std::cmp::Reverse;
@@ -36,6 +36,8 @@ pub(super) struct ConsumerReadings {
     pub(super) partitions: usize,
     pub(super) busy_percent: u64,
     pub(super) record_us: Change,
+    /// The part of `record_us` for which it waits for the database.
+    pub(super) database_us: Change,
 }
 
 pub(super) struct KeyReadings {
@@ -59,6 +61,10 @@ pub(super) struct Readings {
     /// Whether the lag is lower than [`RECENT_S`] ago.
     pub(super) lag_falls: bool,
     pub(super) consumers: Vec<ConsumerReadings>,
+    /// The share of the time for which the database's busiest lock is held, in per cent.
+    pub(super) lock_percent: u64,
+    /// How long ago the last release was, if it was recent.
+    pub(super) released_s_ago: Option<u64>,
     /// The most frequent keys, the busiest first.
     pub(super) keys: Vec<KeyReadings>,
     /// Each line once, the latest first.
@@ -85,13 +91,20 @@ impl Windows<'_> {
         let number = view.node.number();
         let record_us = |sample: &Sample| sample.record_us.get(&number).copied().unwrap_or(0);
         let busy_us = |sample: &Sample| sample.by_consumer.get(&number).unwrap_or(&0) * record_us(sample);
-        let [before, now] = [self.before, self.now].map(|samples| samples.last().map_or(0, record_us));
+        let change = |of: fn(&Sample) -> &ShortMap<u8, u64>| {
+            let last = |samples: &[Sample]| of(&samples[samples.len() - 1]).get(&number).copied().unwrap_or(0);
+            Change {
+                before: last(self.before),
+                now: last(self.now),
+            }
+        };
         let busy_us: u64 = self.now[1..].iter().map(busy_us).sum();
         ConsumerReadings {
             number,
             partitions: view.owned.len(),
             busy_percent: (busy_us / RECENT_S as u64).div_ceil(10_000).min(100),
-            record_us: Change { before, now },
+            record_us: change(|sample| &sample.record_us),
+            database_us: change(|sample| &sample.database_us),
         }
     }
 }
@@ -115,14 +128,32 @@ impl Readings {
             }
         });
         let lag = |index: usize| windows.now[index].lag.iter().sum::<u64>();
+        let rate_out = windows.rate(|sample| sample.processed.iter().sum());
+        let fault_s_ago = INSPECTION_S - run.incident.fault_ms / 1_000;
         Self {
             partitions: partitions.collect(),
             rate_in: windows.rate(|sample| sample.written.iter().sum()),
-            rate_out: windows.rate(|sample| sample.processed.iter().sum()),
+            rate_out,
+            lock_percent: (rate_out.now * run.world().first().sink_lock_us() / 10_000).min(100),
+            released_s_ago: run.incident.rollback.is_some().then_some(fault_s_ago),
             lag_falls: lag(RECENT_S) < lag(0),
             consumers: view.consumers.iter().map(|one| windows.consumer(one)).collect(),
             keys: keys(run, windows.now),
             log: log(&run.samples),
+        }
+    }
+
+    /// The number of the consumer with the longest time per record.
+    pub(super) fn slowest_consumer(&self) -> Option<u8> {
+        Some(self.consumers.iter().max_by_key(|one| one.record_us.now)?.number)
+    }
+
+    /// The average over all consumers of a time per record.
+    pub(super) fn mean(&self, of: fn(&ConsumerReadings) -> Change) -> Change {
+        let count = self.consumers.len().max(1) as u64;
+        Change {
+            before: self.consumers.iter().map(|one| of(one).before).sum::<u64>() / count,
+            now: self.consumers.iter().map(|one| of(one).now).sum::<u64>() / count,
         }
     }
 }

@@ -1,15 +1,16 @@
 //! Plays an incident up to its inspection, and then a fix, with the metrics that a monitoring system would have.
 
 use super::readings::Readings;
-use super::{ALERT_S, Fix, INSPECTION_S, Incident, LagCause};
+use super::{ALERT_S, Fix, INSPECTION_S, Incident};
 use partitura_console::Terminal;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::parse_action;
-use partitura_engine::sim::World;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact, GroupStateName};
 use partitura_engine::wire::Api;
 use partitura_format::grouped;
+use std::sync::Arc;
 
 const SECOND_US: u64 = 1_000_000;
 /// How long a fix plays before it is judged.
@@ -20,8 +21,10 @@ const COMMAND_S: u64 = 20;
 /// The counters of the first topic and its group at one second of the run.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sample {
-    /// The lag of each partition.
+    /// The records that wait in each partition, beyond the committed offset.
     pub(super) lag: Vec<u64>,
+    /// Whether each partition has a leader.
+    has_leader: Vec<bool>,
     /// The records written to each partition so far.
     pub(super) written: Vec<u64>,
     /// The records of each partition that were processed so far, with the repeated ones.
@@ -30,10 +33,24 @@ pub(super) struct Sample {
     pub(super) by_consumer: ShortMap<u8, u64>,
     /// The average processing time of each consumer, by its number.
     pub(super) record_us: ShortMap<u8, u64>,
+    /// The part of that time for which each consumer waits for the database.
+    pub(super) database_us: ShortMap<u8, u64>,
     /// The records that were sent in this second, by their key.
     pub(super) by_key: ShortMap<KeyId, u64>,
     /// What the consumers and their coordinator have logged in this second.
     pub(super) log: Vec<LogLine>,
+}
+
+impl Sample {
+    /// Returns the lag of a partition as lag tools report it. They ask the leader for the end of the log, so they leave
+    /// out a partition without one (seen with kafka_exporter 1.9 on Kafka 4.4.0).
+    pub(super) fn reported_lag(&self, index: usize) -> Option<u64> {
+        self.has_leader.get(index)?.then(|| self.lag[index])
+    }
+
+    pub(super) fn total_reported_lag(&self) -> u64 {
+        (0..self.lag.len()).filter_map(|index| self.reported_lag(index)).sum()
+    }
 }
 
 /// An event that an application or the coordinator would log.
@@ -74,8 +91,8 @@ impl LogLine {
 /// The run of an [`Incident`]. It stops for the inspection, and again when a fix has played.
 #[derive(Debug, Clone)]
 pub struct IncidentRun {
-    /// Why the group lags.
-    pub cause: LagCause,
+    /// What has happened, and what cures it.
+    pub incident: Arc<Incident>,
     /// The fix that is played.
     pub fix: Option<Fix>,
     world: World,
@@ -90,7 +107,7 @@ impl IncidentRun {
     /// If the simulator refuses the incident's script.
     pub fn new(incident: &Incident) -> Result<Self, String> {
         Ok(Self {
-            cause: incident.cause,
+            incident: Arc::new(incident.clone()),
             fix: None,
             world: World::new(&incident.script.plan()?.scripted()?.setup),
             samples: Vec::new(),
@@ -116,7 +133,26 @@ impl IncidentRun {
         if !self.is_over() {
             let next_event = self.world.trace().count() + 1;
             self.world.run_until(self.world.now() + SECOND_US);
+            self.keep_host_slow();
             self.samples.push(self.sample(next_event));
+        }
+    }
+
+    /// Slows a consumer that a fix has restarted on the slow host. Otherwise any redeployment would cure it by luck.
+    fn keep_host_slow(&mut self) {
+        if let Some((consumer, record_ms)) = self.incident.slow_host
+            && self.fix.is_some_and(|fix| fix != Fix::ReplaceConsumer)
+            && self.world.is_alive(NodeId::Consumer(consumer))
+            && self
+                .world
+                .consumer_app(consumer)
+                .is_some_and(|app| app.slow_us().is_none())
+        {
+            let processing_us = Some(record_ms * 1_000);
+            self.world.command(&Command::Slow {
+                consumer,
+                processing_us,
+            });
         }
     }
 
@@ -126,17 +162,22 @@ impl IncidentRun {
             let partitions = 0..focus.partition_count();
             partitions.map(|index| measure.read(focus, Some(index), None)).collect()
         };
-        let consumers = (1..=focus.desired_consumers()).filter_map(|number| {
-            let app = focus.consumer_app(number)?;
-            Some((number, app.processing_us()))
-        });
+        let has_leader = |index| {
+            let partition = focus.topic_id().map(|topic| topic.partition_at(index));
+            partition.is_some_and(|id| self.world.authoritative_image().leader(id).is_some())
+        };
         let mut sample = Sample {
             lag: each(Measure::LAG),
             written: each(Measure::ACKNOWLEDGED),
             processed: each(Measure::PROCESSED),
-            record_us: consumers.collect(),
+            has_leader: Vec::from_iter((0..focus.partition_count()).map(has_leader)),
             ..Sample::default()
         };
+        for (number, app) in focus.own_apps() {
+            let own_us = app.slow_us().unwrap_or(app.config().application.processing_us);
+            *sample.record_us.or_default(number) = app.processing_us();
+            *sample.database_us.or_default(number) = app.processing_us() - own_us;
+        }
         for event in self.world.trace().since(first_event) {
             match (event.fact, event.node) {
                 (Fact::RecordProcessed { .. }, NodeId::Consumer(number)) => {
@@ -151,18 +192,29 @@ impl IncidentRun {
         sample
     }
 
-    pub(super) fn total_lag(&self, second: u64) -> u64 {
-        let sample = self.samples.get(second as usize - 1);
-        sample.map_or(0, |sample| sample.lag.iter().sum())
-    }
-
     /// The text of the alert, which has the same form for each cause. Names are in backticks.
     #[must_use]
     pub fn alert(&self) -> String {
         let focus = self.world.first();
         let (group, topic) = (focus.group().name(), &focus.topic().name);
-        let lag = grouped(self.total_lag(ALERT_S));
+        let lag = grouped(
+            self.samples
+                .get(ALERT_S as usize - 1)
+                .map_or(0, Sample::total_reported_lag),
+        );
         format!("The group `{group}` is {lag} records behind on the topic `{topic}`.")
+    }
+
+    /// What the group's work requires, as a sentence.
+    #[must_use]
+    pub fn requirement(&self) -> String {
+        match self.incident.needs_ordering {
+            true => format!(
+                "The records of each {} must be processed in order.",
+                self.incident.key_prefix
+            ),
+            false => "The ordering of the records does not matter.".to_owned(),
+        }
     }
 
     /// Runs a command of Kafka's tools on a copy of the cluster, and returns what it prints.
@@ -187,7 +239,7 @@ impl IncidentRun {
     /// Returns a copy of this run, which must have stopped for the inspection, in which `fix` has been applied.
     ///
     /// # Errors
-    /// If the simulator refuses an action of the fix.
+    /// If an action of the fix cannot be parsed. One that has no effect on this cluster is no error.
     pub fn with_fix(&self, fix: Fix) -> Result<Self, String> {
         let mut run = self.clone();
         for action in fix.actions(self) {

@@ -85,7 +85,7 @@ pub struct MockInterview {
 pub struct TriedFix {
     /// The label of the fix's button.
     pub title: String,
-    /// Whether the fix has brought the lag down.
+    /// Whether the fix was right or acceptable. Stored interviews have this name.
     pub works: bool,
 }
 
@@ -193,7 +193,7 @@ impl MockInterview {
     pub fn note_fix(&mut self, outcome: &FixOutcome) {
         self.first_fix.get_or_insert_with(|| TriedFix {
             title: outcome.fix.title().to_owned(),
-            works: outcome.works,
+            works: outcome.mark.is_accepted(),
         });
     }
 

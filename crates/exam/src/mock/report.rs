@@ -135,7 +135,7 @@ fn unasked(interview: &MockInterview, challenge: &Challenge) -> Vec<ReportLine> 
         let questions = Clarification::ALL.into_iter().filter(uncovers);
         let questions = questions.map(|question| format!("“{}”", question.question(challenge)));
         Some(ReportLine {
-            title: requirement.title.clone(),
+            title: format!("You did not uncover “{}”", requirement.title),
             mistake: Some(format!("You never asked: {}", joined(questions, " or "))),
             lesson: None,
         })
@@ -239,7 +239,7 @@ fn follow_ups(interview: &MockInterview, runs: &MockRuns) -> Vec<ReportLine> {
 }
 
 fn incident(interview: &MockInterview) -> Option<ReportLine> {
-    let cause = Incident::from_seed(interview.incident?).cause;
+    let Incident { cause, fix, .. } = Incident::from_seed(interview.incident?);
     let named = interview.named_cause.as_deref().and_then(LagCause::from_id);
     let said = named.map_or("You gave no answer".to_owned(), |named| {
         format!("You said “{}”", named.row().title)
@@ -247,9 +247,9 @@ fn incident(interview: &MockInterview) -> Option<ReportLine> {
     let mistake = match &interview.first_fix {
         _ if named != Some(cause) => Some(format!("{said}. The answer is “{}”.", cause.row().title)),
         Some(tried) if !tried.works => Some(format!(
-            "You found the cause, but “{}” did not work. The right fix is “{}”.",
+            "You found the cause, but “{}” was wrong. The right fix is “{}”.",
             tried.title,
-            cause.row().fix.title()
+            fix.title()
         )),
         _ => None,
     };

@@ -183,10 +183,13 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     assert_eq!(report.sections[3].0, "Follow-ups: 4 of 4 right");
 
     let mut unfixed = strong.clone();
-    for (fix, works) in [(crate::Fix::AddPartitions, false), (cause.row().fix, true)] {
+    for (fix, mark) in [
+        (crate::Fix::Salt, crate::FixMark::WrongAlthoughLagFell),
+        (cause.row().fix, crate::FixMark::Right),
+    ] {
         unfixed.note_fix(&FixOutcome {
             fix,
-            works,
+            mark,
             heading: String::new(),
             text: String::new(),
         });
@@ -198,7 +201,7 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
             .mistake
             .as_ref()
             .unwrap()
-            .contains("“Add partitions” did not work")
+            .contains("“Salt the busiest key” was wrong")
     );
 
     let mut helped = strong.clone();
@@ -208,7 +211,10 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     helped.note_hint(1);
     let report = MockReport::new(&helped, &runs, &bank).unwrap();
     assert_eq!(report.level, Some(Level::Senior));
-    assert_eq!(report.sections[0].1[0].title, "Books no payment twice");
+    assert_eq!(
+        report.sections[0].1[0].title,
+        "You did not uncover “Books no payment twice”"
+    );
 
     let mut copied = strong.clone();
     copied.note_objection("One replica");
