@@ -13,6 +13,9 @@ use partitura_handbook::lesson_address;
 use partitura_lesson::practice::PracticePage;
 use yew::prelude::*;
 
+/// The number of things to improve that the report begins with.
+const FIRST_SHORTFALLS: usize = 3;
+
 pub(super) fn view(
     context: &RunContext,
     interview: &MockInterview,
@@ -27,38 +30,49 @@ pub(super) fn view(
         None => "Not yet junior level".to_owned(),
     };
     let lead = format!(
-        "“{}”, a task for a {} role, in {}. Your final design was tested again for this report, with fewer runs. \
-         So the results can differ from those on the board.",
+        "“{}”, a task for a {} role, in {}.",
         title_of(&interview.challenge),
         interview.level.name(),
         counted(interview.used_ms.div_ceil(60_000), "minute"),
     );
     let link = article::address_of(&PracticePage::Mock(Some(pack(interview))).to_string());
+    let next_level = report.next_level.as_ref().filter(|_| has_level);
+    let lessons = html! {
+        <ul class="practice-list practice-links" data-testid="lessons-to-take">
+            for id in &report.lessons { <li><a href={lesson_address(id, None)}>{ title_of(id) }</a></li> }
+        </ul>
+    };
+    let design = html! {
+        <>
+            <p>{ "It was tested again for this report, with fewer runs. So the results can differ from those on the board." }</p>
+            <Diagram challenge={interview.challenge.clone()} design={interview.design.clone()} />
+        </>
+    };
+    let to_say = if runs.is_good {
+        "Say it in the interview"
+    } else {
+        "What to say about the best known design"
+    };
     html! {
         <>
             { heading(title) }
             <p class="practice-lead">{ lead }</p>
+            if let Some((level, missed)) = next_level {
+                <section data-testid="next-level">
+                    <h2>{ format!("To reach {} level", level.name()) }</h2>
+                    { bullets(&missed[..missed.len().min(FIRST_SHORTFALLS)]) }
+                </section>
+            }
             <div class="mock-columns">
-                if let Some((level, missed)) = report.next_level.as_ref().filter(|_| has_level) {
-                    <section data-testid="next-level">
-                        <h2>{ format!("Why this is not {} level yet", level.name()) }</h2>
-                        <ul class="practice-bullets">for shortfall in missed { <li>{ shortfall }</li> }</ul>
-                    </section>
+                if let Some((_, missed)) = next_level.filter(|(_, missed)| missed.len() > FIRST_SHORTFALLS) {
+                    { fold("More to improve", bullets(&missed[FIRST_SHORTFALLS..])) }
                 }
-                <section>
-                    <h2>{ "Three lessons to take" }</h2>
-                    <ul class="practice-list practice-links" data-testid="lessons-to-take">
-                        for id in &report.lessons { <li><a href={lesson_address(id, None)}>{ title_of(id) }</a></li> }
-                    </ul>
-                </section>
-                <Diagram challenge={interview.challenge.clone()} design={interview.design.clone()} />
+                { fold("Three lessons to take", lessons) }
+                { fold("Your design", design) }
                 for (title, lines) in &report.sections {
-                    <section><h2>{ title }</h2><ul>{ for lines.iter().map(line) }</ul></section>
+                    { fold(title, html! { <ul>{ for lines.iter().map(line) }</ul> }) }
                 }
-                <section data-testid="sentences">
-                    <h2>{ if runs.is_good { "Say it in the interview" } else { "What to say about the best known design" } }</h2>
-                    <ul class="practice-bullets">for sentence in &runs.sentences { <li>{ sentence }</li> }</ul>
-                </section>
+                <div data-testid="sentences">{ fold(to_say, bullets(&runs.sentences)) }</div>
             </div>
             <div class="on-screen">
                 { rubric() }
@@ -68,6 +82,15 @@ pub(super) fn view(
             </div>
         </>
     }
+}
+
+/// Renders a part of the report that is closed on the screen, and open on paper.
+fn fold(title: &str, body: Html) -> Html {
+    html! { <details class="mock-fold"><summary>{ title }</summary>{ body }</details> }
+}
+
+fn bullets(sentences: &[String]) -> Html {
+    html! { <ul class="practice-bullets">for sentence in sentences { <li>{ sentence }</li> }</ul> }
 }
 
 pub(super) fn rubric() -> Html {
