@@ -70,7 +70,9 @@ impl ProducerCard {
         };
         let own_name = producer_names(world).or_else(|| sheet.run.scenario().producer_name.clone());
         let note = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
-        Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), note)
+        let mut card = Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), note);
+        card.is_down = sheet.shown.view.producers.iter().any(|one| !world.is_alive(one.node));
+        card
     }
 
     /// Lays out a card of one line, for a producer that is known by `name`.
