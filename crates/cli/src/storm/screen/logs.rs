@@ -80,7 +80,8 @@ impl TopicBacklog {
             ConsumerRole::DeadLetter => None,
             _ => events.resets.get(&id).copied().filter(|reset| *reset <= log.end()),
         };
-        let resumes_at = committed.or(reset).unwrap_or(0);
+        // A commit below the log's start leads to another reset, so it brings no skipped record back.
+        let resumes_at = committed.filter(|at| *at >= log.start()).or(reset).unwrap_or(0);
         let first_waiting = position.unwrap_or(resumes_at);
         let first_uncommitted = first_waiting.min(resumes_at);
 

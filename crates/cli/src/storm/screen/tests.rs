@@ -113,6 +113,11 @@ fn a_pending_seek_brings_no_skipped_retry_back() {
 }
 
 #[test]
+fn a_stop_before_the_commit_brings_no_skipped_retry_back() {
+    assert_matches("stop-after-a-reset-in-a-retry-topic", "Result: in retry topics");
+}
+
+#[test]
 fn a_dead_letter_below_an_old_reset_counts() {
     assert_matches("dlq-restarts-below-a-reset", "Result: in the DLQ");
 }
