@@ -4,7 +4,7 @@ use super::readings::Readings;
 use super::{ALERT_S, Fix, INSPECTION_S, Incident};
 use partitura_console::Terminal;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::{self, Measure};
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact, GroupStateName};
@@ -158,10 +158,9 @@ impl IncidentRun {
 
     fn sample(&self, first_event: u64) -> Sample {
         let focus = self.world.first();
-        let each = |measure: &Measure| {
-            let partitions = 0..focus.partition_count();
-            partitions.map(|index| measure.read(focus, Some(index), None)).collect()
-        };
+        let mut readings = observe::Readings::new(focus);
+        let indexes = 0..focus.partition_count();
+        let mut each = |measure| Vec::from_iter(indexes.clone().map(|index| readings.value(measure, Some(index))));
         let has_leader = |index| {
             let partition = focus.topic_id().map(|topic| topic.partition_at(index));
             partition.is_some_and(|id| self.world.authoritative_image().leader(id).is_some())
@@ -170,7 +169,7 @@ impl IncidentRun {
             lag: each(Measure::LAG),
             written: each(Measure::ACKNOWLEDGED),
             processed: each(Measure::PROCESSED),
-            has_leader: Vec::from_iter((0..focus.partition_count()).map(has_leader)),
+            has_leader: Vec::from_iter(indexes.map(has_leader)),
             ..Sample::default()
         };
         for (number, app) in focus.own_apps() {
