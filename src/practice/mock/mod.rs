@@ -71,7 +71,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
         MockStage::Estimate => "Estimate".to_owned(),
         MockStage::Design => "Design".to_owned(),
         MockStage::FollowUp(index) => format!("Follow-up {}", index.saturating_add(1)),
-        MockStage::Incident => "Last follow-up: on call".to_owned(),
+        MockStage::Incident => "On call".to_owned(),
         MockStage::Questions | MockStage::Report => format!("Closing question {}", interview.points.len() + 1),
     };
     let head = html! {

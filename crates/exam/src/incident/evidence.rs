@@ -171,7 +171,7 @@ fn database(readings: &Readings) -> Evidence {
         &format!("{} %", readings.lock_percent),
     ];
     Evidence {
-        caption: "Where the time for a record goes, on average. Each record is one call to the database, whose limit is a lock".to_owned(),
+        caption: "The average time per record. Each record is one database call, which may wait for a lock".to_owned(),
         head: &["Figure", "Before", "Now"],
         rows: vec![
             row("In the consumer's own code", own),

@@ -1,6 +1,6 @@
 //! The rubric of the mock interview: what a junior, a senior and a staff engineer show in it.
 
-use partitura_format::{counted, listed};
+use partitura_format::counted;
 use partitura_lesson::practice::Level;
 
 /// The results of a mock interview that the rubric evaluates.
@@ -115,11 +115,12 @@ impl Performance {
     }
 
     fn design(&self) -> String {
-        let failed = listed(self.last_failures.iter().map(|title| format!("“{title}”")));
-        format!(
-            "Your design met {}. It failed {failed}.",
-            self.all_but(self.last_failures.len())
-        )
+        // Three shortfalls must fit a phone's screen, so the other failures stay under *Design*.
+        let met = self.all_but(self.last_failures.len());
+        match self.last_failures.first() {
+            Some(title) => format!("Your design met {met}. It failed “{title}”, for example."),
+            None => format!("Your design met {met}."),
+        }
     }
 
     fn objections(&self) -> String {
