@@ -75,6 +75,11 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   }
 
   await expect(title).toHaveText("Not yet junior level");
+  await expect(page.locator(".mock-report ul").first()).toBeInViewport({ ratio: 1 });
+  await expect(id(page, "lessons-to-take")).toBeHidden();
+  for (const name of ["Three lessons to take", "What to say about the best known design"]) {
+    await page.getByText(name, { exact: true }).click();
+  }
   await expect(id(page, "lessons-to-take").getByRole("link")).toHaveCount(3);
   await expect(id(page, "sentences").getByRole("listitem")).toHaveCount(5);
   for (const text of [
