@@ -76,7 +76,11 @@ fn faults_of_evidence(run: &IncidentRun) -> Vec<String> {
 
 /// Returns what is wrong with the mark of a fix, by the cluster's own counts.
 fn fault_of_mark(before: &IncidentRun, fix: Fix) -> Option<String> {
-    let run = played(before.with_fix(fix).unwrap());
+    let mut halfway = before.with_fix(fix).unwrap();
+    for _ in 0..run::FIX_S / 2 {
+        halfway.play_second();
+    }
+    let run = played(halfway.clone());
     let FixOutcome {
         mark, heading, text, ..
     } = run.outcome().unwrap();
@@ -84,11 +88,15 @@ fn fault_of_mark(before: &IncidentRun, fix: Fix) -> Option<String> {
     let has_grown = |measure| read(&run, measure) > read(before, measure);
     let incident = &run.incident;
     let poison_pills = u64::from(incident.cause == LagCause::PoisonPill);
+    // A rebalance loop reorders records by itself, until the fix has replaced the last old consumer.
+    let is_loop = incident.cause == LagCause::RebalanceLoop;
+    let ordered_from = if is_loop { &halfway } else { before };
+    let reorders = read(&run, Measure::OUT_OF_ORDER) > read(ordered_from, Measure::OUT_OF_ORDER);
     let fault = if fix == incident.fix && mark != FixMark::Right {
         "the best fix is not right"
     } else if !mark.is_accepted() {
         return None;
-    } else if incident.needs_ordering && has_grown(Measure::OUT_OF_ORDER) {
+    } else if incident.needs_ordering && reorders {
         "it breaks the ordering"
     } else if has_grown(Measure::PARTITIONS) && incident.cause != LagCause::TooFewPartitions {
         "it adds needless partitions"
@@ -146,6 +154,13 @@ fn a_group_that_catches_up_may_get_consumers_but_no_partitions() {
     let marks = [Fix::Wait, Fix::AddConsumers, Fix::AddPartitions, Fix::Commit].map(|fix| outcome(&run, fix).mark);
     let wrong = FixMark::WrongAlthoughLagFell;
     assert_eq!(marks, [FixMark::Right, FixMark::Acceptable, wrong, wrong]);
+}
+
+#[test]
+fn smaller_polls_end_the_reordering_of_a_rebalance_loop() {
+    let run = at_inspection(6_800);
+    assert!(run.incident.needs_ordering && Measure::OUT_OF_ORDER.read(run.world().first(), None, None) > 0);
+    assert_eq!(fault_of_mark(&run, Fix::PollFewer), None);
 }
 
 #[test]
