@@ -28,23 +28,23 @@ pub(crate) struct ActionQuestion<'a> {
 
 impl ActionQuestion<'_> {
     /// Reads the answers. At most one has no `do`: the lesson's script plays that one.
-    pub(crate) fn read(&self, tables: Vec<Table>, faults: &mut ErrorCollector) -> Result<Vec<Choice>, ErrorReported> {
+    pub(crate) fn read(&self, tables: Vec<Table>, errors: &mut ErrorCollector) -> Result<Vec<Choice>, ErrorReported> {
         let is_scripted = |table: &&Table| table.get("do").is_none() && table.misnamed("do").is_none();
         if let Some(second) = tables.iter().filter(is_scripted).nth(1) {
             let message = "this choice needs a do, because the script can play only one of the choices";
-            return Err(faults.add(second.position().error(message.to_owned())));
+            return Err(errors.add(second.position().error(message.to_owned())));
         }
 
         let has_scripted = tables.iter().any(|table| is_scripted(&table));
-        faults.each(tables, |mut table, faults| {
-            table.only(&["answer", "do", "tap", "expect", "why"], faults);
+        errors.each(tables, |mut table, errors| {
+            table.only(&["answer", "do", "tap", "expect", "why"], errors);
             let [answer, why] = ["answer", "why"].map(|name| {
-                let text = table.need(name, faults)?;
-                self.glossary.paragraph(&text, faults)
+                let text = table.need(name, errors)?;
+                self.glossary.paragraph(&text, errors)
             });
-            let commands = table.read_if_there("do", faults, |list| read_commands(list, self.known));
-            let tap = table.read_if_there("tap", faults, |tap| Tap::read(tap, self.known));
-            let expect = read_conditions(&table, ("expect", "what its why claims"), self.step, self.known, faults);
+            let commands = table.read_if_there("do", errors, |list| read_commands(list, self.known));
+            let tap = table.read_if_there("tap", errors, |tap| Tap::read(tap, self.known));
+            let expect = read_conditions(&table, ("expect", "what its why claims"), self.step, self.known, errors);
             Ok(Choice {
                 answer: answer?,
                 when: self.goal.to_vec(),

@@ -108,27 +108,27 @@ impl Ask {
         (step, clip): (usize, &Range<Micros>),
         known: &ReferenceScope,
         glossary: &Glossary,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
-        table.only(&FIELDS, faults);
-        let question = table.need("question", faults);
-        let question = question.and_then(|question| glossary.paragraph(&question, faults));
-        let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, faults));
+        table.only(&FIELDS, errors);
+        let question = table.need("question", errors);
+        let question = question.and_then(|question| glossary.paragraph(&question, errors));
+        let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, errors));
         let has_goal = table.get("goal").is_some();
-        let has_baseline = table.read_if_there("baseline", faults, |baseline| match baseline.scalar()?.parse() {
+        let has_baseline = table.read_if_there("baseline", errors, |baseline| match baseline.scalar()?.parse() {
             Ok(true) if !has_goal => Err(baseline.error("only a question with a goal has a baseline".to_owned())),
             Ok(is_on) => Ok(is_on),
             Err(_) => Err(baseline.error("baseline must be true or false".to_owned())),
         });
         let answers = match (table.get("choices"), table.get("number")) {
             (Some(choices), None) => {
-                let tables = faults.take(choices.tables("a choice"))?;
+                let tables = errors.take(choices.tables("a choice"))?;
                 if !(2..=MAX_CHOICES).contains(&tables.len()) {
                     let message = format!("a question has 2 to {MAX_CHOICES} choices, not {}", tables.len());
-                    return Err(faults.add(choices.error(message)));
+                    return Err(errors.add(choices.error(message)));
                 }
                 let choices = if has_goal || tables.iter().any(|one| one.get("do").is_some()) {
-                    let goal = &read_conditions(table, ("goal", "what an action must achieve"), step, known, faults)?;
+                    let goal = &read_conditions(table, ("goal", "what an action must achieve"), step, known, errors)?;
                     ActionQuestion {
                         step,
                         clip,
@@ -136,22 +136,22 @@ impl Ask {
                         known,
                         glossary,
                     }
-                    .read(tables, faults)
+                    .read(tables, errors)
                 } else {
-                    faults.each(tables, |mut table, faults| {
-                        Choice::read(&mut table, step, known, glossary, faults)
+                    errors.each(tables, |mut table, errors| {
+                        Choice::read(&mut table, step, known, glossary, errors)
                     })
                 };
                 choices.map(Answers::Choices)
             }
             (None, Some(number)) => {
-                let mut measured = faults.take(number.table("what is counted"))?;
-                let observe = Checkpoint::read_measure(&mut measured, step + 1, known, faults);
-                let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, faults));
-                let unit = table.read("unit", faults, |unit| unit.line().map(str::to_owned));
-                let within = table.read_if_there("within", faults, |within| within.integer(0..=u64::MAX));
-                let why = table.need("why", faults);
-                let why = why.and_then(|why| glossary.paragraph(&why, faults));
+                let mut measured = errors.take(number.table("what is counted"))?;
+                let observe = Checkpoint::read_measure(&mut measured, step + 1, known, errors);
+                let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, errors));
+                let unit = table.read("unit", errors, |unit| unit.line().map(str::to_owned));
+                let within = table.read_if_there("within", errors, |within| within.integer(0..=u64::MAX));
+                let why = table.need("why", errors);
+                let why = why.and_then(|why| glossary.paragraph(&why, errors));
                 Ok(Answers::Number(Number {
                     observe: observe?,
                     unit: unit?,
@@ -161,7 +161,7 @@ impl Ask {
             }
             _ => {
                 let message = "a question has either choices or a number";
-                Err(faults.add(table.position().error(message.to_owned())))
+                Err(errors.add(table.position().error(message.to_owned())))
             }
         };
         Ok(Self {
@@ -273,14 +273,14 @@ impl Choice {
         step: usize,
         known: &ReferenceScope,
         glossary: &Glossary,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
-        table.only(&["answer", "when", "why"], faults);
-        let answer = table.need("answer", faults);
-        let answer = answer.and_then(|answer| glossary.paragraph(&answer, faults));
-        let why = table.need("why", faults);
-        let why = why.and_then(|why| glossary.paragraph(&why, faults));
-        let when = read_conditions(table, ("when", "what makes this answer right"), step, known, faults);
+        table.only(&["answer", "when", "why"], errors);
+        let answer = table.need("answer", errors);
+        let answer = answer.and_then(|answer| glossary.paragraph(&answer, errors));
+        let why = table.need("why", errors);
+        let why = why.and_then(|why| glossary.paragraph(&why, errors));
+        let when = read_conditions(table, ("when", "what makes this answer right"), step, known, errors);
         Ok(Self {
             answer: answer?,
             when: when?,
@@ -299,16 +299,16 @@ pub(crate) fn read_conditions(
     (field, purpose): (&'static str, &str),
     step: usize,
     known: &ReferenceScope,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<Checkpoint>, ErrorReported> {
-    let value = table.need(field, faults)?;
-    let tables = faults.take(value.tables("a checkpoint"))?;
+    let value = table.need(field, errors)?;
+    let tables = errors.take(value.tables("a checkpoint"))?;
     if tables.is_empty() {
-        return Err(faults.add(value.error(format!("{field} must say {purpose}"))));
+        return Err(errors.add(value.error(format!("{field} must say {purpose}"))));
     }
-    faults.each(tables, |mut table, faults| {
-        let checkpoint = Checkpoint::read(&mut table, step + 1, known, faults)?;
-        check_counts_from_own_step(checkpoint, step, faults)
+    errors.each(tables, |mut table, errors| {
+        let checkpoint = Checkpoint::read(&mut table, step + 1, known, errors)?;
+        check_counts_from_own_step(checkpoint, step, errors)
     })
 }
 
@@ -316,12 +316,12 @@ pub(crate) fn read_conditions(
 pub(crate) fn check_counts_from_own_step(
     checkpoint: Checkpoint,
     step: usize,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Checkpoint, ErrorReported> {
     match checkpoint.since {
         Some(since) if since != step => {
             let message = format!("a question, a figure or a control counts from its own step: since = {step}");
-            Err(faults.add(checkpoint.location.error(message)))
+            Err(errors.add(checkpoint.location.error(message)))
         }
         _ => Ok(checkpoint),
     }

@@ -40,33 +40,33 @@ impl fmt::Display for Evidence {
 pub(crate) fn read(
     root: &Table,
     glossary: &Glossary,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<Basis>, ErrorReported> {
     let Some(value) = root.get("rests_on") else {
         return Ok(Vec::new());
     };
-    let tables = faults.take(value.tables("what the lesson rests on"))?;
-    faults.each(tables, |mut table, faults| read_basis(&mut table, glossary, faults))
+    let tables = errors.take(value.tables("what the lesson rests on"))?;
+    errors.each(tables, |mut table, errors| read_basis(&mut table, glossary, errors))
 }
 
-fn read_basis(table: &mut Table, glossary: &Glossary, faults: &mut ErrorCollector) -> Result<Basis, ErrorReported> {
-    table.only(&["played", "measured", "on", "assumed"], faults);
+fn read_basis(table: &mut Table, glossary: &Glossary, errors: &mut ErrorCollector) -> Result<Basis, ErrorReported> {
+    table.only(&["played", "measured", "on", "assumed"], errors);
     let (evidence, text) = match ["played", "measured", "on", "assumed"].map(|name| table.get(name)) {
         [Some(text), None, None, None] => (Evidence::Played, text),
         [None, None, None, Some(text)] => (Evidence::Assumed, text),
         [None, Some(text), Some(on), None] => {
-            let version = faults.take(on.line())?;
+            let version = errors.take(on.line())?;
             if !version.contains(|letter: char| letter.is_ascii_digit()) {
                 let message = "on names the software and its version, such as \"Kafka 4.4.0\"";
-                return Err(faults.add(on.error(message.to_owned())));
+                return Err(errors.add(on.error(message.to_owned())));
             }
             (Evidence::MeasuredOn(version.to_owned()), text)
         }
         _ => {
             let message = "a line of rests_on has one of played, assumed, or measured together with on";
-            return Err(faults.add(table.position().error(message.to_owned())));
+            return Err(errors.add(table.position().error(message.to_owned())));
         }
     };
-    let text = glossary.paragraph(&text, faults)?;
+    let text = glossary.paragraph(&text, errors)?;
     Ok(Basis { evidence, text })
 }

@@ -42,15 +42,15 @@ impl Checkpoint {
         table: &mut Table,
         step: usize,
         known: &ReferenceScope,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
         let fields: Vec<&'static str> = Self::MEASURE.into_iter().chain(Self::BOUNDS).collect();
-        table.only(&fields, faults);
-        let measure = Self::read_fields(table, step, known, faults);
+        table.only(&fields, errors);
+        let measure = Self::read_fields(table, step, known, errors);
         let location = table
             .get("observe")
             .map_or_else(|| table.position(), |name| name.position());
-        let (at_least, at_most) = Self::read_bounds(table, location, faults)?;
+        let (at_least, at_most) = Self::read_bounds(table, location, errors)?;
         Ok(Self {
             at_least,
             at_most,
@@ -63,36 +63,36 @@ impl Checkpoint {
         table: &mut Table,
         step: usize,
         known: &ReferenceScope,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
-        table.only(&Self::MEASURE, faults);
-        Self::read_fields(table, step, known, faults)
+        table.only(&Self::MEASURE, errors);
+        Self::read_fields(table, step, known, errors)
     }
 
     pub(crate) fn read_fields(
         table: &Table,
         step: usize,
         known: &ReferenceScope,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
         let location = table
             .get("observe")
             .map_or_else(|| table.position(), |name| name.position());
-        let known = known.within(table, faults);
-        let observe = table.read("observe", faults, |name| {
+        let known = known.within(table, errors);
+        let observe = table.read("observe", errors, |name| {
             Measure::named(name.text()?).map_err(|message| name.error(message))
         });
-        let partition = table.read_if_there("partition", faults, |value| {
+        let partition = table.read_if_there("partition", errors, |value| {
             let index = value.integer(0..=known.last_partition().into())? as u16;
             known.check_partition(index).map_err(|message| value.error(message))?;
             Ok(index)
         });
-        let key = table.read_if_there("key", faults, |value| {
+        let key = table.read_if_there("key", errors, |value| {
             let key = value.line()?;
             known.check_key(key).map_err(|message| value.error(message))?;
             Ok(key.to_owned())
         });
-        let since = table.read_if_there("since", faults, |value| match step {
+        let since = table.read_if_there("since", errors, |value| match step {
             1 => Err(value.error("the first step has none before it to count from".to_owned())),
             _ => Ok(value.integer(1..=step as u64 - 1)? as usize),
         });
@@ -100,7 +100,7 @@ impl Checkpoint {
             && !observe.allows(table.get("partition").is_some(), table.get("key").is_some())
             && !["partition", "key"].iter().any(|name| table.misnamed(name).is_some())
         {
-            faults.add(location.error(format!("{} is asked {}", observe.name, of_what(observe.of))));
+            errors.add(location.error(format!("{} is asked {}", observe.name, of_what(observe.of))));
         }
         Ok(Self {
             observe: observe?,
@@ -118,23 +118,23 @@ impl Checkpoint {
     fn read_bounds(
         table: &Table,
         location: FilePosition,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<(Option<u64>, Option<u64>), ErrorReported> {
         let [equals, at_least, at_most] = Self::BOUNDS.map(|name| {
             if let Some(told) = table.misnamed(name) {
                 return Err(told);
             }
-            table.read_if_there(name, faults, |value| value.integer(0..=u64::MAX))
+            table.read_if_there(name, errors, |value| value.integer(0..=u64::MAX))
         });
         let equals = equals?;
         let at_least = at_least?;
         let at_most = at_most?;
         if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
-            return Err(faults.add(location.missing(Missing::Bounds, NEEDS_BOUNDS.to_owned())));
+            return Err(errors.add(location.missing(Missing::Bounds, NEEDS_BOUNDS.to_owned())));
         }
         if at_least.zip(at_most).is_some_and(|(min, max)| min > max) {
             let message = "at_least is above at_most: that is never true";
-            return Err(faults.add(location.error(message.to_owned())));
+            return Err(errors.add(location.error(message.to_owned())));
         }
         Ok((at_least.or(equals), at_most.or(equals)))
     }

@@ -37,8 +37,8 @@ impl Glossary {
     ///
     /// Returns all mistakes, each with its line and column.
     pub fn parse(text: &str) -> Result<Self, ScenarioErrors> {
-        read_file(text, "a glossary", |root, faults| {
-            Ok(Self::default().with(&root, faults))
+        read_file(text, "a glossary", |root, errors| {
+            Ok(Self::default().with(&root, errors))
         })
     }
 
@@ -88,11 +88,11 @@ impl Glossary {
 
     /// Adds the terms of a table. They replace known terms, so a file stays valid when the glossary grows. An invalid
     /// term is added too, so that its use is not a second mistake.
-    pub(crate) fn with(mut self, table: &Table, faults: &mut ErrorCollector) -> Self {
+    pub(crate) fn with(mut self, table: &Table, errors: &mut ErrorCollector) -> Self {
         let fields = table.fields();
         if fields.len() > Self::MAX_TERMS {
             let message = format!("there are more than {} terms", Self::MAX_TERMS);
-            faults.add(table.position().error(message));
+            errors.add(table.position().error(message));
         }
         let is_replaced = |known: &str| fields.iter().any(|value| value.name().eq_ignore_ascii_case(known));
         self.terms.retain(|(known, _)| !is_replaced(known));
@@ -101,18 +101,18 @@ impl Glossary {
         for value in fields.iter().take(Self::MAX_TERMS) {
             let term = value.name().to_ascii_lowercase();
             if self.entry(&term).is_some() {
-                faults.add(value.name_error(format!("\"{term}\" is explained already")));
+                errors.add(value.name_error(format!("\"{term}\" is explained already")));
                 continue;
             }
             if term.is_empty() || term.len() > Self::LONGEST_TERM || term != term.trim() {
                 let message = format!("a term must be 1 to {} bytes, without space around", Self::LONGEST_TERM);
-                faults.add(value.name_error(message));
+                errors.add(value.name_error(message));
             }
             entries.push((self.terms.len(), value));
             self.terms.push((term, Text::default()));
         }
         for (index, value) in entries {
-            if let Ok(text) = self.paragraph(value, faults) {
+            if let Ok(text) = self.paragraph(value, errors) {
                 self.terms[index].1 = text;
             }
         }
@@ -127,22 +127,22 @@ impl Glossary {
     }
 
     /// Reads a value that is one paragraph.
-    pub(crate) fn paragraph(&self, value: &Value, faults: &mut ErrorCollector) -> Result<Text, ErrorReported> {
-        let source = faults.take(value.text())?.trim();
-        let text = take(Text::parse(source, &|term| self.check(term)), (value, source), faults)?;
+    pub(crate) fn paragraph(&self, value: &Value, errors: &mut ErrorCollector) -> Result<Text, ErrorReported> {
+        let source = errors.take(value.text())?.trim();
+        let text = take(Text::parse(source, &|term| self.check(term)), (value, source), errors)?;
         if text.0.is_empty() {
-            return Err(faults.add(value.error(format!("{} is empty", value.name()))));
+            return Err(errors.add(value.error(format!("{} is empty", value.name()))));
         }
         Ok(text)
     }
 
     /// Reads a value that is one or more paragraphs.
-    pub(crate) fn paragraphs(&self, value: &Value, faults: &mut ErrorCollector) -> Result<Vec<Text>, ErrorReported> {
-        let source = faults.take(value.text())?;
+    pub(crate) fn paragraphs(&self, value: &Value, errors: &mut ErrorCollector) -> Result<Vec<Text>, ErrorReported> {
+        let source = errors.take(value.text())?;
         let texts = Text::parse_paragraphs(source, &|term| self.check(term));
-        let texts = take(texts, (value, source), faults)?;
+        let texts = take(texts, (value, source), errors)?;
         if texts.is_empty() {
-            return Err(faults.add(value.error(format!("{} is empty", value.name()))));
+            return Err(errors.add(value.error(format!("{} is empty", value.name()))));
         }
         Ok(texts)
     }
@@ -168,14 +168,14 @@ fn synonym_of(explanation: &Text) -> Option<&str> {
 fn take<T: Default>(
     read: Result<T, Vec<TextError>>,
     (value, source): (&Value, &str),
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<T, ErrorReported> {
     let mut told = Ok(T::default());
     match read {
         Ok(read) => return Ok(read),
         Err(wrong) => {
             for e in wrong {
-                told = Err(faults.add(value.error_inside(source, e.at, e.message)));
+                told = Err(errors.add(value.error_inside(source, e.at, e.message)));
             }
         }
     }

@@ -27,16 +27,16 @@ impl Metric {
         table: &mut Table,
         step: usize,
         known: &ReferenceScope,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
-        let name = table.read("name", faults, |name| match name.line()? {
+        let name = table.read("name", errors, |name| match name.line()? {
             text if text.chars().count() <= Self::LONGEST_NAME => Ok(text.to_owned()),
             _ => Err(name.error(format!(
                 "the name of a figure has at most {} characters",
                 Self::LONGEST_NAME
             ))),
         });
-        let words = table.read_if_there("words", faults, |words| match words.line()? {
+        let words = table.read_if_there("words", errors, |words| match words.line()? {
             text if text.contains("{}") => Ok(text.to_owned()),
             _ => Err(words.error("words must have {} in place of the number".to_owned())),
         });
@@ -51,10 +51,10 @@ impl Metric {
                 "key",
                 "since",
             ],
-            faults,
+            errors,
         );
-        let observe = Checkpoint::read_fields(table, step + 1, known, faults);
-        let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, faults));
+        let observe = Checkpoint::read_fields(table, step + 1, known, errors);
+        let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, errors));
         Ok(Self {
             name: name?,
             observe: observe?,

@@ -37,32 +37,32 @@ impl ShownEvent {
     pub(crate) fn read_all(
         value: &Value,
         known: &ReferenceScope,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Vec<Self>, ErrorReported> {
         let items = if value.is_list() {
-            faults.take(value.list())?
+            errors.take(value.list())?
         } else {
             vec![value.clone()]
         };
-        faults.each(&items, |item, faults| Self::read(item, known, faults))
+        errors.each(&items, |item, errors| Self::read(item, known, errors))
     }
 
     /// Reads `"crash:b3"`, or `{ event = "crash:b3", caption = "…" }`.
-    fn read(item: &Value, known: &ReferenceScope, faults: &mut ErrorCollector) -> Result<Self, ErrorReported> {
+    fn read(item: &Value, known: &ReferenceScope, errors: &mut ErrorCollector) -> Result<Self, ErrorReported> {
         let what = |event: &Value| -> FieldResult<EventPattern> {
             EventPattern::parse(event.line()?, known).map_err(|message| event.error(message))
         };
         if !item.is_table() {
             return Ok(Self {
-                what: faults.take(what(item))?,
+                what: errors.take(what(item))?,
                 caption: None,
                 location: item.position(),
             });
         }
-        let mut table = faults.take(item.table("a shown event"))?;
-        table.only(&["event", "caption"], faults);
-        let event = table.read("event", faults, what);
-        let caption = table.read_if_there("caption", faults, |caption| {
+        let mut table = errors.take(item.table("a shown event"))?;
+        table.only(&["event", "caption"], errors);
+        let event = table.read("event", errors, what);
+        let caption = table.read_if_there("caption", errors, |caption| {
             let text = caption.line()?;
             match text.chars().count() {
                 0..=Self::LONGEST_CAPTION => Ok(text.to_owned()),
@@ -81,16 +81,16 @@ impl ShownEvent {
 
     /// Returns whether an event of the run is the one that the step shows.
     #[must_use]
-    pub fn is(&self, event: &Event, world: Focus) -> bool {
+    pub fn is(&self, event: &Event, focus: Focus) -> bool {
         match &self.what {
             EventPattern::Action(_, action) => {
                 matches!(event.fact, Fact::Commanded(done) if done.is_same_action(action))
             }
             EventPattern::Kind(kind, of) => {
                 event.fact.event_name() == Some(kind.name)
-                    && world.concerns(event)
-                    && is_of_the_topic(&event.fact, world)
-                    && of.as_ref().is_none_or(|of| is_about(event, of, world))
+                    && focus.concerns(event)
+                    && is_of_the_topic(&event.fact, focus)
+                    && of.as_ref().is_none_or(|of| is_about(event, of, focus))
             }
         }
     }
@@ -145,18 +145,18 @@ impl EventPattern {
 
 /// Returns whether the fact concerns the shown topic or no partition, which excludes `__consumer_offsets`. Facts about
 /// a record count in every topic, because the record may be in a retry topic.
-fn is_of_the_topic(fact: &Fact, world: Focus) -> bool {
+fn is_of_the_topic(fact: &Fact, focus: Focus) -> bool {
     let partition = fact.partition();
-    fact.record().is_some() || partition.is_none_or(|partition| Some(partition.topic) == world.topic_id())
+    fact.record().is_some() || partition.is_none_or(|partition| Some(partition.topic) == focus.topic_id())
 }
 
-fn is_about(event: &Event, of: &Target, world: Focus) -> bool {
+fn is_about(event: &Event, of: &Target, focus: Focus) -> bool {
     let fact = &event.fact;
-    let key = |key: &str| world.dictionary().find_key(key);
+    let key = |key: &str| focus.dictionary().find_key(key);
     match of {
         Target::Partition(row) => fact
             .partition()
-            .is_some_and(|partition| partition.index == row.index(world.partition_count(), &world.topic().producer)),
+            .is_some_and(|partition| partition.index == row.index(focus.partition_count(), &focus.topic().producer)),
         Target::Broker(n) => event.node == NodeId::Broker(*n) || fact.broker().is_some_and(|broker| broker.0 == *n),
         Target::Producer(n) => [Some(event.node), fact.client()].contains(&Some(NodeId::Producer(*n))),
         Target::Consumer(n) => {

@@ -113,8 +113,8 @@ impl<'a> ReferenceScope<'a> {
     }
 
     /// Returns this scope narrowed to the topic and the group that `table` names, if it names any.
-    pub(crate) fn within(&self, table: &Table, faults: &mut ErrorCollector) -> Self {
-        let mut read = |scope, names: Vec<&str>| read_name(table, scope, &names, self.doubts, faults).ok().flatten();
+    pub(crate) fn within(&self, table: &Table, errors: &mut ErrorCollector) -> Self {
+        let mut read = |scope, names: Vec<&str>| read_name(table, scope, &names, self.doubts, errors).ok().flatten();
         let selection = Selection {
             topic: read(Scope::Topic, self.setup.names(Scope::Topic)),
             group: read(Scope::Group, all_groups(self.setup)),
@@ -124,7 +124,7 @@ impl<'a> ReferenceScope<'a> {
             (Some(topic), Some(name)) if !self.doubts.contains(Setting::GROUP_TOPICS) => {
                 let group = self.setup.find_group(name);
                 if group.is_some() && selection.find(self.setup).1 != group {
-                    faults.add(
+                    errors.add(
                         table
                             .position()
                             .error(format!("the group {name} does not read {topic}")),

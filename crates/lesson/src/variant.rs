@@ -39,51 +39,51 @@ pub(crate) fn read(
     root: &Table,
     max_variants: usize,
     context: &Context,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<Variant>, ErrorReported> {
     let Some(value) = root.get("variant") else {
         return Ok(Vec::new());
     };
-    let tables = faults.take(value.tables("a variant"))?;
+    let tables = errors.take(value.tables("a variant"))?;
     if tables.len() > max_variants {
         let message = format!(
             "there are {} variants, and at most {max_variants} are allowed",
             tables.len()
         );
-        return Err(faults.add(value.error(message)));
+        return Err(errors.add(value.error(message)));
     }
-    faults.each(tables, |mut table, faults| read_variant(&mut table, context, faults))
+    errors.each(tables, |mut table, errors| read_variant(&mut table, context, errors))
 }
 
-fn read_variant(table: &mut Table, context: &Context, faults: &mut ErrorCollector) -> Result<Variant, ErrorReported> {
-    table.only(&FIELDS, faults);
+fn read_variant(table: &mut Table, context: &Context, errors: &mut ErrorCollector) -> Result<Variant, ErrorReported> {
+    table.only(&FIELDS, errors);
     let mut setup = context.known.setup().clone();
     let mut doubts = context.known.doubts().clone();
     let set = match (table.get("set"), table.get("actions")) {
         (None, Some(_)) => Ok(None),
-        _ => table.need("set", faults).map(Some),
+        _ => table.need("set", errors).map(Some),
     };
     let settings = set.and_then(|set| {
         let Some(set) = set else { return Ok(Vec::new()) };
-        let values = faults.take(set.table("a set of settings"))?.dotted_fields();
-        let settings = settings::apply(&values, &mut setup, &mut doubts, faults);
-        settings::report_problems(&setup, &mut doubts, faults, |problem| {
+        let values = errors.take(set.table("a set of settings"))?.dotted_fields();
+        let settings = settings::apply(&values, &mut setup, &mut doubts, errors);
+        settings::report_problems(&setup, &mut doubts, errors, |problem| {
             set.error(problem.message.clone())
         });
         Ok(settings)
     });
-    let actions = read_actions(table, &setup, &mut doubts, faults);
+    let actions = read_actions(table, &setup, &mut doubts, errors);
     setup.commands.extend(actions.iter().cloned());
-    let at_us = table.read_if_there("at", faults, |at| match at.seconds()? {
+    let at_us = table.read_if_there("at", errors, |at| match at.seconds()? {
         at_us if at_us <= context.until_us => Ok(at_us),
         _ => Err(at.error("a variant is looked at before the end of the run".to_owned())),
     });
     let at_us = at_us.map(|at_us| at_us.unwrap_or(context.until_us));
-    let title = table.read("title", faults, |title| title.line().map(str::to_owned));
-    let text = table.need("text", faults);
-    let text = text.and_then(|text| context.glossary.paragraph(&text, faults));
+    let title = table.read("title", errors, |title| title.line().map(str::to_owned));
+    let text = table.need("text", errors);
+    let text = text.and_then(|text| context.glossary.paragraph(&text, errors));
     let known = ReferenceScope::new(&setup, &doubts).at(at_us.unwrap_or(Micros::MAX));
-    let checkpoints = read_checkpoints(table, 1, &known, faults);
+    let checkpoints = read_checkpoints(table, 1, &known, errors);
     Ok(Variant {
         title: title?,
         text: text?,

@@ -14,8 +14,8 @@ use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, value};
 /// Returns the id of the challenge that a design file is written for, or `None` if `text` is not a design file.
 #[must_use]
 pub fn challenge_of_design(text: &str) -> Option<String> {
-    let id = read_file(text, "a design", |root, faults| {
-        root.read("challenge", faults, |id| id.line().map(str::to_owned))
+    let id = read_file(text, "a design", |root, errors| {
+        root.read("challenge", errors, |id| id.line().map(str::to_owned))
     });
     id.ok()
 }
@@ -27,24 +27,24 @@ impl Scenario {
     ///
     /// Returns all mistakes with their locations. Changing a setting that the challenge fixes is a mistake.
     pub fn read_design(&self, text: &str) -> Result<Setup, ScenarioErrors> {
-        read_file(text, "a design", |mut root, faults| {
-            root.only(&["challenge", "settings", "topic", "group"], faults);
-            let id = root.read("challenge", faults, |id| match id.line()? {
+        read_file(text, "a design", |mut root, errors| {
+            root.only(&["challenge", "settings", "topic", "group"], errors);
+            let id = root.read("challenge", errors, |id| match id.line()? {
                 own if own == self.id => Ok(()),
                 other => Err(id.error(format!("this design is for {}, not for {}", shorten(other), self.id))),
             });
             id?;
             let mut setup = self.setup.clone();
             let mut doubts = UncertainSettings::default();
-            let values = read_setup(&mut root, &mut setup, &mut doubts, faults);
+            let values = read_setup(&mut root, &mut setup, &mut doubts, errors);
             for value in &values {
                 if let Ok(Err(message)) = named(value).map(|scoped| Challenge::check_choice(scoped.setting)) {
-                    faults.add(value.name_error(message));
+                    errors.add(value.name_error(message));
                 }
             }
             self.challenge.iter().for_each(|challenge| challenge.impose(&mut setup));
             let locate = |problem: &SetupProblem| locate_problem(&root, &values, problem);
-            report_problems(&setup, &mut doubts, faults, locate);
+            report_problems(&setup, &mut doubts, errors, locate);
             Ok(setup)
         })
     }

@@ -130,21 +130,21 @@ pub(super) fn read(
     mut table: Table,
     databases: &[&str],
     setup: &Setup,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<FaultScenario, ErrorReported> {
-    table.only(&["id", "title", "lasts", "actions"], faults);
-    let [id, title] = ["id", "title"].map(|name| table.read(name, faults, |text| text.line().map(str::to_owned)));
-    let lasts_us = table.read("lasts", faults, |lasts| match lasts.seconds()? {
+    table.only(&["id", "title", "lasts", "actions"], errors);
+    let [id, title] = ["id", "title"].map(|name| table.read(name, errors, |text| text.line().map(str::to_owned)));
+    let lasts_us = table.read("lasts", errors, |lasts| match lasts.seconds()? {
         lasts_us @ 1..=LONGEST_US => Ok(lasts_us),
         _ => Err(lasts.error("lasts must be more than 0 seconds, and at most 600".to_owned())),
     });
-    let actions = table.read_if_there("actions", faults, |value| match value.tables("an action")? {
+    let actions = table.read_if_there("actions", errors, |value| match value.tables("an action")? {
         tables if tables.len() > MAX_STEPS => Err(value.error(format!("a trouble has at most {MAX_STEPS} actions"))),
         tables => Ok(tables),
     });
     let until_us = lasts_us.unwrap_or(Micros::MAX);
-    let steps = faults.each(actions?.unwrap_or_default(), |action, faults| {
-        read_steps(action, (databases, setup), until_us, faults)
+    let steps = errors.each(actions?.unwrap_or_default(), |action, errors| {
+        read_steps(action, (databases, setup), until_us, errors)
     });
     let mut steps = steps?.concat();
     sort_by_key(&mut steps, |step| step.at_us);
@@ -160,21 +160,21 @@ fn read_steps(
     mut table: Table,
     (databases, setup): (&[&str], &Setup),
     until_us: Micros,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<FaultStep>, ErrorReported> {
-    table.only(&["at", "do", "set", "database"], faults);
-    let at_us = table.read("at", faults, |at| match at.seconds()? {
+    table.only(&["at", "do", "set", "database"], errors);
+    let at_us = table.read("at", errors, |at| match at.seconds()? {
         at_us if at_us > until_us => Err(at.error("at must not be later than lasts".to_owned())),
         at_us => Ok(at_us),
     });
-    let database = table.read_if_there("database", faults, |name| index_of(name, "database", databases));
-    let action = table.read_if_there("do", faults, read_action);
-    let set = table.read_if_there("set", faults, |set| set.table("a set of settings"));
+    let database = table.read_if_there("database", errors, |name| index_of(name, "database", databases));
+    let action = table.read_if_there("do", errors, read_action);
+    let set = table.read_if_there("set", errors, |set| set.table("a set of settings"));
     let set = set?.map(|set| set.dotted_fields()).unwrap_or_default();
-    let mut actions = faults.each(&set, |value, faults| faults.take(read_setting(value, setup)))?;
+    let mut actions = errors.each(&set, |value, errors| errors.take(read_setting(value, setup)))?;
     actions.extend(action?);
     if actions.is_empty() {
-        return Err(faults.add(table.position().error("an action needs \"do\" or \"set\"".to_owned())));
+        return Err(errors.add(table.position().error("an action needs \"do\" or \"set\"".to_owned())));
     }
     let at_us = at_us?;
     let database = database?;

@@ -32,11 +32,11 @@ pub struct Interviewer {
 }
 
 /// Reads the interviewer from the table `[challenge]`. Without one, all texts are empty.
-pub(super) fn read(challenge: &Table, faults: &mut ErrorCollector) -> Result<Interviewer, ErrorReported> {
-    let Some(mut table) = challenge.read_if_there("interviewer", faults, |value| value.table("an interviewer"))? else {
+pub(super) fn read(challenge: &Table, errors: &mut ErrorCollector) -> Result<Interviewer, ErrorReported> {
+    let Some(mut table) = challenge.read_if_there("interviewer", errors, |value| value.table("an interviewer"))? else {
         return Ok(Interviewer::default());
     };
-    table.only(&FIELDS, faults);
+    table.only(&FIELDS, errors);
     let [
         opening,
         traffic,
@@ -47,7 +47,7 @@ pub(super) fn read(challenge: &Table, faults: &mut ErrorCollector) -> Result<Int
         outage,
         poison_pill,
         budget,
-    ] = FIELDS.map(|name| table.read(name, faults, |text| text.line().map(str::to_owned)));
+    ] = FIELDS.map(|name| table.read(name, errors, |text| text.line().map(str::to_owned)));
     Ok(Interviewer {
         opening: opening?,
         traffic: traffic?,

@@ -37,28 +37,28 @@ pub(crate) fn read(
     root: &Table,
     setup: &Setup,
     glossary: &Glossary,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Option<Challenge>, ErrorReported> {
     let Some(value) = root.get("challenge") else {
         return Ok(None);
     };
-    let mut table = faults.take(value.table("a challenge"))?;
-    table.only(&FIELDS, faults);
+    let mut table = errors.take(value.table("a challenge"))?;
+    table.only(&FIELDS, errors);
     for field in ["script", "step", "variant"]
         .into_iter()
         .filter_map(|name| root.get(name))
     {
-        faults.add(field.name_error(format!("a challenge has troubles and demands, and no {}", field.name())));
+        errors.add(field.name_error(format!("a challenge has troubles and demands, and no {}", field.name())));
     }
-    let source = faults.take(source_of(setup).map_err(|message| value.name_error(message.to_owned())));
-    let level = table.read("level", faults, read_level);
-    let interviewer = interviewer::read(&table, faults);
-    let [record, subject] = ["record", "subject"].map(|name| table.read(name, faults, |v| v.line().map(str::to_owned)));
-    let step_us = table.read("step_ms", faults, read_millis);
-    let prices = read_prices(&table, faults);
-    let best_cost = table.read("best", faults, |best| best.integer(1..=1_000_000_000));
-    let seeds = table.read_if_there("seeds", faults, |seeds| seeds.integer(5..=100));
-    let healthy_until_us = table.read("healthy", faults, |healthy| match healthy.seconds()? {
+    let source = errors.take(source_of(setup).map_err(|message| value.name_error(message.to_owned())));
+    let level = table.read("level", errors, read_level);
+    let interviewer = interviewer::read(&table, errors);
+    let [record, subject] = ["record", "subject"].map(|name| table.read(name, errors, |v| v.line().map(str::to_owned)));
+    let step_us = table.read("step_ms", errors, read_millis);
+    let prices = read_prices(&table, errors);
+    let best_cost = table.read("best", errors, |best| best.integer(1..=1_000_000_000));
+    let seeds = table.read_if_there("seeds", errors, |seeds| seeds.integer(5..=100));
+    let healthy_until_us = table.read("healthy", errors, |healthy| match healthy.seconds()? {
         until_us @ 1_000_000..=60_000_000 => Ok(until_us),
         _ => Err(healthy.error("healthy must be 1 to 60 seconds".to_owned())),
     });
@@ -68,20 +68,20 @@ pub(crate) fn read(
         ("trouble", "a trouble", 1..=12),
         ("demand", "a demand", 4..=8),
     ]
-    .map(|(name, what, count)| table.read(name, faults, |value| tables(value, what, count)));
+    .map(|(name, what, count)| table.read(name, errors, |value| tables(value, what, count)));
     let databases = databases?;
     let fault_scenarios = fault_scenarios?;
     let requirements = requirements?;
     let names = Names {
-        fault_scenarios: &names_in(&fault_scenarios, "id", faults),
-        databases: &names_in(&databases, "name", faults),
+        fault_scenarios: &names_in(&fault_scenarios, "id", errors),
+        databases: &names_in(&databases, "name", errors),
     };
-    let databases = faults.each(databases, read_database);
-    let fault_scenarios = faults.each(fault_scenarios, |one, faults| {
-        fault_scenario::read(one, names.databases, setup, faults)
+    let databases = errors.each(databases, read_database);
+    let fault_scenarios = errors.each(fault_scenarios, |one, errors| {
+        fault_scenario::read(one, names.databases, setup, errors)
     });
-    let requirements = faults.each(requirements, |one, faults| {
-        requirement::read(one, &names, glossary, faults)
+    let requirements = errors.each(requirements, |one, errors| {
+        requirement::read(one, &names, glossary, errors)
     });
     let challenge = Challenge {
         level: level?,
@@ -105,7 +105,7 @@ pub(crate) fn read(
         .all(|requirement| requirement.fault_scenarios().is_empty())
     {
         let message = "a challenge needs a demand with troubles, or a design that does nothing would pass";
-        return Err(faults.add(value.name_error(message.to_owned())));
+        return Err(errors.add(value.name_error(message.to_owned())));
     }
     let has_other_window = |database: &ChallengeDatabase| match database.needs {
         DatabaseNeed::Records => false,
@@ -114,7 +114,7 @@ pub(crate) fn read(
     };
     if challenge.databases.iter().any(has_other_window) {
         let message = "the databases of a challenge that need counts must have the same window_ms, or none";
-        return Err(faults.add(value.name_error(message.to_owned())));
+        return Err(errors.add(value.name_error(message.to_owned())));
     }
     Ok(Some(challenge))
 }
@@ -152,12 +152,12 @@ fn tables<'a>(value: &Value<'a>, what: &'static str, count: RangeInclusive<usize
 
 /// Returns the name of each table, so that others can refer to it even if the table has a mistake. Reports duplicate
 /// names.
-fn names_in<'a>(tables: &[Table<'a>], field: &str, faults: &mut ErrorCollector) -> Vec<&'a str> {
+fn names_in<'a>(tables: &[Table<'a>], field: &str, errors: &mut ErrorCollector) -> Vec<&'a str> {
     let mut names = Vec::new();
     for value in tables.iter().map(|table| table.get(field)) {
         let name = value.as_ref().and_then(|value| value.line().ok()).unwrap_or_default();
         if let Some(value) = value.filter(|_| !name.is_empty() && names.contains(&name)) {
-            faults.add(value.error(format!("{} is there twice", decimal::shorten(name))));
+            errors.add(value.error(format!("{} is there twice", decimal::shorten(name))));
         }
         names.push(name);
     }
@@ -175,14 +175,14 @@ fn read_millis(value: &Value) -> FieldResult<Micros> {
     us.ok_or_else(|| value.error(format!("{} must be 0 to 600 000 milliseconds", value.name())))
 }
 
-fn read_prices(table: &Table, faults: &mut ErrorCollector) -> Result<Prices, ErrorReported> {
-    let Some(mut prices) = table.read_if_there("prices", faults, |prices| prices.table("prices"))? else {
+fn read_prices(table: &Table, errors: &mut ErrorCollector) -> Result<Prices, ErrorReported> {
+    let Some(mut prices) = table.read_if_there("prices", errors, |prices| prices.table("prices"))? else {
         return Ok(USUAL_PRICES);
     };
     let names = ["broker", "consumer", "worker", "replica"];
-    prices.only(&names, faults);
+    prices.only(&names, errors);
     let [broker, consumer, worker, replica] =
-        names.map(|name| prices.read_if_there(name, faults, |price| price.integer(0..=1_000_000)));
+        names.map(|name| prices.read_if_there(name, errors, |price| price.integer(0..=1_000_000)));
     Ok(Prices {
         broker: broker?.unwrap_or(USUAL_PRICES.broker),
         consumer: consumer?.unwrap_or(USUAL_PRICES.consumer),
@@ -191,26 +191,26 @@ fn read_prices(table: &Table, faults: &mut ErrorCollector) -> Result<Prices, Err
     })
 }
 
-fn read_database(mut table: Table, faults: &mut ErrorCollector) -> Result<ChallengeDatabase, ErrorReported> {
+fn read_database(mut table: Table, errors: &mut ErrorCollector) -> Result<ChallengeDatabase, ErrorReported> {
     table.only(
         &["name", "needs", "window_ms", "write_ms", "round_trip_ms", "dedup_ms"],
-        faults,
+        errors,
     );
-    let name = table.read("name", faults, |value| {
+    let name = table.read("name", errors, |value| {
         let text = value.line()?;
         let name = Setting::SINK_NAME.canonical(text);
         name.map_err(|message| value.error(message))
     });
-    let write_us = table.read("write_ms", faults, read_millis);
-    let round_trip_us = table.read_if_there("round_trip_ms", faults, |value| match read_millis(value)? {
+    let write_us = table.read("write_ms", errors, read_millis);
+    let round_trip_us = table.read_if_there("round_trip_ms", errors, |value| match read_millis(value)? {
         us if write_us.is_ok_and(|write_us| us > write_us) => {
             Err(value.error("round_trip_ms is a part of write_ms, so it cannot be longer".to_owned()))
         }
         us => Ok(us),
     });
-    let dedup_us = table.read_if_there("dedup_ms", faults, read_millis);
-    let window_us = table.read_if_there("window_ms", faults, read_millis)?;
-    let needs = table.read("needs", faults, |needs| match (needs.line()?, window_us) {
+    let dedup_us = table.read_if_there("dedup_ms", errors, read_millis);
+    let window_us = table.read_if_there("window_ms", errors, read_millis)?;
+    let needs = table.read("needs", errors, |needs| match (needs.line()?, window_us) {
         ("records", None) => Ok(DatabaseNeed::Records),
         ("counts", None) => Ok(DatabaseNeed::Counts),
         ("final-counts", Some(window_us @ 1..)) => Ok(DatabaseNeed::FinalCounts(window_us)),

@@ -114,17 +114,17 @@ pub(super) fn read(
     mut table: Table,
     names: &Names,
     glossary: &Glossary,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Requirement, ErrorReported> {
-    table.only(&["title", "troubles", "database", "at_most", "hint", "lesson"], faults);
-    let title = table.read("title", faults, |title| title.line().map(str::to_owned));
+    table.only(&["title", "troubles", "database", "at_most", "hint", "lesson"], errors);
+    let title = table.read("title", errors, |title| title.line().map(str::to_owned));
     let hint = table
         .get("hint")
-        .map(|hint| glossary.paragraph(&hint, faults))
+        .map(|hint| glossary.paragraph(&hint, errors))
         .transpose();
     let lessons = BUILT_IN.map(|(id, _)| id);
-    let lesson = table.read_if_there("lesson", faults, |lesson| index_of(lesson, "lesson", &lessons));
-    let test = read_test(&table, names, faults);
+    let lesson = table.read_if_there("lesson", errors, |lesson| index_of(lesson, "lesson", &lessons));
+    let test = read_test(&table, names, errors);
     Ok(Requirement {
         title: title?,
         test: test?,
@@ -133,36 +133,36 @@ pub(super) fn read(
     })
 }
 
-fn read_test(table: &Table, names: &Names, faults: &mut ErrorCollector) -> Result<RequirementTest, ErrorReported> {
-    let mut at_most = table.read("at_most", faults, |value| value.table("at_most"))?;
+fn read_test(table: &Table, names: &Names, errors: &mut ErrorCollector) -> Result<RequirementTest, ErrorReported> {
+    let mut at_most = table.read("at_most", errors, |value| value.table("at_most"))?;
     let known: Vec<&'static str> = ViolationKind::ALL
         .map(ViolationKind::name)
         .into_iter()
         .chain(["cost"])
         .collect();
-    at_most.only(&known, faults);
+    at_most.only(&known, errors);
     if let Some(cost) = at_most.get("cost") {
         if at_most.fields().len() > 1 || table.get("troubles").or(table.get("database")).is_some() {
             let message = "a demand with cost is not played, so it has no troubles, database or other limits";
-            return Err(faults.add(cost.name_error(message.to_owned())));
+            return Err(errors.add(cost.name_error(message.to_owned())));
         }
-        return faults.take(cost.integer(1..=1_000_000_000)).map(RequirementTest::Cost);
+        return errors.take(cost.integer(1..=1_000_000_000)).map(RequirementTest::Cost);
     }
-    let fault_scenarios = table.read("troubles", faults, |value| match value.list()?.as_slice() {
+    let fault_scenarios = table.read("troubles", errors, |value| match value.list()?.as_slice() {
         [] => Err(value.error("troubles must name at least one trouble".to_owned())),
         list => list
             .iter()
             .map(|one| index_of(one, "trouble", names.fault_scenarios))
             .collect(),
     });
-    let database = table.read_if_there("database", faults, |name| index_of(name, "database", names.databases));
+    let database = table.read_if_there("database", errors, |name| index_of(name, "database", names.databases));
     let mut limits = ViolationLimits::from([
         (ViolationKind::Lost, 0),
         (ViolationKind::Invented, 0),
         (ViolationKind::Discarded, 0),
     ]);
     for flaw in ViolationKind::ALL {
-        let limit = at_most.read_if_there(flaw.name(), faults, |limit| match flaw {
+        let limit = at_most.read_if_there(flaw.name(), errors, |limit| match flaw {
             ViolationKind::Late => limit.seconds(),
             _ => limit.integer(0..=1_000_000_000),
         });

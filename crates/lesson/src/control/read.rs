@@ -39,39 +39,39 @@ impl Control {
         (step, clip): (usize, &Range<Micros>),
         known: &ReferenceScope,
         glossary: &Glossary,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
-        table.only(&FIELDS, faults);
-        let kind = read_kind(table, known, faults);
+        table.only(&FIELDS, errors);
+        let kind = read_kind(table, known, errors);
         let label = if table.get("button").is_some() {
             "button"
         } else {
             "name"
         };
         if let Some(name) = table.get("name").filter(|_| label == "button") {
-            faults.add(name.name_error("a button has its name on it, and needs no other".to_owned()));
+            errors.add(name.name_error("a button has its name on it, and needs no other".to_owned()));
         }
-        let name = table.read(label, faults, |name| name.line().map(str::to_owned));
-        let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, faults));
-        let permille = table.read_if_there("speed", faults, read_permille);
-        let run_us = table.read_if_there("run", faults, Value::seconds);
-        let after_us = table.read_if_there("after", faults, Value::seconds);
-        let from_us = table.read_if_there("from", faults, |from| match from.seconds()? {
+        let name = table.read(label, errors, |name| name.line().map(str::to_owned));
+        let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, errors));
+        let permille = table.read_if_there("speed", errors, read_permille);
+        let run_us = table.read_if_there("run", errors, Value::seconds);
+        let after_us = table.read_if_there("after", errors, Value::seconds);
+        let from_us = table.read_if_there("from", errors, |from| match from.seconds()? {
             at_us if (clip.start..=clip.end).contains(&at_us) => Ok(at_us),
             _ => Err(from.error("from must be a moment of the step's clip".to_owned())),
         });
         let metric = table.get("figure").map(|value| {
-            let mut metric = faults.take(value.table("a figure"))?;
-            Metric::read(&mut metric, step, known, faults)
+            let mut metric = errors.take(value.table("a figure"))?;
+            Metric::read(&mut metric, step, known, errors)
         });
         let outcomes = table.get("outcomes").map(|value| {
-            let tables = faults.take(value.tables("an outcome"))?;
-            faults.each(tables, |mut table, faults| {
-                table.only(&["text", "when"], faults);
+            let tables = errors.take(value.tables("an outcome"))?;
+            errors.each(tables, |mut table, errors| {
+                table.only(&["text", "when"], errors);
                 let text = table
-                    .need("text", faults)
-                    .and_then(|text| glossary.paragraph(&text, faults));
-                let when = read_conditions(&table, ("when", "what makes this outcome true"), step, known, faults)?;
+                    .need("text", errors)
+                    .and_then(|text| glossary.paragraph(&text, errors));
+                let when = read_conditions(&table, ("when", "what makes this outcome true"), step, known, errors)?;
                 Ok(ControlOutcome { text: text?, when })
             })
         });
@@ -83,7 +83,7 @@ impl Control {
         let outcomes: Vec<ControlOutcome> = outcomes.transpose()?.unwrap_or_default();
         if run_us < after_us && !outcomes.is_empty() {
             let message = "run is shorter than after, so the run would pause before it has an outcome";
-            return Err(faults.add(table.position().error(message.to_owned())));
+            return Err(errors.add(table.position().error(message.to_owned())));
         }
         Ok(Self {
             name: name?,
@@ -106,25 +106,25 @@ fn read_permille(speed: &Value) -> FieldResult<u32> {
     }
 }
 
-fn read_kind(table: &Table, known: &ReferenceScope, faults: &mut ErrorCollector) -> Result<ControlKind, ErrorReported> {
+fn read_kind(table: &Table, known: &ReferenceScope, errors: &mut ErrorCollector) -> Result<ControlKind, ErrorReported> {
     let given: Vec<Value> = KINDS.iter().filter_map(|kind| table.get(kind)).collect();
     let [value] = &given[..] else {
         let misnamed = KINDS.iter().find_map(|kind| table.misnamed(kind));
         let message = "a control has exactly one of slider, choice, button and key";
-        return Err(misnamed.unwrap_or_else(|| faults.add(table.position().error(message.to_owned()))));
+        return Err(misnamed.unwrap_or_else(|| errors.add(table.position().error(message.to_owned()))));
     };
     match value.name() {
-        "slider" => read_values(table, value, MAX_STOPS, known, faults).map(ControlKind::Slider),
-        "choice" => read_values(table, value, MAX_OPTIONS, known, faults).map(ControlKind::Choice),
+        "slider" => read_values(table, value, MAX_STOPS, known, errors).map(ControlKind::Slider),
+        "choice" => read_values(table, value, MAX_OPTIONS, known, errors).map(ControlKind::Choice),
         "button" => table
-            .read("do", faults, |effects| read_effects(effects, VALUE, known))
+            .read("do", errors, |effects| read_effects(effects, VALUE, known))
             .map(ControlKind::Button),
         _ => {
             if let Some(effects) = table.get("do") {
-                faults.add(effects.name_error("a field for a key sends a record, and has no do".to_owned()));
+                errors.add(effects.name_error("a field for a key sends a record, and has no do".to_owned()));
             }
-            let key = faults.take(value.line())?;
-            faults.take(check_key(key).map_err(|message| value.error(format!("the field {message}"))))?;
+            let key = errors.take(value.line())?;
+            errors.take(check_key(key).map_err(|message| value.error(format!("the field {message}"))))?;
             Ok(ControlKind::Key(key.to_owned()))
         }
     }
@@ -136,34 +136,34 @@ fn read_values(
     list: &Value,
     max_values: usize,
     known: &ReferenceScope,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<ControlValue>, ErrorReported> {
     let entries: Vec<(String, Option<Table>)> = if list.is_table() {
-        let numbers = read_range(list, faults)?.take(max_values + 1);
+        let numbers = read_range(list, errors)?.take(max_values + 1);
         numbers.map(|number| (number.to_string(), None)).collect()
     } else {
-        let items = faults.take(list.list())?;
-        faults.each(&items, |item, faults| {
+        let items = errors.take(list.list())?;
+        errors.each(&items, |item, errors| {
             if !item.is_table() {
-                return Ok((faults.take(item.scalar())?, None));
+                return Ok((errors.take(item.scalar())?, None));
             }
-            let mut own = faults.take(item.table("a value of a control"))?;
-            own.only(&["value", "words", "do"], faults);
+            let mut own = errors.take(item.table("a value of a control"))?;
+            own.only(&["value", "words", "do"], errors);
             if own.get("words").is_none() || own.get("do").is_none() {
-                own.need("value", faults)?;
+                own.need("value", errors)?;
             }
-            let value = own.read_if_there("value", faults, Value::scalar)?;
+            let value = own.read_if_there("value", errors, Value::scalar)?;
             Ok((value.unwrap_or_default(), Some(own)))
         })?
     };
     if !(2..=max_values).contains(&entries.len()) {
-        return Err(faults.add(list.error(format!("a {} has 2 to {max_values} values", list.name()))));
+        return Err(errors.add(list.error(format!("a {} has 2 to {max_values} values", list.name()))));
     }
     // A wrong `do` is wrong for most values, so only the first mistake is reported.
     let read = |(value, own): &(String, Option<Table>)| {
         let source = |name| own.as_ref().filter(|own| own.get(name).is_some()).unwrap_or(control);
-        let label = source("words").read_if_there("words", faults, Value::line)?;
-        let effects = source("do").read("do", faults, |effects| read_effects(effects, value, known))?;
+        let label = source("words").read_if_there("words", errors, Value::line)?;
+        let effects = source("do").read("do", errors, |effects| read_effects(effects, value, known))?;
         let label = label.unwrap_or(VALUE).replace(VALUE, value);
         Ok(ControlValue { label, effects })
     };
@@ -172,16 +172,16 @@ fn read_values(
         let one = &one.label;
         let other = &other.label;
         let message = format!("\"{one}\" and \"{other}\" do the same: write {VALUE} in do, where the value belongs");
-        return Err(faults.add(list.error(message)));
+        return Err(errors.add(list.error(message)));
     }
     Ok(values)
 }
 
-fn read_range(value: &Value, faults: &mut ErrorCollector) -> Result<impl Iterator<Item = u64> + use<>, ErrorReported> {
-    let mut range = faults.take(value.table("a range of values"))?;
-    range.only(&["from", "to", "by"], faults);
-    let [from, to] = ["from", "to"].map(|name| range.read(name, faults, |end| end.integer(0..=u64::MAX)));
-    let by = range.read_if_there("by", faults, |by| by.integer(1..=u32::MAX.into()))?;
+fn read_range(value: &Value, errors: &mut ErrorCollector) -> Result<impl Iterator<Item = u64> + use<>, ErrorReported> {
+    let mut range = errors.take(value.table("a range of values"))?;
+    range.only(&["from", "to", "by"], errors);
+    let [from, to] = ["from", "to"].map(|name| range.read(name, errors, |end| end.integer(0..=u64::MAX)));
+    let by = range.read_if_there("by", errors, |by| by.integer(1..=u32::MAX.into()))?;
     Ok((from?..=to?).step_by(by.unwrap_or(1) as usize))
 }
 

@@ -86,22 +86,22 @@ mod tests {
 
     #[test]
     fn mistakes_are_reported_in_the_order_of_the_file() {
-        let mut faults = ErrorCollector::default();
-        faults.add(mistake(7));
-        let read = faults.take::<()>(Err(mistake(3)));
-        let errors = faults.end(read).unwrap_err();
+        let mut collector = ErrorCollector::default();
+        collector.add(mistake(7));
+        let read = collector.take::<()>(Err(mistake(3)));
+        let errors = collector.end(read).unwrap_err();
         assert_eq!(errors.to_string(), "3:1: mistake 3\n7:1: mistake 7");
         assert_eq!(ErrorCollector::default().end(Ok(5)), Ok(5));
     }
 
     #[test]
     fn a_file_full_of_mistakes_is_not_read_to_the_end() {
-        let mut faults = ErrorCollector::default();
+        let mut collector = ErrorCollector::default();
         for line in 1..=ErrorCollector::MAX + 5 {
-            let reported = faults.add(mistake(line));
+            let reported = collector.add(mistake(line));
             assert_eq!(reported, ErrorReported(()));
         }
-        let errors = faults.end(Ok(())).unwrap_err();
+        let errors = collector.end(Ok(())).unwrap_err();
         assert_eq!(errors.iter().count(), ErrorCollector::MAX);
         assert!(errors.unread().unwrap().contains("there are more mistakes"));
     }

@@ -14,7 +14,7 @@ pub(crate) fn read<'a>(
     scope: Scope,
     settings: &[Value],
     setup: &mut Setup,
-    (doubts, faults): (&mut UncertainSettings, &mut ErrorCollector),
+    (doubts, errors): (&mut UncertainSettings, &mut ErrorCollector),
 ) -> Vec<Value<'a>> {
     let (what, first, list, max_count) = match scope {
         Scope::Topic => ("a topic", Setting::TOPIC, Setting::MORE_TOPICS, Limits::MAX_TOPICS),
@@ -26,14 +26,14 @@ pub(crate) fn read<'a>(
         return own;
     };
     let Ok(tables) = value.tables(what) else {
-        faults.add(value.name_error(format!("write each {kind} as a table below a line [[{kind}]]")));
+        errors.add(value.name_error(format!("write each {kind} as a table below a line [[{kind}]]")));
         doubts.add(list.name);
         return own;
     };
     let mut is_first = settings.iter().all(|value| value.name() != first.name);
     let mut seen: Vec<String> = Vec::new();
     for table in tables.iter().take(ErrorCollector::MAX) {
-        let name = table.read("name", faults, |value| {
+        let name = table.read("name", errors, |value| {
             let name = first.canonical(value.line()?).map_err(|message| value.error(message))?;
             let names = setup.names(scope);
             if seen.contains(&name) {
@@ -60,7 +60,7 @@ pub(crate) fn read<'a>(
             let is_of_consumer = scope == Scope::Group && value.name() == Setting::CLIENT_ID.name;
             let value = if is_of_consumer { value.below("group") } else { value };
             match Setting::find(value.name()).and_then(|setting| misplaced(setting, scope)) {
-                Some(message) => _ = faults.add(value.name_error(message)),
+                Some(message) => _ = errors.add(value.name_error(message)),
                 None => own.push(value.of(&name)),
             }
         }
@@ -92,7 +92,7 @@ pub(crate) fn read_name(
     scope: Scope,
     names: &[&str],
     doubts: &UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Option<String>, ErrorReported> {
     let is_in_doubt = [
         Setting::TOPIC,
@@ -102,7 +102,7 @@ pub(crate) fn read_name(
     ]
     .iter()
     .any(|setting| doubts.contains(setting));
-    table.read_if_there(scope.name(), faults, |value| {
+    table.read_if_there(scope.name(), errors, |value| {
         match find_named(scope, value.line()?, names) {
             Err(message) if !is_in_doubt => Err(value.error(message)),
             _ => value.line().map(str::to_owned),

@@ -55,37 +55,37 @@ impl Scenario {
 }
 
 /// Reads all parts of the file, also after a mistake, so that all mistakes are reported.
-fn read(mut root: Table, faults: &mut ErrorCollector) -> Result<Scenario, ErrorReported> {
+fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorReported> {
     if let Some(format) = root.get("format") {
-        check_format(&format, faults)?;
+        check_format(&format, errors)?;
     }
-    root.only(&FIELDS, faults);
+    root.only(&FIELDS, errors);
     let mut doubts = UncertainSettings::default();
     let mut setup = Setup::new(0, "events");
-    let settings = read_setup(&mut root, &mut setup, &mut doubts, faults);
-    let seed = root.read_if_there("seed", faults, |seed| seed.integer(0..=u64::MAX));
+    let settings = read_setup(&mut root, &mut setup, &mut doubts, errors);
+    let seed = root.read_if_there("seed", errors, |seed| seed.integer(0..=u64::MAX));
     setup.seed = seed.ok().flatten().unwrap_or(42);
-    let script = script::open(&root, &mut doubts, faults);
+    let script = script::open(&root, &mut doubts, errors);
     if let Some(script) = &script {
-        script::read_bursts(script, &mut setup, &doubts, faults);
-        script::read_events(script, &mut setup, &mut doubts, faults);
+        script::read_bursts(script, &mut setup, &doubts, errors);
+        script::read_events(script, &mut setup, &mut doubts, errors);
     }
     // Traffic that only the script has needs keys, too. A topic for which they fail is reported as one without keys.
     _ = apply_default_keys(&mut setup);
     let locate = |problem: &SetupProblem| settings::locate_problem(&root, &settings, problem);
-    settings::report_problems(&setup, &mut doubts, faults, locate);
+    settings::report_problems(&setup, &mut doubts, errors, locate);
     if let Some(script) = &script {
-        setup.commands = script::read_actions(script, &setup, &mut doubts, faults);
+        setup.commands = script::read_actions(script, &setup, &mut doubts, errors);
         _ = apply_default_keys(&mut setup);
         if let Err(problem) = check_group_count(&setup) {
-            faults.add(locate(&problem));
+            errors.add(locate(&problem));
         }
     }
 
-    let glossary = read_glossary(&root, faults);
-    let until_us = root.read("until", faults, read_until);
-    let view = root.read_if_there("view", faults, view::read);
-    let intended = root.read_if_there("intended", faults, IntendedSymptoms::read);
+    let glossary = read_glossary(&root, errors);
+    let until_us = root.read("until", errors, read_until);
+    let view = root.read_if_there("view", errors, view::read);
+    let intended = root.read_if_there("intended", errors, IntendedSymptoms::read);
     let context = Context {
         intended: intended.ok().flatten().unwrap_or_default(),
         view: view.ok().flatten(),
@@ -94,18 +94,18 @@ fn read(mut root: Table, faults: &mut ErrorCollector) -> Result<Scenario, ErrorR
         // If the end is unknown, no time is reported as too late.
         until_us: until_us.unwrap_or(Micros::MAX),
     };
-    let steps = step::read(&root, MAX_STEPS, &context, faults);
-    let variants = variant::read(&root, MAX_VARIANTS, &context, faults);
-    let format = root.need("format", faults);
-    let id = root.read("id", faults, read_id);
-    let title = root.read("title", faults, |title| title.line().map(str::to_owned));
-    let summary = root.need("summary", faults);
-    let summary = summary.and_then(|summary| glossary.paragraph(&summary, faults));
-    let question = root.read_if_there("question", faults, |question| question.line().map(str::to_owned));
-    let producer_name = root.read_if_there("producer_name", faults, |name| name.line().map(str::to_owned));
-    let remember = read_remember(&root, &glossary, faults);
-    let rests_on = basis::read(&root, &glossary, faults);
-    let challenge = challenge::read(&root, &setup, &glossary, faults);
+    let steps = step::read(&root, MAX_STEPS, &context, errors);
+    let variants = variant::read(&root, MAX_VARIANTS, &context, errors);
+    let format = root.need("format", errors);
+    let id = root.read("id", errors, read_id);
+    let title = root.read("title", errors, |title| title.line().map(str::to_owned));
+    let summary = root.need("summary", errors);
+    let summary = summary.and_then(|summary| glossary.paragraph(&summary, errors));
+    let question = root.read_if_there("question", errors, |question| question.line().map(str::to_owned));
+    let producer_name = root.read_if_there("producer_name", errors, |name| name.line().map(str::to_owned));
+    let remember = read_remember(&root, &glossary, errors);
+    let rests_on = basis::read(&root, &glossary, errors);
+    let challenge = challenge::read(&root, &setup, &glossary, errors);
     format?;
     let challenge = challenge?.map(Arc::new);
     if let Some(challenge) = &challenge {
@@ -135,32 +135,32 @@ pub(crate) fn read_setup<'a>(
     root: &mut Table<'a>,
     setup: &mut Setup,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Vec<Value<'a>> {
-    let all = read_settings(root, doubts, faults).into_iter();
+    let all = read_settings(root, doubts, errors).into_iter();
     let (mut own, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
-    settings::apply(&settings, setup, doubts, faults);
+    settings::apply(&settings, setup, doubts, errors);
     for scope in [Scope::Topic, Scope::Group] {
-        own.extend(lists::read(root, scope, &settings, setup, (doubts, faults)));
+        own.extend(lists::read(root, scope, &settings, setup, (doubts, errors)));
     }
     setup.share_client_settings();
-    settings::apply(&own, setup, doubts, faults);
+    settings::apply(&own, setup, doubts, errors);
     settings.extend(own);
     settings
 }
 
 /// Reads `remember`: exactly three sentences, few enough to learn by heart.
-fn read_remember(root: &Table, glossary: &Glossary, faults: &mut ErrorCollector) -> Result<Vec<Text>, ErrorReported> {
+fn read_remember(root: &Table, glossary: &Glossary, errors: &mut ErrorCollector) -> Result<Vec<Text>, ErrorReported> {
     const SENTENCES: usize = 3;
     let Some(value) = root.get("remember") else {
         return Ok(Vec::new());
     };
-    let sentences = faults.take(value.list())?;
+    let sentences = errors.take(value.list())?;
     if sentences.len() != SENTENCES {
         let message = format!("remember has {SENTENCES} sentences, not {}", sentences.len());
-        return Err(faults.add(value.error(message)));
+        return Err(errors.add(value.error(message)));
     }
-    faults.each(&sentences, |sentence, faults| glossary.paragraph(sentence, faults))
+    errors.each(&sentences, |sentence, errors| glossary.paragraph(sentence, errors))
 }
 
 /// The parts of a scenario that are needed to read its steps and variants.
@@ -176,12 +176,12 @@ pub(crate) struct Context<'a> {
 }
 
 /// Rejects a file of another format before the rest is read, because its rules may differ.
-fn check_format(format: &Value, faults: &mut ErrorCollector) -> Result<(), ErrorReported> {
-    match faults.take(format.integer(0..=u64::MAX)) {
+fn check_format(format: &Value, errors: &mut ErrorCollector) -> Result<(), ErrorReported> {
+    match errors.take(format.integer(0..=u64::MAX)) {
         Ok(FORMAT) | Err(_) => Ok(()),
         Ok(_) => {
             let message = format!("this Partitura reads format {FORMAT}; the file may be made for another one");
-            Err(faults.add(format.error(message)))
+            Err(errors.add(format.error(message)))
         }
     }
 }
@@ -189,17 +189,17 @@ fn check_format(format: &Value, faults: &mut ErrorCollector) -> Result<(), Error
 fn read_settings<'a>(
     root: &mut Table<'a>,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Vec<Value<'a>> {
     let Some(value) = root.get("settings") else {
         return Vec::new();
     };
-    let Ok(table) = faults.take(value.table("the settings")) else {
+    let Ok(table) = errors.take(value.table("the settings")) else {
         doubts.add_all();
         return Vec::new();
     };
     let mut settings = table.dotted_fields();
-    for (name, reported) in settings::take_misplaced(&mut settings, faults) {
+    for (name, reported) in settings::take_misplaced(&mut settings, errors) {
         root.mark_misplaced(name, reported);
         if SCRIPT.contains(&name) {
             doubts.add_script();
@@ -208,10 +208,10 @@ fn read_settings<'a>(
     settings
 }
 
-fn read_glossary(root: &Table, faults: &mut ErrorCollector) -> Glossary {
-    let own = root.get("terms").map(|terms| faults.take(terms.table("a glossary")));
+fn read_glossary(root: &Table, errors: &mut ErrorCollector) -> Glossary {
+    let own = root.get("terms").map(|terms| errors.take(terms.table("a glossary")));
     match own {
-        Some(Ok(terms)) => Glossary::built_in().with(&terms, faults),
+        Some(Ok(terms)) => Glossary::built_in().with(&terms, errors),
         Some(Err(_)) | None => Glossary::built_in(),
     }
 }

@@ -43,16 +43,16 @@ pub(crate) fn read_file<T>(
     what: &'static str,
     read: impl FnOnce(Table, &mut ErrorCollector) -> Result<T, ErrorReported>,
 ) -> Result<T, ScenarioErrors> {
-    let mut faults = ErrorCollector::default();
+    let mut collector = ErrorCollector::default();
     if source.len() > MAX_FILE_BYTES {
         let max_bytes = grouped_ascii(MAX_FILE_BYTES as u64);
-        let reported =
-            faults.add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {max_bytes} bytes")));
-        return faults.end(Err(reported));
+        let reported = collector
+            .add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {max_bytes} bytes")));
+        return collector.end(Err(reported));
     }
     let (root, errors) = DeTable::parse_recoverable(source);
-    if let Some(reported) = report_syntax_errors(source, &errors, &mut faults) {
-        return faults.end(Err(reported));
+    if let Some(reported) = report_syntax_errors(source, &errors, &mut collector) {
+        return collector.end(Err(reported));
     }
     let root = Table {
         source,
@@ -61,15 +61,15 @@ pub(crate) fn read_file<T>(
         fields: root.get_ref(),
         misnamed: Vec::new(),
     };
-    let read = read(root, &mut faults);
-    faults.end(read)
+    let read = read(root, &mut collector);
+    collector.end(read)
 }
 
 /// Reports syntax errors, but only the first of each line: others in the same line may follow from it.
 fn report_syntax_errors(
     source: &str,
     errors: &[toml::de::Error],
-    faults: &mut ErrorCollector,
+    collector: &mut ErrorCollector,
 ) -> Option<ErrorReported> {
     let why = "the rest was not looked at: the file must be TOML first";
     let mut reported = None;
@@ -83,7 +83,7 @@ fn report_syntax_errors(
         let mistake = error_at(source, &span, message);
         if !lines.contains(&mistake.line) {
             lines.push(mistake.line);
-            reported = Some(faults.stop(mistake, why));
+            reported = Some(collector.stop(mistake, why));
         }
     }
     reported
@@ -112,13 +112,13 @@ impl<'a> Table<'a> {
     }
 
     /// Reports every field whose name is not in `known`.
-    pub(crate) fn only(&mut self, known: &[&'static str], faults: &mut ErrorCollector) {
+    pub(crate) fn only(&mut self, known: &[&'static str], errors: &mut ErrorCollector) {
         let unknown = self.in_any_order().filter(|value| !known.contains(&value.name()));
         let unknown: Vec<Value> = unknown.take(ErrorCollector::MAX + 1).collect();
         for value in unknown {
             let name = value.name();
             let meant = nearest(name, known.iter().copied());
-            let reported = faults.add(value.name_error(format!(
+            let reported = errors.add(value.name_error(format!(
                 "{} has no field \"{}\"{}",
                 self.what,
                 decimal::shorten(name),
@@ -147,7 +147,7 @@ impl<'a> Table<'a> {
     }
 
     /// Returns a required field, or reports that it is missing.
-    pub(crate) fn need(&self, name: &str, faults: &mut ErrorCollector) -> Result<Value<'a>, ErrorReported> {
+    pub(crate) fn need(&self, name: &str, errors: &mut ErrorCollector) -> Result<Value<'a>, ErrorReported> {
         let missing = || {
             self.position().missing(
                 Missing::Field(name.to_string()),
@@ -157,7 +157,7 @@ impl<'a> Table<'a> {
         match (self.get(name), self.misnamed(name)) {
             (Some(value), _) => Ok(value),
             (None, Some(reported)) => Err(reported),
-            (None, None) => Err(faults.add(missing())),
+            (None, None) => Err(errors.add(missing())),
         }
     }
 
@@ -165,22 +165,22 @@ impl<'a> Table<'a> {
     pub(crate) fn read<T>(
         &self,
         name: &str,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
         read: impl FnOnce(&Value<'a>) -> FieldResult<T>,
     ) -> Result<T, ErrorReported> {
-        let value = self.need(name, faults)?;
-        faults.take(read(&value))
+        let value = self.need(name, errors)?;
+        errors.take(read(&value))
     }
 
     /// Reads an optional field.
     pub(crate) fn read_if_there<T>(
         &self,
         name: &str,
-        faults: &mut ErrorCollector,
+        errors: &mut ErrorCollector,
         read: impl FnOnce(&Value<'a>) -> FieldResult<T>,
     ) -> Result<Option<T>, ErrorReported> {
         match self.get(name) {
-            Some(value) => faults.take(read(&value)).map(Some),
+            Some(value) => errors.take(read(&value)).map(Some),
             None => Ok(None),
         }
     }

@@ -23,13 +23,13 @@ const MAX_BURSTS: usize = 1_000;
 pub(crate) fn open<'a>(
     root: &Table<'a>,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Option<Table<'a>> {
-    let Ok(mut script) = faults.take(root.get("script")?.table("the script")) else {
+    let Ok(mut script) = errors.take(root.get("script")?.table("the script")) else {
         doubts.add_script();
         return None;
     };
-    script.only(&SCRIPT, faults);
+    script.only(&SCRIPT, errors);
     if SCRIPT.iter().any(|name| script.misnamed(name).is_some()) {
         doubts.add_script();
     }
@@ -41,32 +41,32 @@ fn tables<'a>(
     script: &Table<'a>,
     name: &str,
     (what, max_entries): (&'static str, usize),
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<Table<'a>>, ErrorReported> {
     let Some(value) = script.get(name) else {
         return Ok(Vec::new());
     };
-    let tables = faults.take(value.tables(what))?;
+    let tables = errors.take(value.tables(what))?;
     if tables.len() > max_entries {
         let message = format!(
             "{name} has {} entries, and at most {max_entries} are allowed",
             tables.len()
         );
-        return Err(faults.add(value.error(message)));
+        return Err(errors.add(value.error(message)));
     }
     Ok(tables)
 }
 
-pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &UncertainSettings, faults: &mut ErrorCollector) {
-    for mut table in tables(script, "bursts", ("a burst", MAX_BURSTS), faults).unwrap_or_default() {
-        table.only(&["from", "until", "rate", "topic"], faults);
-        let Some(workload) = workload_of(&table, setup, doubts, faults) else {
+pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &UncertainSettings, errors: &mut ErrorCollector) {
+    for mut table in tables(script, "bursts", ("a burst", MAX_BURSTS), errors).unwrap_or_default() {
+        table.only(&["from", "until", "rate", "topic"], errors);
+        let Some(workload) = workload_of(&table, setup, doubts, errors) else {
             continue;
         };
         let bursts = &mut workload.rate.bursts;
-        let from_us = table.read("from", faults, Value::seconds);
-        let until_us = table.read("until", faults, Value::seconds);
-        let rate = table.read("rate", faults, |rate| rate.integer(0..=u64::from(Limits::MAX_RATE)));
+        let from_us = table.read("from", errors, Value::seconds);
+        let until_us = table.read("until", errors, Value::seconds);
+        let rate = table.read("rate", errors, |rate| rate.integer(0..=u64::from(Limits::MAX_RATE)));
         let (Ok(from_us), Ok(until_us), Ok(rate)) = (from_us, until_us, rate) else {
             continue;
         };
@@ -79,7 +79,7 @@ pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &UncertainS
         };
         match wrong.and_then(|(field, message)| Some((table.get(field)?, message))) {
             Some((field, message)) => {
-                faults.add(field.error(message.to_owned()));
+                errors.add(field.error(message.to_owned()));
             }
             None => bursts.push(Burst {
                 from_us,
@@ -94,25 +94,25 @@ pub(crate) fn read_events(
     script: &Table,
     setup: &mut Setup,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) {
-    let Ok(tables) = tables(script, "events", ("an event", MAX_EVENTS), faults) else {
+    let Ok(tables) = tables(script, "events", ("an event", MAX_EVENTS), errors) else {
         doubts.add_script();
         return;
     };
     for mut table in tables {
-        if faults.is_full() {
+        if errors.is_full() {
             break;
         }
-        table.only(&["at", "key", "value", "timestamp", "topic"], faults);
-        let Some(workload) = workload_of(&table, setup, doubts, faults) else {
+        table.only(&["at", "key", "value", "timestamp", "topic"], errors);
+        let Some(workload) = workload_of(&table, setup, doubts, errors) else {
             doubts.add_script();
             continue;
         };
-        let at_us = table.read("at", faults, Value::seconds);
-        let key = table.read("key", faults, read_key);
-        let text = table.read("value", faults, read_text);
-        let timestamp_ms = table.read_if_there("timestamp", faults, read_timestamp);
+        let at_us = table.read("at", errors, Value::seconds);
+        let key = table.read("key", errors, read_key);
+        let text = table.read("value", errors, read_text);
+        let timestamp_ms = table.read_if_there("timestamp", errors, read_timestamp);
         match key {
             // The event is kept despite other mistakes, so that steps can refer to its key.
             Ok(key) => workload.listed.push(ListedEvent {
@@ -134,9 +134,9 @@ fn workload_of<'s>(
     table: &Table,
     setup: &'s mut Setup,
     doubts: &UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Option<&'s mut Workload> {
-    let name = read_name(table, Scope::Topic, &setup.names(Scope::Topic), doubts, faults).ok()?;
+    let name = read_name(table, Scope::Topic, &setup.names(Scope::Topic), doubts, errors).ok()?;
     let topic = setup.addressed_topic(name.as_deref())?;
     Some(&mut setup.topics[topic].workload)
 }
@@ -164,36 +164,36 @@ pub(crate) fn read_actions(
     script: &Table,
     setup: &Setup,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
     let mut values = Vec::new();
-    let Ok(tables) = tables(script, "actions", ("an action", MAX_ACTIONS), faults) else {
+    let Ok(tables) = tables(script, "actions", ("an action", MAX_ACTIONS), errors) else {
         doubts.add_script();
         return commands;
     };
     for mut table in tables {
-        table.only(&["at", "set", "do", "topic", "group"], faults);
+        table.only(&["at", "set", "do", "topic", "group"], errors);
         if let Some(name) = table.get("topic").or(table.get("group")) {
             let message = "write the name in front of the action, as do = \"payments/rate:50\"";
-            faults.add(name.name_error(message.to_owned()));
+            errors.add(name.name_error(message.to_owned()));
         }
         // The action is checked even if its time cannot be read.
-        let at_us = table.read("at", faults, Value::seconds).unwrap_or_default();
+        let at_us = table.read("at", errors, Value::seconds).unwrap_or_default();
         let action = table.get("do");
         let set = table.get("set");
         if action.is_none() && set.is_none() {
             if table.misnamed("do").or(table.misnamed("set")).is_none() {
-                faults.add(table.position().error("an action needs \"do\" or \"set\"".to_owned()));
+                errors.add(table.position().error("an action needs \"do\" or \"set\"".to_owned()));
             }
             doubts.add_script();
         }
         for (value, command) in action
             .map(|action| read_action(action, setup))
             .into_iter()
-            .chain(read_set(set, doubts, faults))
+            .chain(read_set(set, doubts, errors))
         {
-            match faults.take(command) {
+            match errors.take(command) {
                 Ok(command) => {
                     values.push(value);
                     commands.push((at_us, command));
@@ -209,7 +209,7 @@ pub(crate) fn read_actions(
     let mut scripted = setup.clone();
     scripted.commands.extend(commands.iter().cloned());
     for ((_, command), value) in commands.iter().zip(&values) {
-        check(command, value, (&scripted, &*doubts), faults);
+        check(command, value, (&scripted, &*doubts), errors);
     }
     sort_by_key(&mut commands, |(at, _)| *at);
     commands
@@ -230,10 +230,10 @@ fn read_action<'a>(value: Value<'a>, setup: &Setup) -> ReadAction<'a> {
 fn read_set<'a>(
     set: Option<Value<'a>>,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Vec<ReadAction<'a>> {
     let Some(set) = set else { return Vec::new() };
-    let Ok(set) = faults.take(set.table("a set of settings")) else {
+    let Ok(set) = errors.take(set.table("a set of settings")) else {
         doubts.add_script();
         return Vec::new();
     };
@@ -253,11 +253,11 @@ fn read_set<'a>(
 }
 
 /// Reports a command that is impossible in that setup.
-fn check(command: &Command, value: &Value, (setup, doubts): (&Setup, &UncertainSettings), faults: &mut ErrorCollector) {
+fn check(command: &Command, value: &Value, (setup, doubts): (&Setup, &UncertainSettings), errors: &mut ErrorCollector) {
     let checked = check_command(command).and_then(|()| check_nodes(command, setup));
     if let Err(problem) = checked.and_then(|()| check_group(command, setup))
         && !problem.settings.iter().any(|name| doubts.contains(name))
     {
-        faults.add(value.error(problem.message));
+        errors.add(value.error(problem.message));
     }
 }

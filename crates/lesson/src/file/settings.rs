@@ -18,21 +18,21 @@ pub(crate) fn apply(
     values: &[Value],
     setup: &mut Setup,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Settings {
     let mut settings = Settings::new();
     for value in values {
-        if faults.is_full() {
+        if errors.is_full() {
             break;
         }
-        let Ok(setting) = faults.take(named(value)) else {
+        let Ok(setting) = errors.take(named(value)) else {
             // The name is misspelled, so the value of the intended setting is unknown.
             if let Some(meant) = Setting::suggest(bare(value.name())) {
                 doubts.add(meant.name);
             }
             continue;
         };
-        match faults.take(text_of(setting.setting, value)) {
+        match errors.take(text_of(setting.setting, value)) {
             Ok(text) => settings.push((setting, text)),
             Err(_) => doubts.add(setting.setting.name),
         }
@@ -40,7 +40,7 @@ pub(crate) fn apply(
     if let Err(ApplyError { index, reason }) = apply_all(&settings, setup) {
         let name = settings[index].0.to_string();
         let value = values.iter().find(|value| value.name() == name);
-        faults.add(
+        errors.add(
             value
                 .map_or_else(FilePosition::default, Value::position)
                 .error(reason.to_string()),
@@ -59,7 +59,7 @@ pub(crate) fn named(value: &Value) -> FieldResult<ScopedSetting> {
 /// belong. In TOML a field belongs to the table above it, even after an empty line.
 pub(crate) fn take_misplaced(
     values: &mut Vec<Value>,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Vec<(&'static str, ErrorReported)> {
     let mut misplaced: Vec<(&'static str, ErrorReported)> = Vec::new();
     for (home, fields) in [
@@ -74,7 +74,7 @@ pub(crate) fn take_misplaced(
                 return true;
             };
             let mistake = || value.name_error(format!("{name} is not a setting: write it {home}"));
-            let reported = *reported.get_or_insert_with(|| faults.add(mistake()));
+            let reported = *reported.get_or_insert_with(|| errors.add(mistake()));
             misplaced.push((name, reported));
             false
         });
@@ -119,12 +119,12 @@ fn keys_of(setting: &Setting, value: &Value) -> FieldResult<String> {
 pub(crate) fn report_problems(
     setup: &Setup,
     doubts: &mut UncertainSettings,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
     locate: impl Fn(&SetupProblem) -> Box<ScenarioError>,
 ) {
     for problem in problems(setup) {
         if !problem.settings.iter().any(|name| doubts.contains(name)) {
-            faults.add(locate(&problem));
+            errors.add(locate(&problem));
             problem.settings.iter().take(1).for_each(|name| doubts.add(name));
         }
     }

@@ -46,24 +46,24 @@ pub(crate) fn read(
     root: &Table,
     max_steps: usize,
     context: &Context,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<Step>, ErrorReported> {
     let Some(value) = root.get("step") else {
         return Ok(Vec::new());
     };
-    let tables = faults.take(value.tables("a step"))?;
+    let tables = errors.take(value.tables("a step"))?;
     if tables.len() > max_steps {
         let message = format!("there are {} steps, and at most {max_steps} are allowed", tables.len());
-        return Err(faults.add(value.error(message)));
+        return Err(errors.add(value.error(message)));
     }
     let mut earliest = 0;
     let mut details = Details::USUAL;
-    faults.each(tables.into_iter().zip(1..), |(mut table, number), faults| {
-        let at_us = table.read("at", faults, |at| read_moment(at, number, earliest..=context.until_us));
+    errors.each(tables.into_iter().zip(1..), |(mut table, number), errors| {
+        let at_us = table.read("at", errors, |at| read_moment(at, number, earliest..=context.until_us));
         earliest = at_us.unwrap_or(earliest);
-        let drawn = table.read_if_there("draw", faults, Details::read);
+        let drawn = table.read_if_there("draw", errors, Details::read);
         details = drawn.ok().flatten().unwrap_or(details);
-        let step = read_step(&mut table, number, (at_us, details), context, faults);
+        let step = read_step(&mut table, number, (at_us, details), context, errors);
         drawn.and(step)
     })
 }
@@ -98,12 +98,12 @@ fn read_button(button: &Value) -> FieldResult<String> {
     Ok(label.to_owned())
 }
 
-fn read_situation(value: &Value, context: &Context, faults: &mut ErrorCollector) -> Result<Situation, ErrorReported> {
-    let mut table = faults.take(value.table("a situation"))?;
-    table.only(&["title", "text"], faults);
-    let title = table.read("title", faults, |title| title.line().map(str::to_owned));
-    let text = table.need("text", faults);
-    let text = text.and_then(|text| context.glossary.paragraph(&text, faults));
+fn read_situation(value: &Value, context: &Context, errors: &mut ErrorCollector) -> Result<Situation, ErrorReported> {
+    let mut table = errors.take(value.table("a situation"))?;
+    table.only(&["title", "text"], errors);
+    let title = table.read("title", errors, |title| title.line().map(str::to_owned));
+    let text = table.need("text", errors);
+    let text = text.and_then(|text| context.glossary.paragraph(&text, errors));
     Ok(Situation {
         title: title?,
         text: text?,
@@ -115,49 +115,49 @@ fn read_step(
     number: usize,
     (at_us, details): (Result<Micros, ErrorReported>, Details),
     context: &Context,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Step, ErrorReported> {
-    table.only(&FIELDS, faults);
-    let known = context.known.within(table, faults).at(at_us.unwrap_or(Micros::MAX));
-    let title = table.read("title", faults, |title| title.line().map(str::to_owned));
-    let button = table.read_if_there("button", faults, read_button);
-    let text = table.need("text", faults);
-    let paragraphs = text.and_then(|text| context.glossary.paragraphs(&text, faults));
-    let why = table.get("why").map(|why| context.glossary.paragraphs(&why, faults));
-    let say = table.get("say").map(|say| context.glossary.paragraph(&say, faults));
-    let see_also = table.read_if_there("see_also", faults, |id| {
+    table.only(&FIELDS, errors);
+    let known = context.known.within(table, errors).at(at_us.unwrap_or(Micros::MAX));
+    let title = table.read("title", errors, |title| title.line().map(str::to_owned));
+    let button = table.read_if_there("button", errors, read_button);
+    let text = table.need("text", errors);
+    let paragraphs = text.and_then(|text| context.glossary.paragraphs(&text, errors));
+    let why = table.get("why").map(|why| context.glossary.paragraphs(&why, errors));
+    let say = table.get("say").map(|say| context.glossary.paragraph(&say, errors));
+    let see_also = table.read_if_there("see_also", errors, |id| {
         ListedLesson::find(id.line()?).ok_or_else(|| id.error("no built-in lesson has this id".to_owned()))
     });
-    let speed = table.read_if_there("speed", faults, |speed| {
+    let speed = table.read_if_there("speed", errors, |speed| {
         speed.scalar()?.parse().map_err(|message: String| speed.error(message))
     });
-    let run_us = table.read_if_there("run", faults, Value::seconds);
+    let run_us = table.read_if_there("run", errors, Value::seconds);
     let clip = at_us.unwrap_or(0)..at_us.unwrap_or(0) + run_us.as_ref().ok().copied().flatten().unwrap_or(0);
-    let rest_us = table.read_if_there("rest", faults, |rest| read_clip_moment(rest, "rest", &clip));
-    let skips = table.read_if_there("skip", faults, |skip| clip::read_parts(skip, &clip, &[]));
+    let rest_us = table.read_if_there("rest", errors, |rest| read_clip_moment(rest, "rest", &clip));
+    let skips = table.read_if_there("skip", errors, |skip| clip::read_parts(skip, &clip, &[]));
     let skipped = skips.as_ref().ok().and_then(Option::as_deref).unwrap_or_default();
-    let fast = table.read_if_there("fast", faults, |fast| clip::read_parts(fast, &clip, skipped));
+    let fast = table.read_if_there("fast", errors, |fast| clip::read_parts(fast, &clip, skipped));
     // Events in the clip may refer to partitions that are only created during the clip.
     let during = known.at(clip.end.max(at_us.unwrap_or(Micros::MAX)));
     let shows = table
         .get("shows")
-        .map(|value| ShownEvent::read_all(&value, &during, faults));
+        .map(|value| ShownEvent::read_all(&value, &during, errors));
     let metric = table.get("figure").map(|value| {
-        let mut metric = faults.take(value.table("a figure"))?;
-        Metric::read(&mut metric, number, &during, faults)
+        let mut metric = errors.take(value.table("a figure"))?;
+        Metric::read(&mut metric, number, &during, errors)
     });
-    let highlight = read_highlight(table, &during, &clip, faults);
+    let highlight = read_highlight(table, &during, &clip, errors);
     let ask = table.get("ask").map(|value| {
-        let mut ask = faults.take(value.table("a question"))?;
-        let ask = Ask::read(&mut ask, (number, &clip), &during, context.glossary, faults)?;
+        let mut ask = errors.take(value.table("a question"))?;
+        let ask = Ask::read(&mut ask, (number, &clip), &during, context.glossary, errors)?;
         if ask.has_actions() && (metric.is_none() || clip.is_empty()) {
             let message = "answers that are actions need a step with a run to play them, and a figure to compare them";
-            return Err(faults.add(value.error(message.to_owned())));
+            return Err(errors.add(value.error(message.to_owned())));
         }
         Ok(ask)
     });
     let has_button = ask.is_none() && !matches!(run_us, Ok(None));
-    let tap = table.read_if_there("tap", faults, |tap| {
+    let tap = table.read_if_there("tap", errors, |tap| {
         if !has_button {
             return Err(tap.error("this step has no button: give the tap to one of its choices".to_owned()));
         }
@@ -166,17 +166,17 @@ fn read_step(
     let situation = table.get("situation").map(|value| {
         if !has_button {
             let message = "a situation needs a step with a run, and without a question";
-            return Err(faults.add(value.error(message.to_owned())));
+            return Err(errors.add(value.error(message.to_owned())));
         }
-        read_situation(&value, context, faults)
+        read_situation(&value, context, errors)
     });
     let control = table.get("control").map(|value| {
-        let mut control = faults.take(value.table("a control"))?;
-        Control::read(&mut control, (number, &clip), &during, context.glossary, faults)
+        let mut control = errors.take(value.table("a control"))?;
+        Control::read(&mut control, (number, &clip), &during, context.glossary, errors)
     });
-    let checkpoints = read_checkpoints(table, number, &known, faults);
-    let own_view = table.read_if_there("view", faults, view::read);
-    let intended = table.read_if_there("intended", faults, IntendedSymptoms::read);
+    let checkpoints = read_checkpoints(table, number, &known, errors);
+    let own_view = table.read_if_there("view", errors, view::read);
+    let intended = table.read_if_there("intended", errors, IntendedSymptoms::read);
     let mut highlight = highlight?;
     let older_view = highlight.iter().find_map(|pointer| pointer.target.view());
     highlight.retain(|pointer| pointer.target.view().is_none());
@@ -212,13 +212,13 @@ fn read_highlight(
     table: &Table,
     known: &ReferenceScope,
     clip: &Range<Micros>,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<Pointer>, ErrorReported> {
     let Some(value) = table.get("highlight") else {
         return Ok(Vec::new());
     };
-    let items = faults.take(value.list())?;
-    faults.each(&items, |item, faults| read_pointer(item, known, clip, faults))
+    let items = errors.take(value.list())?;
+    errors.each(&items, |item, errors| read_pointer(item, known, clip, errors))
 }
 
 /// Reads `"broker 3"`, or `{ target = "record match-7:1", label = "the goal", from = 8.5, until = 9 }`.
@@ -226,7 +226,7 @@ fn read_pointer(
     item: &Value,
     known: &ReferenceScope,
     clip: &Range<Micros>,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Pointer, ErrorReported> {
     /// The time range of a highlight without `from` and `until`.
     const ALWAYS: Range<Micros> = 0..Micros::MAX;
@@ -234,28 +234,28 @@ fn read_pointer(
         Target::read(item.line()?, known).map_err(|message| item.error(message))
     };
     if !item.is_table() {
-        let target = faults.take(read(item))?;
+        let target = errors.take(read(item))?;
         return Ok(Pointer {
             target,
             label: None,
             during: ALWAYS,
         });
     }
-    let mut table = faults.take(item.table("something to point at"))?;
-    table.only(&["target", "label", "from", "until"], faults);
-    let target = table.read("target", faults, read);
-    let label = table.read_if_there("label", faults, |label| match label.line()? {
+    let mut table = errors.take(item.table("something to point at"))?;
+    table.only(&["target", "label", "from", "until"], errors);
+    let target = table.read("target", errors, read);
+    let label = table.read_if_there("label", errors, |label| match label.line()? {
         text if text.chars().count() <= Pointer::LONGEST_LABEL => Ok(text.to_owned()),
         _ => Err(label.error(format!("a label has at most {} characters", Pointer::LONGEST_LABEL))),
     });
     let mut moment = |name, otherwise| {
-        let moment = table.read_if_there(name, faults, |moment| read_clip_moment(moment, name, clip));
+        let moment = table.read_if_there(name, errors, |moment| read_clip_moment(moment, name, clip));
         moment.map(|moment| moment.unwrap_or(otherwise))
     };
     let from = moment("from", ALWAYS.start)?;
     let until = moment("until", ALWAYS.end)?;
     if from >= until {
-        return Err(faults.add(table.position().error("until must be later than from".to_owned())));
+        return Err(errors.add(table.position().error("until must be later than from".to_owned())));
     }
     Ok(Pointer {
         target: target?,
@@ -268,13 +268,13 @@ pub(crate) fn read_checkpoints(
     table: &Table,
     step: usize,
     known: &ReferenceScope,
-    faults: &mut ErrorCollector,
+    errors: &mut ErrorCollector,
 ) -> Result<Vec<Checkpoint>, ErrorReported> {
     let Some(value) = table.get("expect") else {
         return Ok(Vec::new());
     };
-    let tables = faults.take(value.tables("a checkpoint"))?;
-    faults.each(tables, |mut table, faults| {
-        Checkpoint::read(&mut table, step, known, faults)
+    let tables = errors.take(value.tables("a checkpoint"))?;
+    errors.each(tables, |mut table, errors| {
+        Checkpoint::read(&mut table, step, known, errors)
     })
 }
