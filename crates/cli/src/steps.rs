@@ -129,14 +129,14 @@ struct Offsets {
 }
 
 impl Step {
-    fn of(step: usize, title: String, world: Focus) -> Self {
-        let view = world.view();
+    fn of(step: usize, title: String, focus: Focus) -> Self {
+        let view = focus.view();
         Self {
             step,
             title,
             at_us: view.now_us,
-            topic: world.topic().name.clone(),
-            records: Records::of(world),
+            topic: focus.topic().name.clone(),
+            records: Records::of(focus),
             brokers: view
                 .brokers
                 .iter()
@@ -211,12 +211,12 @@ impl Step {
 }
 
 impl Records {
-    fn of(world: Focus) -> Self {
+    fn of(focus: Focus) -> Self {
         Self {
-            produced: world.writes().sent,
-            acknowledged: world.writes().acknowledged,
-            failed: world.writes().failed,
-            processed: world.reads().processed,
+            produced: focus.writes().sent,
+            acknowledged: focus.writes().acknowledged,
+            failed: focus.writes().failed,
+            processed: focus.reads().processed,
         }
     }
 }

@@ -56,11 +56,11 @@ const LONGEST: usize = 64;
 impl Headline {
     /// Returns the headline for an event, or `None` if the event is not notable.
     #[inline(never)]
-    pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>) -> Option<Self> {
-        if had_no_effect(event, world) {
+    pub fn from_event(event: &Event, focus: Focus, topic: Option<TopicId>) -> Option<Self> {
+        if had_no_effect(event, focus) {
             return None;
         }
-        let names = world.names();
+        let names = focus.names();
         let (rank, tone, text) = rank_tone_and_text(event, &Labels { names, topic })?;
         Some(Self {
             tone,
@@ -73,16 +73,16 @@ impl Headline {
     /// caption, because the action's effect is an event of its own, such as the crash of a broker.
     pub(crate) fn from_shown_event(
         event: &Event,
-        world: Focus,
+        focus: Focus,
         topic: Option<TopicId>,
         shown: &ShownEvent,
     ) -> Option<Self> {
         if shown.caption.is_none() && matches!(event.fact, Fact::Commanded(_)) {
             return None;
         }
-        let names = world.names();
+        let names = focus.names();
         let generic_headline = || Self::plain(event, event_sentence(event, &Labels { names, topic }));
-        let mut line = Self::from_event(event, world, topic).unwrap_or_else(generic_headline);
+        let mut line = Self::from_event(event, focus, topic).unwrap_or_else(generic_headline);
         line.text = shown.caption.clone().unwrap_or(line.text);
         Some(line)
     }
@@ -121,11 +121,11 @@ impl Headline {
 }
 
 /// Whether the event is an action that has changed nothing, so that its headline would be false.
-fn had_no_effect(event: &Event, world: Focus) -> bool {
+fn had_no_effect(event: &Event, focus: Focus) -> bool {
     let Fact::Commanded(command) = event.fact else {
         return false;
     };
-    let mut not_done = world.not_done().iter();
+    let mut not_done = focus.not_done().iter();
     not_done.any(|failed| failed.at_us == event.at && failed.error.is_none() && failed.command.fact() == command)
 }
 

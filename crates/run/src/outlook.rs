@@ -106,22 +106,22 @@ impl Outlook {
             if !self.run.advance_to(slice_end, &mut may_go_on) {
                 return true;
             }
-            let world = self.run.focus();
+            let focus = self.run.focus();
             let topic = self.run.focus().topic_id();
-            let mut news = world.trace().since(self.seen);
+            let mut news = focus.trace().since(self.seen);
             let awaited = self.awaited;
             let partitions = &mut self.partitions;
-            if let Some(event) = news.find(|event| awaited.is(event, topic, partitions) && world.concerns(event)) {
+            if let Some(event) = news.find(|event| awaited.is(event, topic, partitions) && focus.concerns(event)) {
                 // An earlier result is visible without help.
                 if event.at >= self.since_us + Self::SOON_US {
                     self.found = match awaited {
                         Awaited::MovedKey(_) => Some(Headline::plain(event, NEW_METADATA.to_owned())),
-                        _ => Headline::from_event(event, world, topic),
+                        _ => Headline::from_event(event, focus, topic),
                     };
                 }
                 return false;
             }
-            self.seen = world.trace().count();
+            self.seen = focus.trace().count();
             if !may_go_on() {
                 return true;
             }

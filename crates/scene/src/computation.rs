@@ -23,7 +23,7 @@ pub(crate) fn known_partitions(view: &ClusterView) -> u16 {
 /// Returns the lines that explain the partition of the last record that any producer sent; empty before the first
 /// record. If that record has a key, the key of the subject `about` is explained instead.
 #[must_use]
-pub(crate) fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
+pub(crate) fn lines(focus: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
     let sent = view
         .producers
         .iter()
@@ -31,20 +31,20 @@ pub(crate) fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> V
     let Some((node, last)) = sent.max_by_key(|(_, last)| last.at_us) else {
         return Vec::new();
     };
-    let setup = &world.topic().producer;
+    let setup = &focus.topic().producer;
     let class = match node {
-        NodeId::Producer(number) => world.partitioner_of(number),
+        NodeId::Producer(number) => focus.partitioner_of(number),
         _ => PartitionerClass::default(),
     };
     let ignores = class.is_built_in() && setup.partitioner_ignore_keys;
     let sent = Sent {
         last,
         partitions: known_partitions(view).into(),
-        texts: world.dictionary(),
+        texts: focus.dictionary(),
     };
     match last.key.filter(|_| !ignores) {
         Some(_) => about
-            .and_then(|subject| key_of(subject, view, world.key_rule()))
+            .and_then(|subject| key_of(subject, view, focus.key_rule()))
             .and_then(|key| sent.as_if(key, &class))
             .unwrap_or(sent)
             .with_key(&class),

@@ -10,8 +10,8 @@ use partitura_run::projections::system::{Party, RecordFlow};
 
 /// Returns the highest produce rate of the scenario in records per second, or the current rate if that is higher. This
 /// keeps the scales stable during playback.
-pub(crate) fn usual_rate(world: Focus) -> f64 {
-    world.highest_scripted_rate().max(world.rate()).into()
+pub(crate) fn usual_rate(focus: Focus) -> f64 {
+    focus.highest_scripted_rate().max(focus.rate()).into()
 }
 
 /// Returns the records that a partition's log gets in a second. Those that wait in the producers do not count.

@@ -21,15 +21,15 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    pub(crate) fn of(broker: &BrokerView, view: &ClusterView, world: Focus) -> Self {
-        let active = world
+    pub(crate) fn of(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Self {
+        let active = focus
             .controllers()
             .find(|one| Some(one.number()) == view.active_controller);
         let heard_us = active
             .and_then(|active| active.heard_us(broker.id))
             .filter(|_| broker.unfenced);
         let silence_us = heard_us.map(|heard_us| view.now_us.saturating_sub(heard_us));
-        let setup = world.setup();
+        let setup = focus.setup();
         let runs = ProcessStatus::from(broker.process).runs();
         let timeout_us = setup.controller.broker_session_timeout_us;
         // The controller checks the sessions eight times per timeout, so a session can reach 0 shortly before its
@@ -43,7 +43,7 @@ impl Session {
                 _ if !broker.unfenced => SessionState::Over,
                 None => SessionState::Unwatched,
                 // No countdown could end in an election.
-                Some(_) if !world.controllers_have_majority() => SessionState::Unwatched,
+                Some(_) if !focus.controllers_have_majority() => SessionState::Unwatched,
                 Some(_) if is_late || !is_heard => SessionState::Expiring,
                 Some(_) => SessionState::Alive,
             },

@@ -51,10 +51,10 @@ impl ShownRun {
     /// current lesson step highlights nothing.
     pub fn from_playback(playback: &Playback, side: Side, may_point: bool, before: &Self) -> Self {
         let run = playback.runs().or_left(side);
-        let world = run.focus();
-        let mut view = world.view();
+        let focus = run.focus();
+        let mut view = focus.view();
         let intended = playback.intended();
-        let mut symptoms = Symptoms::from_view(run, world, &view).with_intended(intended);
+        let mut symptoms = Symptoms::from_view(run, focus, &view).with_intended(intended);
         if playback.has_only_earlier_losses() {
             symptoms.remove(SymptomKind::RecordsLost);
         }
@@ -65,7 +65,7 @@ impl ShownRun {
             .step()
             .filter(|_| may_point && !playback.has_left_lesson() && !playback.mode().is_stage());
         // A step's highlights apply only to the step's own topic.
-        let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
+        let step = step.filter(|step| focus.focus(&step.selection).topic().name == focus.topic().name);
         let drafted = playback.drafted_step();
         let highlight = step.map(|step| &step.highlight).or(drafted.map(|step| &step.highlight));
         let targets = highlight.map_or(&[][..], Vec::as_slice);
@@ -80,8 +80,8 @@ impl ShownRun {
         };
         let made_for = (
             playback.run_number(),
-            world.dictionary().key_count(),
-            world.known_keys().to_vec(),
+            focus.dictionary().key_count(),
+            focus.known_keys().to_vec(),
         );
         let palette = if made_for == before.made_for && before.palette.keyless == run.projections().keyless {
             before.palette.clone()
@@ -90,7 +90,7 @@ impl ShownRun {
         };
         let pointed = Highlights {
             is_marking: drafted.is_some_and(|step| step.is_marking),
-            ..resolve_highlights(targets, &view, &world.topic().producer, (world.dictionary(), &palette))
+            ..resolve_highlights(targets, &view, &focus.topic().producer, (focus.dictionary(), &palette))
         };
         let mut other_symptoms = before.other_symptoms.borrow().clone();
         let is_same_run = playback.is_playing() && made_for.0 == before.made_for.0;
@@ -101,7 +101,7 @@ impl ShownRun {
             palette,
             made_for,
             symptoms: kept_or_new(&before.symptoms, symptoms),
-            drains: world.drain().into(),
+            drains: focus.drain().into(),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
             intended,

@@ -17,10 +17,10 @@ use yew::prelude::*;
 pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
-    let world = page.run(side).focus();
+    let focus = page.run(side).focus();
     // Without a consumer group, the picture shows the first share group anyway, so that one needs no button.
-    let shown_anyway = usize::from(world.has_only_share_groups());
-    let share_groups = world.topic().share_groups.iter().skip(shown_anyway);
+    let shown_anyway = usize::from(focus.has_only_share_groups());
+    let share_groups = focus.topic().share_groups.iter().skip(shown_anyway);
     // Of two compared runs, the list is about the one that the panel shows.
     let record = if page.layout.side == side {
         page.layout.record.clone()
@@ -35,11 +35,11 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
                 <AttemptList {side} {name} />
             }
             // The tools only work with simulated clients.
-            if page.has_picture_tools() && !has_only_real_producers(world) {
+            if page.has_picture_tools() && !has_only_real_producers(focus) {
                 <FlowTools
                     share_groups={share_groups.map(|group| group.name.clone()).collect::<Vec<_>>()}
                     chosen_group={page.run(side).selection().group.clone()}
-                    dead_letters={world.retries().dead}
+                    dead_letters={focus.retries().dead}
                     has_poison={page.run(side).value(Setting::POISON) != "none"}
                 />
             }

@@ -27,11 +27,11 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
 fn LogTools(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let page = context.read();
-    let world = page.run(side).focus();
+    let focus = page.run(side).focus();
     let opened = page
         .layout
         .replica
-        .and_then(|(partition, broker)| world.replica_at(broker, partition));
+        .and_then(|(partition, broker)| focus.replica_at(broker, partition));
     let row = |line: &[String; 4]| TableRow::new(line.iter().map(TableCell::new));
     let files = opened.map(|replica| Vec::from_iter(rows(replica.log()).iter().map(row)));
     let command = |(text, command): (String, Command)| {
@@ -44,7 +44,7 @@ fn LogTools(&ViewProps { side }: &ViewProps) -> Html {
     };
     html! {
         <div class="log-tools" data-screen-only="">
-            { for writers(world).into_iter().filter(|writer| !writer.commands.is_empty()).map(commands) }
+            { for writers(focus).into_iter().filter(|writer| !writer.commands.is_empty()).map(commands) }
             if let Some(rows) = files { <DataTable test_id="files" head={headings(HEADS)} {rows} /> }
         </div>
     }

@@ -36,11 +36,11 @@ pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
 /// calculator.
 fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
     let page = context.read();
-    let world = page.run(side).focus().world();
+    let focus = page.run(side).focus().world();
     let scenes = DRAWN_VIEWS
         .iter()
         .filter(|view| view.id != ViewId::System && view.id.main_view() == ViewId::System);
-    let scenes = scenes.filter(|view| view.id == open || (view.applies)(world));
+    let scenes = scenes.filter(|view| view.id == open || (view.applies)(focus));
     let way = |&DrawnView { id: view, about, .. }: &DrawnView| {
         button("quiet", format!("open-{}", view.name()))
             .title(about)

@@ -244,25 +244,25 @@ pub(super) struct GroupPartition {
 }
 
 impl Outcome {
-    pub(crate) fn of(world: Focus) -> Self {
-        let origin = world.origin();
+    pub(crate) fn of(focus: Focus) -> Self {
+        let origin = focus.origin();
         let mut readings = Readings::new(origin);
         let mut read = |measure| readings.value(measure, None);
         // The share groups come last.
-        let mut consumer_groups = world.groups();
-        let shared: Vec<_> = (0..world.topic().share_groups.len())
-            .map(|index| world.share_outcome(index))
+        let mut consumer_groups = focus.groups();
+        let shared: Vec<_> = (0..focus.topic().share_groups.len())
+            .map(|index| focus.share_outcome(index))
             .collect();
         let mut share_groups = shared.iter().enumerate();
         let group = |reads: &GroupReads| match consumer_groups.next() {
             Some(group) => Some(Group::of_consumer_group(reads, group)),
             None => share_groups.next().map(|(index, outcome)| Group {
-                waits: Some(world.share_waits(index).into()),
-                reordered: Reordered::in_share_group(world, index).into_iter().collect(),
+                waits: Some(focus.share_waits(index).into()),
+                reordered: Reordered::in_share_group(focus, index).into_iter().collect(),
                 ..Group::of(reads, Some(outcome.balance))
             }),
         };
-        let groups: Vec<Group> = world.group_reads().iter().filter_map(group).collect();
+        let groups: Vec<Group> = focus.group_reads().iter().filter_map(group).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
         let partitions = origin.view().partitions.into_iter();
         let outages = partitions.filter_map(|row| Unwritable::of(origin, row.index));
@@ -274,34 +274,34 @@ impl Outcome {
                 longest
             }
         });
-        let ids = &world.setup().broker_ids;
-        let is_first = world.address(Scope::Topic).is_none();
+        let ids = &focus.setup().broker_ids;
+        let is_first = focus.address(Scope::Topic).is_none();
         let not_done = || {
-            world
+            focus
                 .not_done()
                 .iter()
-                .filter(|one| topic_of(&one.command, &world) == world.topic().name)
+                .filter(|one| topic_of(&one.command, &focus) == focus.topic().name)
         };
         let refused =
             |all: &mut dyn Iterator<Item = &FailedCommand>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
-        let unlisted = world.refused_requests() - refused(&mut world.not_done().iter());
-        let thrown = world.trace().counters().thrown.iter().filter(|_| is_first);
+        let unlisted = focus.refused_requests() - refused(&mut focus.not_done().iter());
+        let thrown = focus.trace().counters().thrown.iter().filter(|_| is_first);
         // A stream application has one set of counters for all its topics, so it is counted only under its first topic.
         let streams = || {
-            world
+            focus
                 .groups()
-                .filter(|group| group.setup().topics_of(group.group)[0] == world.topic)
+                .filter(|group| group.setup().topics_of(group.group)[0] == focus.topic)
                 .map(Focus::stream)
         };
-        let has_service = world.setup().systems.service_topic == world.topic().name;
-        let lost_in_retry = world.lost_only_after_failure();
+        let has_service = focus.setup().systems.service_topic == focus.topic().name;
+        let lost_in_retry = focus.lost_only_after_failure();
         let outcomes = origin.ledger().outcomes;
         Self {
             lost_in_retry,
             outcomes: OutcomeCounts {
                 lost: outcomes.lost + lost_in_retry,
                 refused: origin.writes().failed,
-                dead_letters: world.groups().map(Focus::dead_letters).sum::<u64>() + world.share_dead_letters(),
+                dead_letters: focus.groups().map(Focus::dead_letters).sum::<u64>() + focus.share_dead_letters(),
                 processed_twice: sum(|group| group.processed_again),
                 ..outcomes
             },
@@ -309,8 +309,8 @@ impl Outcome {
             refused_but_stored: origin.refused_but_stored(),
             never_read: sum(|group| group.never_read),
             skipped_by_reset: sum(|group| group.skipped_by_reset),
-            regions: world.in_both_regions().map(|(region, records)| {
-                let remote_ledger = world.ledger_of_remote_topic(region).unwrap_or_default();
+            regions: focus.in_both_regions().map(|(region, records)| {
+                let remote_ledger = focus.ledger_of_remote_topic(region).unwrap_or_default();
                 Regions {
                     written_in: region.name(),
                     processed_in_both: records.processed_twice,
@@ -335,18 +335,18 @@ impl Outcome {
             without_producer_id: origin.without_producer_id(),
             send_blocked_us: origin.blocked_us(),
             given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
-            skipped: world.groups().map(|group| group.reads().retries.skipped).sum::<u64>()
-                + world.skipped_by_share_groups(),
-            skipped_but_processed: world.groups().map(Focus::skipped_but_processed).sum(),
-            blocked_by_copy: world.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
-            overdue_retries: world.groups().flat_map(|group| group.retry_logs().overdue()).collect(),
-            failed_retry_writes: world
+            skipped: focus.groups().map(|group| group.reads().retries.skipped).sum::<u64>()
+                + focus.skipped_by_share_groups(),
+            skipped_but_processed: focus.groups().map(Focus::skipped_but_processed).sum(),
+            blocked_by_copy: focus.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
+            overdue_retries: focus.groups().flat_map(|group| group.retry_logs().overdue()).collect(),
+            failed_retry_writes: focus
                 .groups()
                 .map(|group| group.reads().retries.failed_retry_writes)
                 .sum(),
-            left_by_redrive: world.groups().map(|group| group.retry_logs().left_by_redrive()).sum(),
-            failed_redrives: world.groups().map(|group| group.reads().retries.failed_redrives).sum(),
-            is_redriving: world
+            left_by_redrive: focus.groups().map(|group| group.retry_logs().left_by_redrive()).sum(),
+            failed_redrives: focus.groups().map(|group| group.reads().retries.failed_redrives).sum(),
+            is_redriving: focus
                 .groups()
                 .filter_map(Focus::redrive_client)
                 .any(|(_, client)| client.is_redriving()),
@@ -354,17 +354,17 @@ impl Outcome {
                 .map(|(&(call, exception), &times)| ThrownExceptionCount { call, exception, times })
                 .collect(),
             fatal_errors: if is_first {
-                EndedProcess::all_in(&world)
+                EndedProcess::all_in(&focus)
             } else {
                 Vec::new()
             },
-            deleted_unread: world.groups().map(Focus::deleted_unread).sum(),
+            deleted_unread: focus.groups().map(Focus::deleted_unread).sum(),
             late_records: streams().map(|stream| stream.late).sum(),
             incomplete_records: streams().map(|stream| stream.incomplete).sum(),
             unjoined: streams().map(|stream| stream.unjoined).sum(),
             missing_events: if has_service { read(Measure::MISSING_EVENTS) } else { 0 },
             topic_deleted: origin.is_deleted(),
-            record_limit_reached: world.is_record_limit_reached(),
+            record_limit_reached: focus.is_record_limit_reached(),
             groups,
         }
     }
@@ -387,8 +387,8 @@ fn topic_of<'w>(command: &Command, world: &'w World) -> &'w str {
     &world.focus(&selection).topic().name
 }
 
-fn refused_because(world: Focus) -> Vec<Refused> {
-    let counters = world.writes();
+fn refused_because(focus: Focus) -> Vec<Refused> {
+    let counters = focus.writes();
     let answered = counters.failed_by_error.iter().map(|(error, records)| Refused {
         reason: error.name(),
         by: match error {
@@ -414,8 +414,8 @@ fn refused_because(world: Focus) -> Vec<Refused> {
 }
 
 impl Unwritable {
-    pub(super) fn of(world: Focus, partition: u16) -> Option<Self> {
-        let outage = world.longest_outage(partition)?;
+    pub(super) fn of(focus: Focus, partition: u16) -> Option<Self> {
+        let outage = focus.longest_outage(partition)?;
         Some(Self {
             partition,
             lasted_us: outage.lasted_us,

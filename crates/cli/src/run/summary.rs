@@ -119,15 +119,15 @@ impl Summary {
 }
 
 impl Topic {
-    pub(crate) fn of(world: Focus) -> Self {
-        let origin = world.origin();
+    pub(crate) fn of(focus: Focus) -> Self {
+        let origin = focus.origin();
         let mut readings = Readings::new(origin);
         let partitions = origin.view().partitions.into_iter().map(|row| {
             let has_offsets = readings.has_leader(row.index);
             let mut read = |measure| readings.value(measure, Some(row.index));
             Partition {
                 partition: row.index,
-                leader: row.leader.map(|broker| world.setup().broker_ids.of(broker)),
+                leader: row.leader.map(|broker| focus.setup().broker_ids.of(broker)),
                 records: read(Measure::SENT) + read(Measure::WRITTEN_BY_APPLICATIONS),
                 share_permille: read(Measure::SHARE),
                 has_offsets,
@@ -149,13 +149,13 @@ impl Topic {
                 partition.share_permille = (partition.records * 1_000 + all / 2) / all.max(1);
             }
         }
-        let observables: BTreeMap<&str, u64> = Measure::of_run(world).into_iter().collect();
+        let observables: BTreeMap<&str, u64> = Measure::of_run(focus).into_iter().collect();
         // Counting the stored records reads all logs, so it is done only once if it can be.
-        let is_own_origin = std::ptr::eq(origin.world(), world.world());
+        let is_own_origin = std::ptr::eq(origin.world(), focus.world());
         let stored = observables.get(Measure::STORED.name).filter(|_| is_own_origin);
         let mut read = |measure| readings.value(measure, None);
         Self {
-            topic: world.topic().name.clone(),
+            topic: focus.topic().name.clone(),
             produced: read(Measure::SENT),
             acknowledged: read(Measure::ACKNOWLEDGED),
             failed: read(Measure::FAILED),
@@ -168,7 +168,7 @@ impl Topic {
             is_first_group_unused: origin.is_unused_group(),
             partitions,
 
-            outcome: Outcome::of(world),
+            outcome: Outcome::of(focus),
             observables,
         }
     }

@@ -302,8 +302,8 @@ fn unsent(view: &ClusterView) -> Option<String> {
 /// Describes the first thing that a group lacks: a stable state with all its consumers, one owner for each partition,
 /// or zero lag. `None` if it has them all. With `by_position`, a partition that was processed to its end counts as
 /// caught up.
-fn unread(world: Focus, view: &ClusterView, by_position: bool) -> Option<String> {
-    let group = view.groups.iter().find(|group| group.id == world.group().name())?;
+fn unread(focus: Focus, view: &ClusterView, by_position: bool) -> Option<String> {
+    let group = view.groups.iter().find(|group| group.id == focus.group().name())?;
     // A consumer whose `poll()` threw has left its group for good.
     let runs = |c: &&ConsumerView| *c.group == *group.id && c.process != ProcessState::Stopped;
     let members: Vec<&ConsumerView> = view.consumers.iter().filter(runs).collect();
@@ -344,7 +344,7 @@ fn unread(world: Focus, view: &ClusterView, by_position: bool) -> Option<String>
         "{} is {} records behind in {}-{}",
         group.id,
         behind.lag,
-        world.topic().name,
+        focus.topic().name,
         behind.partition
     ))
 }
@@ -353,22 +353,22 @@ fn unread(world: Focus, view: &ClusterView, by_position: bool) -> Option<String>
 /// records a consumer does not commit again. So the committed offset may stay behind when commits were lost, rejected,
 /// timed out or overwritten by an older one, when a consumer was reset to the end of an empty partition, and when the
 /// last offsets have no records.
-fn judges_by_position(world: Focus, checker: &Checker) -> bool {
-    let is_output = world.setup().writers_of(world.topic).next().is_some();
+fn judges_by_position(focus: Focus, checker: &Checker) -> bool {
+    let is_output = focus.setup().writers_of(focus.topic).next().is_some();
     let has_gaps =
-        is_output || world.topic().log != LogConfig::default() || !world.topic().producer.transactional_id.is_empty();
-    let script = checker.history().script().topic(&world.topic().name);
+        is_output || focus.topic().log != LogConfig::default() || !focus.topic().producer.transactional_id.is_empty();
+    let script = checker.history().script().topic(&focus.topic().name);
     has_gaps
         || !script.deletions.is_empty()
         // A timestamp in seconds looks like 1970, so retention deletes the record at its next check, with any settings.
-        || world.topic().workload.clocks.contains(&ProducerClock::Seconds)
-        || logs_of(world).any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
-        || has_lost_retries(world, checker)
-        || skips(world)
-        || world.reads().commits_timed_out > 0
-        || was_overtaken(world)
-        || world.denied_commits() > 0
-        || lacked_permission_to_commit(world)
+        || focus.topic().workload.clocks.contains(&ProducerClock::Seconds)
+        || logs_of(focus).any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
+        || has_lost_retries(focus, checker)
+        || skips(focus)
+        || focus.reads().commits_timed_out > 0
+        || was_overtaken(focus)
+        || focus.denied_commits() > 0
+        || lacked_permission_to_commit(focus)
 }
 
 /// Whether an offset commit by one of the group's consumers was denied for a missing permission.
@@ -443,19 +443,19 @@ fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
 
 /// Whether the group's consumers may skip records without committing them, through a `seek()` or an offset reset policy
 /// other than `earliest`.
-fn skips(world: Focus) -> bool {
-    let setup = world.setup();
+fn skips(focus: Focus) -> bool {
+    let setup = focus.setup();
     let seeks = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::Seek { .. });
     let starts_late = |group: &GroupSetup| {
         group.consumer.auto_offset_reset != Some(OffsetSpec::Earliest) || group.application.retries_start_at_latest
     };
-    world.group_so_far().any(starts_late) || setup.commands.iter().any(seeks)
+    focus.group_so_far().any(starts_late) || setup.commands.iter().any(seeks)
 }
 
-fn unmerged(world: Focus) -> Option<String> {
-    let held = world.reads().merge_metrics(world.now())?.held;
+fn unmerged(focus: Focus) -> Option<String> {
+    let held = focus.reads().merge_metrics(focus.now())?.held;
     // With acks=1 an acknowledged record can be lost. The merge step then holds the records after it for ever.
-    (held > 0 && world.ledger().lost_of_producers() == 0).then(|| format!("the merge step still holds {held} records"))
+    (held > 0 && focus.ledger().lost_of_producers() == 0).then(|| format!("the merge step still holds {held} records"))
 }
 
 /// Describes the problem if a partition has lost acknowledged records and no waiver allows that.

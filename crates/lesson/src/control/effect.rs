@@ -100,15 +100,15 @@ impl ControlEffect {
     /// # Errors
     ///
     /// A sentence that says why the change is impossible now, for example because the partition has no leader.
-    pub fn change(&self, world: Focus) -> Result<ControlChange, String> {
+    pub fn change(&self, focus: Focus) -> Result<ControlChange, String> {
         let measured = match self {
             Self::Fixed(change) => return Ok(change.clone()),
             Self::Measured(measured) => measured,
         };
-        let number = Readings::new(world).get(measured.measure, measured.partition, measured.key.as_deref());
+        let number = Readings::new(focus).get(measured.measure, measured.partition, measured.key.as_deref());
         let number = number.ok_or_else(|| format!("There is no {} now.", measured.measure.name.replace('_', " ")))?;
         let text = measured.text(number.saturating_add_signed(measured.plus));
-        ControlChange::parse(&text, world.setup()).map_err(|message| format!("That is not possible now: {message}."))
+        ControlChange::parse(&text, focus.setup()).map_err(|message| format!("That is not possible now: {message}."))
     }
 }
 

@@ -51,9 +51,9 @@ impl Playback {
     }
 
     pub(super) fn run_until(&mut self, text: &str) -> IntentOutcome {
-        let world = self.run().focus();
+        let focus = self.run().focus();
         let text = text.trim();
-        let condition = match Condition::parse(text, world.topic().partitions.max(world.partition_count())) {
+        let condition = match Condition::parse(text, focus.topic().partitions.max(focus.partition_count())) {
             Ok(condition) => condition,
             Err(problem) => return IntentOutcome::Refused(format!("This condition cannot be read: {problem}.")),
         };

@@ -20,14 +20,14 @@ impl Captions {
     pub(super) fn absorb(
         &mut self,
         event: &Event,
-        world: Focus,
+        focus: Focus,
         topic: Option<TopicId>,
         (index, step): (usize, &Step),
     ) {
         for (entry, shown) in step.shows.iter().enumerate() {
             let id = (index, entry);
-            if shown.is(event, world) && self.happened.iter().all(|(other, _)| *other != id) {
-                let caption = Headline::from_shown_event(event, world, topic, shown);
+            if shown.is(event, focus) && self.happened.iter().all(|(other, _)| *other != id) {
+                let caption = Headline::from_shown_event(event, focus, topic, shown);
                 self.happened.extend(caption.map(|caption| (id, caption)));
             }
         }

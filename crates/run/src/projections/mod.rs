@@ -138,10 +138,10 @@ impl Projections {
 
     /// Processes the events since the last call. `yours` says whether the user caused them, `steps` are the lesson's
     /// steps, and `lesson_records` lists the records that the lesson points at.
-    pub fn absorb(&mut self, world: Focus, yours: bool, steps: &[Step], lesson_records: &[RecordName]) {
-        let topic = world.topic_id();
+    pub fn absorb(&mut self, focus: Focus, yours: bool, steps: &[Step], lesson_records: &[RecordName]) {
+        let topic = focus.topic_id();
         let wording = Labels {
-            names: world.world().names(),
+            names: focus.world().names(),
             topic,
         };
         // The shown topic can change when a topic is created or re-created during the run, so reset its projections.
@@ -163,57 +163,57 @@ impl Projections {
         }
         self.topic = topic;
         // The shown group can change during the run, too.
-        if self.group != world.group().consumer.group {
-            self.group = world.group().consumer.group.clone();
+        if self.group != focus.group().consumer.group {
+            self.group = focus.group().consumer.group.clone();
             (self.reading, self.retries) = Default::default();
             self.last_action = None;
             self.lag.forget_commits();
             self.traffic.forget_group();
         }
-        let group = world.group_key(&self.group);
+        let group = focus.group_key(&self.group);
         let mut may_lose = None;
-        self.traffic.prepare(world, lesson_records);
-        self.system.trails.expect(lesson_records, world.dictionary());
-        let from_us = world
+        self.traffic.prepare(focus, lesson_records);
+        self.system.trails.expect(lesson_records, focus.dictionary());
+        let from_us = focus
             .trace()
             .since(self.absorbed)
             .next()
             .map_or(Micros::MAX, |event| event.at);
-        let is_near = |(_, step): &(usize, &Step)| from_us <= step.until_us() && step.at_us <= world.world().now();
+        let is_near = |(_, step): &(usize, &Step)| from_us <= step.until_us() && step.at_us <= focus.world().now();
         let clips: Vec<(usize, &Step)> = steps.iter().enumerate().filter(is_near).collect();
-        for event in world.trace().since(self.absorbed) {
-            if world.setup().serves_clients && !self.absorb_real(event, world) {
+        for event in focus.trace().since(self.absorbed) {
+            if focus.setup().serves_clients && !self.absorb_real(event, focus) {
                 continue;
             }
-            self.watch.absorb(event, world.world());
-            self.clients.absorb(event, world.world());
+            self.watch.absorb(event, focus.world());
+            self.clients.absorb(event, focus.world());
             // About three in ten events are messages, which the remaining projections ignore.
             let is_message = matches!(event.fact, Fact::Sent(_));
             if !is_message {
-                self.absorb_of_all(event, world.world());
+                self.absorb_of_all(event, focus.world());
             }
             let is_in_clip = |(_, step): &&(usize, &Step)| (step.at_us..=step.until_us()).contains(&event.at);
             if is_message && clips.is_empty() {
                 continue;
             }
-            let is_concerned = world.concerns(event);
+            let is_concerned = focus.concerns(event);
             // A step names its actions in full, so they may be for another topic.
             if is_concerned || matches!(event.fact, Fact::Commanded(_)) {
                 for clip in clips.iter().filter(is_in_clip) {
-                    self.captions.absorb(event, world, topic, *clip);
+                    self.captions.absorb(event, focus, topic, *clip);
                 }
             }
             if !is_concerned {
                 continue;
             }
-            let headline = Headline::from_event(event, world, topic);
+            let headline = Headline::from_event(event, focus, topic);
             if headline
                 .as_ref()
                 .is_some_and(|new| new.replaces(self.headline.as_ref()))
             {
                 self.headline = headline;
             }
-            self.absorb_of_shown(event, world, group);
+            self.absorb_of_shown(event, focus, group);
             self.note_marks(event, &wording, yours);
             match event.fact {
                 Fact::LeaderElected { partition, .. } | Fact::LeaderLost { partition, .. }
@@ -239,11 +239,11 @@ impl Projections {
                 _ => {}
             }
         }
-        self.system.absorb_west(world.world());
+        self.system.absorb_west(focus.world());
         if let Some(event) = may_lose {
-            self.count_lost(world, &event);
+            self.count_lost(focus, &event);
         }
-        self.absorbed = world.trace().count();
+        self.absorbed = focus.trace().count();
     }
 
     /// Updates the projections that cover all topics.
@@ -263,17 +263,17 @@ impl Projections {
 
     /// Updates the projections of the shown topic and group.
     #[inline(never)]
-    fn absorb_of_shown(&mut self, event: &Event, world: Focus, group: Option<KeyId>) {
+    fn absorb_of_shown(&mut self, event: &Event, focus: Focus, group: Option<KeyId>) {
         let topic = self.topic;
         // Other groups process the same records for themselves.
-        if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
+        if !matches!(event.node, NodeId::Consumer(_)) || focus.is_of_group(event) {
             let is_late = self.reading.absorb(event);
-            self.traffic.absorb(event, world, topic, is_late);
+            self.traffic.absorb(event, focus, topic, is_late);
             if let Some(action) = &mut self.last_action {
-                action.absorb(event, world);
+                action.absorb(event, focus);
             }
             if let NodeId::Consumer(number) = event.node
-                && let Some(app) = world.consumer_app(number)
+                && let Some(app) = focus.consumer_app(number)
             {
                 let reader = Reader {
                     role: app.role(),
@@ -283,8 +283,8 @@ impl Projections {
             }
         }
         self.milestones.absorb(event, topic);
-        self.round_trips.absorb(event, world, topic);
-        self.reasons.absorb(event, world.trace());
+        self.round_trips.absorb(event, focus, topic);
+        self.reasons.absorb(event, focus.trace());
         if let Some(landmark) = Landmark::from_fact(&event.fact, topic, group) {
             self.landmarks.note(landmark, event.at);
         }
@@ -308,14 +308,14 @@ impl Projections {
 
     /// Counts the records that a real client has fetched. Returns `false` if the event is a real client's, and names a
     /// partition that does not exist.
-    fn absorb_real(&mut self, event: &Event, world: Focus) -> bool {
-        if let Some(fetch) = self.fetches.absorb(event, world.world()) {
-            self.system.fetched(event, &fetch, world.world());
-            if fetch.group == world.group && Some(fetch.partition.topic) == self.topic {
-                self.traffic.fetched(event, &fetch, world.world());
+    fn absorb_real(&mut self, event: &Event, focus: Focus) -> bool {
+        if let Some(fetch) = self.fetches.absorb(event, focus.world()) {
+            self.system.fetched(event, &fetch, focus.world());
+            if fetch.group == focus.group && Some(fetch.partition.topic) == self.topic {
+                self.traffic.fetched(event, &fetch, focus.world());
             }
         }
-        let exists = |id| world.authoritative_image().partitions.contains_key(&id);
+        let exists = |id| focus.authoritative_image().partitions.contains_key(&id);
         !event.node.is_external() || event.fact.partition().is_none_or(exists)
     }
 
@@ -346,8 +346,8 @@ impl Projections {
         }
     }
 
-    fn count_lost(&mut self, world: Focus, event: &Event) {
-        let lost = world.ledger().outcomes.lost;
+    fn count_lost(&mut self, focus: Focus, event: &Event) {
+        let lost = focus.ledger().outcomes.lost;
         if lost > self.lost {
             self.landmarks.note(Landmark::Loss, event.at);
             self.mark(

@@ -51,8 +51,8 @@ impl RoundTrips {
     }
 
     #[inline]
-    pub(super) fn absorb(&mut self, event: &Event, world: Focus, topic: Option<TopicId>) {
-        if world.setup().racks.is_empty() {
+    pub(super) fn absorb(&mut self, event: &Event, focus: Focus, topic: Option<TopicId>) {
+        if focus.setup().racks.is_empty() {
             return;
         }
         match event.fact {
@@ -73,7 +73,7 @@ impl RoundTrips {
             Fact::BatchAcknowledged {
                 partition, base_offset, ..
             } if Some(partition.topic) == topic => {
-                let Some(record) = world.record_at(partition.index, base_offset) else {
+                let Some(record) = focus.record_at(partition.index, base_offset) else {
                     return;
                 };
                 let writes = self.writes.or_default(partition.index);

@@ -74,7 +74,7 @@ fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Symptom> {
 }
 
 fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
-    let is_registered = || observed.world.authoritative_image().brokers.contains_key(&broker.id);
+    let is_registered = || observed.focus.authoritative_image().brokers.contains_key(&broker.id);
     let is_restarting = broker.is_starting && broker.process_since_us > 0;
     let (kind, severity, state) = match process_symptom(broker.process) {
         // The broker has been removed from the cluster.
@@ -146,7 +146,7 @@ fn of_network(observed: &Observed, list: &mut Vec<Symptom>) {
 fn lost_records(observed: &Observed) -> Option<Symptom> {
     // Computing the ledger means reading the logs. Skip it if nothing has failed, since then nothing is lost.
     let failed_us = observed.watch().last_failure_us()?;
-    let ledger = observed.world.ledger_by_partition();
+    let ledger = observed.focus.ledger_by_partition();
     let lost: u64 = ledger.iter().map(|metrics| metrics.outcomes.lost).sum();
     if lost == 0 {
         return None;
@@ -159,7 +159,7 @@ fn lost_records(observed: &Observed) -> Option<Symptom> {
     let verb = if lost == 1 { "is" } else { "are" };
     let mut sentence = format!("{} {verb} lost", counted(lost, "acknowledged record"));
     // Without the setting, a beginner would take the loss for Kafka's default.
-    if let acks @ (Acks::None | Acks::Leader) = observed.world.acks() {
+    if let acks @ (Acks::None | Acks::Leader) = observed.focus.acks() {
         sentence = format!("with acks={}, {sentence}", acks.as_str());
     }
     let losing = (0..).zip(&ledger).filter(|(_, metrics)| metrics.outcomes.lost > 0);

@@ -20,8 +20,8 @@ const MIN_GROWING_LAG: u64 = 5;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let view = observed.view;
-    let group = observed.world.group();
-    if observed.world.is_sink_down() {
+    let group = observed.focus.group();
+    if observed.focus.is_sink_down() {
         let sentence = "the service that the consumers call is down";
         list.push(Symptom::new(SymptomKind::SinkDown, Severity::Fault, sentence).in_group());
     }
@@ -70,11 +70,11 @@ fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView
 }
 
 fn group_stuck(observed: &Observed) -> Option<Symptom> {
-    let last = observed.world.history()?.rebalances().next_back()?;
+    let last = observed.focus.history()?.rebalances().next_back()?;
     let lasts_us = observed.view.now_us.saturating_sub(last.from_us);
     let usual_us = match observed.view.group.protocol {
         "consumer" => RECONCILE_US,
-        _ => REBALANCE_US + observed.world.setup().broker.groups.initial_rebalance_delay_us,
+        _ => REBALANCE_US + observed.focus.setup().broker.groups.initial_rebalance_delay_us,
     };
     (last.until_us.is_none() && lasts_us >= usual_us).then(|| {
         let sentence = format!("the group has been rebalancing for {} s", lasts_us / 1_000_000);
@@ -97,17 +97,17 @@ fn no_coordinator(observed: &Observed) -> Option<Symptom> {
 /// Whether a KIP-848 group is starting with the run. Its first member gets all partitions, and passes most of them on.
 fn is_forming(observed: &Observed) -> bool {
     let view = observed.view;
-    let history = observed.world.history();
+    let history = observed.focus.history();
     view.group.protocol == "consumer" && view.now_us < RECONCILE_US && history.is_some_and(GroupHistory::is_rebalancing)
 }
 
 fn no_owner(observed: &Observed) -> Option<Symptom> {
     let view = observed.view;
-    let topic = observed.world.topic_id()?;
+    let topic = observed.focus.topic_id()?;
     // When each partition lost its last owner. A partition that never had one does not count, because the group is
     // still starting.
     let mut freed_us: Vec<Option<Micros>> = vec![None; view.partitions.len()];
-    let history = observed.world.history()?;
+    let history = observed.focus.history()?;
     let is_forming = is_forming(observed);
     for span in history.spans().filter(|span| span.partition.topic == topic) {
         if let Some(freed_us) = freed_us.get_mut(usize::from(span.partition.index)) {
@@ -157,14 +157,14 @@ fn is_still_read(view: &ClusterView, index: u16) -> bool {
 }
 
 fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
-    let Some(topic) = observed.world.topic_id() else { return };
+    let Some(topic) = observed.focus.topic_id() else { return };
     let view = observed.view;
     let watch = observed.watch();
     for (partition, of_group) in view.partitions.iter().zip(&view.group.partitions) {
         let index = partition.index;
         let records = partition.unprocessed;
         let owner = of_group.owner.map(NodeId::Consumer);
-        let trend = watch.lag_trend(topic.partition_at(index), observed.world.group);
+        let trend = watch.lag_trend(topic.partition_at(index), observed.focus.group);
         let (kind, severity, verb) = match trend {
             // A truncation or a reset has taken the backlog away.
             _ if records == 0 => continue,

@@ -13,7 +13,7 @@ use partitura_format::counted;
 const BLOCKS_AFTER_US: Micros = 500_000;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
-    if observed.world.reads().retries.failed_attempts == 0 {
+    if observed.focus.reads().retries.failed_attempts == 0 {
         return;
     }
     blocked_partitions(observed, list);
@@ -24,7 +24,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
 
 /// Adds one symptom for each blocked partition of the topic and its retry topics.
 fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
-    let Observed { world, view, .. } = *observed;
+    let Observed { focus, view, .. } = *observed;
     let mut reported = Vec::new();
     let mut report = |partition: PartitionId, node: NodeId, mut sentence: String, behind: u64| {
         if reported.contains(&partition) {
@@ -34,12 +34,12 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
         if behind > 0 {
             sentence += &format!(": {} behind it", records_wait(behind));
         }
-        let index = (Some(partition.topic) == world.topic_id()).then_some(partition.index);
+        let index = (Some(partition.topic) == focus.topic_id()).then_some(partition.index);
         let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
         list.push(symptom.in_partitions(index).at_nodes([node]).with_size(behind + 1));
     };
 
-    for (node, write) in world.failed_retry_writes() {
+    for (node, write) in focus.failed_retry_writes() {
         let what = match write.to {
             Destination::DeadLetters => "a dead letter",
             _ => "a retry record",
@@ -48,15 +48,15 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
             ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge => "is too large",
             _ => "cannot be written",
         };
-        let sentence = format!("{what} {why}, and blocks {}", partition_name(world, write.partition));
-        let role = world
+        let sentence = format!("{what} {why}, and blocks {}", partition_name(focus, write.partition));
+        let role = focus
             .consumer_app(node.number())
             .map_or(ConsumerRole::Main, ConsumerApp::role);
         report(
             write.partition,
             node,
             sentence,
-            backlog(world, view, role, write.partition).saturating_sub(1),
+            backlog(focus, view, role, write.partition).saturating_sub(1),
         );
     }
 
@@ -79,7 +79,7 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
 }
 
 fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
-    for overdue in observed.world.retry_logs().overdue() {
+    for overdue in observed.focus.retry_logs().overdue() {
         let (severity, problem) = if overdue.has_consumers || is_read(observed, &overdue.topic) {
             (Severity::Warning, "retries are overdue")
         } else {
@@ -96,19 +96,19 @@ fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
 
 /// Whether a running consumer has a position in this topic. The logs cannot tell while a partition has lost its leader.
 fn is_read(observed: &Observed, topic: &str) -> bool {
-    let world = observed.world;
-    let is_in_topic = |partition: PartitionId| world.names().topic(partition.topic) == topic;
-    world.group().side_roles().into_iter().any(|role| {
-        let group = world.group().name_for(role);
-        let consumers = world.consumers_of(&group);
-        let running = consumers.filter(|(number, _)| world.is_running(NodeId::Consumer(*number)));
+    let focus = observed.focus;
+    let is_in_topic = |partition: PartitionId| focus.names().topic(partition.topic) == topic;
+    focus.group().side_roles().into_iter().any(|role| {
+        let group = focus.group().name_for(role);
+        let consumers = focus.consumers_of(&group);
+        let running = consumers.filter(|(number, _)| focus.is_running(NodeId::Consumer(*number)));
         let mut owned = running.flat_map(|(_, consumer)| consumer.owned());
         owned.any(|owned| owned.has_position && is_in_topic(owned.partition))
     })
 }
 
 fn lost_after_failure(observed: &Observed) -> Option<Symptom> {
-    let lost = observed.world.lost_in_retry();
+    let lost = observed.focus.lost_in_retry();
     let sentence = match lost {
         0 => return None,
         1 => "a failed record is lost: no retry topic or DLQ has it".to_owned(),
@@ -121,7 +121,7 @@ fn lost_after_failure(observed: &Observed) -> Option<Symptom> {
 }
 
 fn never_processed(observed: &Observed) -> Option<Symptom> {
-    let records = observed.world.reads().retries.skipped + observed.world.effects().lost;
+    let records = observed.focus.reads().retries.skipped + observed.focus.effects().lost;
     if records == 0 {
         return None;
     }

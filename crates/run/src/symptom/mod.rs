@@ -115,12 +115,12 @@ impl Symptoms {
         Self::from_view(run, run.focus(), &run.focus().view())
     }
 
-    /// The symptoms of any topic and group of the run. `view` is the snapshot of `world`.
-    pub fn from_view(run: &Run, world: Focus, view: &ClusterView) -> Self {
+    /// The symptoms of any topic and group of the run. `view` is the snapshot of `focus`.
+    pub fn from_view(run: &Run, focus: Focus, view: &ClusterView) -> Self {
         let shown = run.focus();
-        let is_shown = (world.topic, world.group) == (shown.topic, shown.group);
+        let is_shown = (focus.topic, focus.group) == (shown.topic, shown.group);
         let observed = Observed {
-            world,
+            focus,
             view,
             projections: run.projections(),
             blockages: if is_shown { run.blockages(view) } else { Vec::new() },
@@ -279,7 +279,7 @@ fn without_count(kind: SymptomKind, sentence: &str) -> String {
 
 /// The inputs from which symptoms are computed.
 struct Observed<'a> {
-    world: Focus<'a>,
+    focus: Focus<'a>,
     view: &'a ClusterView,
     projections: &'a Projections,
     /// The failing records that block others. Only those of the shown topic and group are known.
@@ -294,8 +294,8 @@ impl Observed<'_> {
     /// Returns the display name of a node, such as `broker 2` or `consumer 1`.
     fn name(&self, node: NodeId) -> String {
         let labels = Labels {
-            names: self.world.names(),
-            topic: self.world.topic_id(),
+            names: self.focus.names(),
+            topic: self.focus.topic_id(),
         };
         labels.node(node)
     }

@@ -34,17 +34,17 @@ struct Stuck {
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     let view = observed.view;
     let watch = observed.watch();
-    let Some(topic) = observed.world.topic_id() else {
+    let Some(topic) = observed.focus.topic_id() else {
         return Vec::new();
     };
-    let usual_us = SymptomWatch::usual_ack_us(observed.world);
+    let usual_us = SymptomWatch::usual_ack_us(observed.focus);
     let mut waiting = vec![0; view.partitions.len()];
     let mut stuck: ShortMap<Awaited, Stuck> = ShortMap::new();
     let mut unwritable = Vec::new();
     let mut slow = Vec::new();
     let mut slowest_us = 0;
     for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
-        let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.world);
+        let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.focus);
         let is_out = partition.unavailable_since_us.is_some_and(is_out);
         let lanes = watch.unacknowledged(topic.partition_at(partition.index));
         let is_stuck = |lane: &&Unacknowledged| lane.is_stuck(view.now_us, usual_us, is_out);
@@ -113,7 +113,7 @@ fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
     match (deposed, partition.leader) {
         (Some(deposed), _) => Awaited::Broker(deposed.broker),
         (None, None) => Awaited::Leader,
-        (None, Some(leader)) if partition.under_min_isr && observed.world.is_running(leader.into()) => {
+        (None, Some(leader)) if partition.under_min_isr && observed.focus.is_running(leader.into()) => {
             Awaited::Replicas
         }
         (None, Some(leader)) => Awaited::Broker(follower_in_the_way(observed, partition).unwrap_or(leader)),
@@ -125,8 +125,8 @@ fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
 fn follower_in_the_way(observed: &Observed, partition: &PartitionView) -> Option<BrokerId> {
     let view = observed.view;
     let leader = partition.leader?;
-    let is_silent = |id: BrokerId| !observed.world.is_running(id.into()) || is_cut_off(view, id);
-    if is_silent(leader) || observed.world.acks() != Acks::All {
+    let is_silent = |id: BrokerId| !observed.focus.is_running(id.into()) || is_cut_off(view, id);
+    if is_silent(leader) || observed.focus.acks() != Acks::All {
         return None;
     }
     let mut followers = view

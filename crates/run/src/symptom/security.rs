@@ -5,9 +5,9 @@ use crate::why::PermissionStatus;
 use partitura_engine::base::NodeId;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
-    let world = observed.world;
+    let focus = observed.focus;
     let refusals = &observed.watch().refusals;
-    let is_shown = |client: &NodeId| world.shows(*client) && world.is_running(*client);
+    let is_shown = |client: &NodeId| focus.shows(*client) && focus.is_running(*client);
     let mut add = |client: NodeId, sentence: String| {
         let symptom = Symptom::new(SymptomKind::Refused, Severity::Fault, &sentence);
         list.push(symptom.at_nodes([client]));
@@ -16,7 +16,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         add(client, format!("{} cannot authenticate", observed.name(client)));
     }
     for (client, denied) in refusals.denied().filter(|(client, _)| is_shown(client)) {
-        let permission = PermissionStatus::for_denied(denied, world.world());
+        let permission = PermissionStatus::for_denied(denied, focus.world());
         if !permission.is_held {
             add(client, permission.sentence());
         }

@@ -9,7 +9,7 @@ use partitura_format::counted;
 const BEHIND_AFTER_US: Micros = 10_000_000;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
-    let groups = observed.world.share_groups();
+    let groups = observed.focus.share_groups();
     list.extend(groups.iter().filter_map(|group| behind(observed, group)));
 
     // The counts are sums over the groups.
@@ -18,16 +18,16 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     } else {
         "share groups have"
     };
-    let lost = observed.world.lost_share_dead_letters();
+    let lost = observed.focus.lost_share_dead_letters();
     if lost > 0 {
         let sentence = format!("{subject} lost {}", counted(lost, "dead letter"));
         list.push(Symptom::new(SymptomKind::LostAfterFailure, Severity::Fault, &sentence).with_size(lost));
     }
 
     // Every new group starts at the end of the log by default, so that is no symptom.
-    let never_read = observed.world.never_read_by_share_groups();
+    let never_read = observed.focus.never_read_by_share_groups();
     let missed = never_read.records - never_read.skipped_by_reset;
-    let skipped = observed.world.skipped_by_share_groups() + missed;
+    let skipped = observed.focus.skipped_by_share_groups() + missed;
     if skipped > 0 {
         let sentence = format!("{subject} skipped {}", counted(skipped, "record"));
         list.push(Symptom::new(SymptomKind::RecordsSkipped, Severity::Warning, &sentence).with_size(skipped));
@@ -35,10 +35,10 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
 }
 
 fn behind(observed: &Observed, group: &ShareGroupView) -> Option<Symptom> {
-    let world = observed.world;
-    let max_wait_us = BEHIND_AFTER_US + world.group().application.processing_us;
+    let focus = observed.focus;
+    let max_wait_us = BEHIND_AFTER_US + focus.group().application.processing_us;
     let is_behind =
-        |partition: &&SharePartitionView| partition.lag > 0 && world.share_wait_us(partition) >= max_wait_us;
+        |partition: &&SharePartitionView| partition.lag > 0 && focus.share_wait_us(partition) >= max_wait_us;
     let behind = group.partitions.iter().filter(is_behind);
     let partitions: Vec<u16> = behind.clone().map(|partition| partition.partition).collect();
     if partitions.is_empty() {

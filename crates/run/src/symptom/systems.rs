@@ -5,22 +5,22 @@ use partitura_engine::base::{NodeId, System};
 use partitura_engine::command::Region;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
-    let world = observed.world;
+    let focus = observed.focus;
     for node in observed
         .watch()
         .failed_processes()
-        .filter(|node| world.shows(*node) || is_system(*node))
+        .filter(|node| focus.shows(*node) || is_system(*node))
     {
-        if let Some((severity, state)) = world.process_of(node).and_then(process_symptom) {
+        if let Some((severity, state)) = focus.process_of(node).and_then(process_symptom) {
             let sentence = format!("{} {state}", observed.name(node));
             list.push(Symptom::new(SymptomKind::ProcessDown, severity, &sentence).at_nodes([node]));
         }
     }
-    if world.remote_store().has_fault() {
+    if focus.remote_store().has_fault() {
         let sentence = "the remote store refuses calls";
         list.push(Symptom::new(SymptomKind::StoreFails, Severity::Warning, sentence));
     }
-    if let Some(west) = world.region(Region::West)
+    if let Some(west) = focus.region(Region::West)
         && !west.brokers().any(|broker| west.is_running(broker.id().into()))
     {
         let symptom = Symptom::new(SymptomKind::RegionDown, Severity::Fault, "the region west is down");

@@ -22,27 +22,27 @@ pub(crate) struct Lamp {
 
 impl Lamp {
     /// The alerts of a run; none if it has no monitoring.
-    pub(crate) fn all(world: Focus, view: &ClusterView) -> Vec<Self> {
-        let setup = world.setup();
+    pub(crate) fn all(focus: Focus, view: &ClusterView) -> Vec<Self> {
+        let setup = focus.setup();
         let is_watched =
             |metric: &Metric| setup.systems.has_alerts && (*metric != Metric::Disk || setup.broker.disk_bytes > 0);
         let watched = Metric::ALL.into_iter().filter(is_watched);
-        watched.map(|metric| Self::new(metric, world, view)).collect()
+        watched.map(|metric| Self::new(metric, focus, view)).collect()
     }
 
-    fn new(metric: Metric, world: Focus, view: &ClusterView) -> Self {
-        let alert = world.alerts().iter().find(|alert| alert.metric == metric).copied();
+    fn new(metric: Metric, focus: Focus, view: &ClusterView) -> Self {
+        let alert = focus.alerts().iter().find(|alert| alert.metric == metric).copied();
         let is_counted = |row: &&PartitionView| match metric {
             Metric::UnderReplicated => row.under_replicated && !row.offline,
             Metric::AtMinIsr => row.at_min_isr && !row.offline,
             Metric::UnderMinIsr => row.under_min_isr && !row.offline,
             Metric::Offline => row.offline,
-            Metric::Lag => row.lag >= world.setup().systems.alert_lag,
+            Metric::Lag => row.lag >= focus.setup().systems.alert_lag,
             Metric::Disk => false,
         };
         let rows = view.partitions.iter().filter(is_counted).filter(|_| alert.is_some());
         let is_meant = |id: &BrokerId| match metric {
-            Metric::Disk => alert.is_some() && world.disk_percent(*id) >= Some(Metric::DISK_LIMIT_PERCENT),
+            Metric::Disk => alert.is_some() && focus.disk_percent(*id) >= Some(Metric::DISK_LIMIT_PERCENT),
             Metric::Lag => false,
             _ => rows
                 .clone()

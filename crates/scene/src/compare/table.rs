@@ -165,12 +165,12 @@ fn moves(moved: Moved) -> [ComparedRow; 2] {
 }
 
 /// The key with the highest count, and that count. The earlier key wins a tie. `None` if all counts are zero.
-fn key_with_max(world: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, u64)> {
-    let subjects = (0..world.writes().subjects.len())
+fn key_with_max(focus: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, u64)> {
+    let subjects = (0..focus.writes().subjects.len())
         .rev()
-        .filter_map(|index| world.dictionary().key_at(index));
+        .filter_map(|index| focus.dictionary().key_at(index));
     let max = subjects
-        .map(|key| (key, count(world, key)))
+        .map(|key| (key, count(focus, key)))
         .max_by_key(|(_, count)| *count);
     max.filter(|(_, max)| *max > 0)
 }

@@ -20,7 +20,7 @@ impl<'r> Sheet<'r> {
 
     /// Whether the run has the names of a record and its `key`. It may lack those of one that is not sent yet.
     pub(crate) fn knows(&self, (subject, _): RecordId, key: RouteKey) -> bool {
-        let keys = self.world.dictionary();
+        let keys = self.focus.dictionary();
         Some(subject).max(key.hashed(subject)) <= keys.key_at(keys.key_count().saturating_sub(1))
     }
 

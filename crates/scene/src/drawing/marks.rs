@@ -48,7 +48,7 @@ impl Sheet<'_> {
         sort_by(&mut tiles, |a, b| age_ms(a).total_cmp(&age_ms(b)));
         let followed = tiles.iter().filter(|tile| age_ms(tile) < 0.0);
         let followed = Vec::from_iter(followed.map(|tile| (record_of(tile), tile.title.clone())));
-        let has_retry_topics = !self.world.group().side_roles().is_empty();
+        let has_retry_topics = !self.focus.group().side_roles().is_empty();
         let mut seen = Vec::new();
         for tile in tiles {
             let name = (record_of(tile), tile.title.clone());

@@ -28,7 +28,7 @@ pub(crate) struct Sheet<'r> {
     pub(crate) style: Style<'r>,
     pub(crate) run: &'r Run,
     /// The topic and the group that are shown.
-    pub(crate) world: Focus<'r>,
+    pub(crate) focus: Focus<'r>,
     pub(crate) shown: &'r ShownRun,
     pub(crate) now: Micros,
     /// The playback speed, as virtual time per unit of wall-clock time.
@@ -121,7 +121,7 @@ impl<'r> Sheet<'r> {
             request,
             style,
             run,
-            world: run.focus(),
+            focus: run.focus(),
             shown,
             now: run.now(),
             speed,
@@ -194,7 +194,7 @@ impl<'r> Sheet<'r> {
             .iter()
             .map(|partition| partition.in_per_s)
             .sum();
-        let rate = self.world.rate().max(self.run.coming_rate());
+        let rate = self.focus.rate().max(self.run.coming_rate());
         self.follows_each_record = !self.is_too_fast(rate.max(measured / 2));
     }
 

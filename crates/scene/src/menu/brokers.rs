@@ -33,9 +33,9 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
 
 /// Returns the entry that kills a leader while it has records that no follower has. `None` unless the broker is a
 /// running leader, and in a run with real clients, which cannot plan ahead.
-pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, world: Focus) -> Option<Entry> {
+pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Option<Entry> {
     let leads = view.partitions.iter().any(|one| one.leader == Some(broker.id));
-    let note = match world.acks() {
+    let note = match focus.acks() {
         Acks::All => "Before its followers have its last records. With acks=all, none of these is acknowledged.",
         _ => "Before its followers have the records that it has just acknowledged.",
     };
@@ -44,7 +44,7 @@ pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, world:
         note,
         MenuAction::CrashAtWorstMoment(broker.id),
     );
-    (leads && broker.process == ProcessState::Running && !world.setup().serves_clients).then_some(entry)
+    (leads && broker.process == ProcessState::Running && !focus.setup().serves_clients).then_some(entry)
 }
 
 /// Returns the entries for a rolling restart and a rolling upgrade of all brokers.
@@ -110,13 +110,13 @@ pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
 }
 
 /// Returns the entries that inject faults into the remote store; empty if the brokers have none.
-pub(super) fn store_entries(world: &Focus) -> Vec<Entry> {
+pub(super) fn store_entries(focus: &Focus) -> Vec<Entry> {
     /// The latency of a slow remote read, which is longer than a broker waits by default.
     const SLOW_US: u64 = 700_000;
-    if !world.setup().broker.has_remote_store {
+    if !focus.setup().broker.has_remote_store {
         return Vec::new();
     }
-    let store = world.remote_store();
+    let store = focus.remote_store();
     let fault = if store.has_fault() {
         Command::StoreWorks
     } else {
@@ -128,11 +128,11 @@ pub(super) fn store_entries(world: &Focus) -> Vec<Entry> {
 
 /// Returns the entries that change the cluster's membership: add a broker, give `broker` its share of the topic, and
 /// move its replicas away or, if it has none, remove it.
-pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world: Focus) -> Vec<Entry> {
+pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Vec<Entry> {
     let works = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) == ProcessStatus::Running;
     let working: Vec<BrokerId> = view.brokers.iter().filter(works).map(|broker| broker.id).collect();
     let others: Vec<BrokerId> = working.iter().copied().filter(|id| *id != broker.id).collect();
-    let partitions = || world.authoritative_image().partitions.values();
+    let partitions = || focus.authoritative_image().partitions.values();
     let max_replication_factor = partitions().map(|state| state.replicas.len()).max().unwrap_or(1);
     let reassign = |label, note, brokers: Vec<BrokerId>, command: fn(Vec<BrokerId>) -> Command| {
         let are_too_few = brokers.len() < max_replication_factor;
@@ -143,7 +143,7 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world:
                 "Replicas are being moved already.",
             )
     };
-    let mut entries = vec![add_entry(&world)];
+    let mut entries = vec![add_entry(&focus)];
     if view.partitions.iter().all(|row| !row.replicas.contains(&broker.id)) && working.contains(&broker.id) {
         let note = "Reassigns the topic over all brokers that work.";
         entries.push(reassign(
@@ -158,7 +158,7 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world:
         reassign("Move its replicas away", note, others, Command::ReassignAll)
     } else {
         act(Command::RemoveBroker(broker.id)).unless(
-            world.why_not_removable(broker.id).is_some(),
+            focus.why_not_removable(broker.id).is_some(),
             "It is a controller or the last broker, or has left.",
         )
     });

@@ -31,8 +31,8 @@ const POLICIES: [(&str, &str); 6] = [
 
 /// The menu of a retry topic or a DLQ. It lists the oldest dead letters, because the strip shows only one partition,
 /// and its tiles can be too small to click.
-pub(super) fn failed_records_menu(world: Focus) -> Menu {
-    let letters = world.retries().dead_letters;
+pub(super) fn failed_records_menu(focus: Focus) -> Menu {
+    let letters = focus.retries().dead_letters;
     let redrive = entry(
         "Redrive",
         "Sends all dead letters back.",
@@ -46,7 +46,7 @@ pub(super) fn failed_records_menu(world: Focus) -> Menu {
         let heading = if index == 0 { Some("Oldest dead letters") } else { None };
         entries.push(Entry {
             heading,
-            ..dead_letter_entry(letter, world)
+            ..dead_letter_entry(letter, focus)
         });
     }
     Menu {
@@ -55,9 +55,9 @@ pub(super) fn failed_records_menu(world: Focus) -> Menu {
     }
 }
 
-fn dead_letter_entry(letter: &FailedView, world: Focus) -> Entry {
+fn dead_letter_entry(letter: &FailedView, focus: Focus) -> Entry {
     let name = RecordName {
-        subject: world.dictionary().key_text(letter.subject).to_string(),
+        subject: focus.dictionary().key_text(letter.subject).to_string(),
         sequence: letter.sequence,
     };
     entry(
@@ -77,8 +77,8 @@ pub(super) fn policy_entry() -> Entry {
 }
 
 /// Builds the submenu of the failure policies, in which that of the selected group is marked.
-pub(super) fn policy_menu(world: Focus) -> Menu {
-    let current = Setting::FAILURE_POLICY.read_of(Some(world.group.0), world.setup());
+pub(super) fn policy_menu(focus: Focus) -> Menu {
+    let current = Setting::FAILURE_POLICY.read_of(Some(focus.group.0), focus.setup());
     let choice = |(policy, note): (&'static str, &str)| Entry {
         current: policy == current,
         ..entry(policy, note, MenuAction::Set(Setting::FAILURE_POLICY, policy))

@@ -23,7 +23,7 @@ const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 
 /// Builds the menu of the consumer with the number `wanted`; `None` if it is not in `view`. An action and its opposite
 /// share one slot.
-pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
+pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let consumer = view
         .consumers
         .iter()
@@ -31,7 +31,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Opt
     if let Some(client_id) = &consumer.client_id {
         let note = "It is your own process: stop it there.";
         return Some(Menu {
-            title: format!("Real client {}", client_name(&world, client_id, LONG_NAME)),
+            title: format!("Real client {}", client_name(&focus, client_id, LONG_NAME)),
             entries: vec![entry(
                 "Show its group",
                 note,
@@ -54,7 +54,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Opt
     };
     let leave = if id.is_some() {
         "close(): it commits. A static member keeps its partitions for a while."
-    } else if stays_after_close(world) {
+    } else if stays_after_close(focus) {
         "close(): it commits. Kafka Streams does not leave, so the group waits for session.timeout.ms."
     } else {
         "close(): it commits and leaves. The group rebalances at once."
@@ -83,7 +83,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Opt
             stalled: !consumer.stalled,
         }))
         .rare(),
-        unable(slow(wanted, consumer.slow_us, world)),
+        unable(slow(wanted, consumer.slow_us, focus)),
     ];
     let note = "seek(): it continues at another offset. Its next commit stores that.";
     let nothing = consumer.owned.is_empty();
@@ -110,15 +110,15 @@ fn instance(consumer: &ConsumerView, view: &ClusterView) -> Option<String> {
 }
 
 /// Whether the group's consumers are those of Kafka Streams, which by default send no LeaveGroup.
-fn stays_after_close(world: Focus) -> bool {
-    let group = world.group();
+fn stays_after_close(focus: Focus) -> bool {
+    let group = focus.group();
     let stream = &group.application.stream;
     stream.is_kafka_streams() && !stream.leaves_on_close && group.consumer.protocol == Protocol::Classic
 }
 
 /// Returns the entry that makes processing ten times slower, at least 200 ms per record, or restores the usual speed.
-fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
-    let usual_us = world.group().application.processing_us;
+fn slow(consumer: u8, slow_us: Option<u64>, focus: Focus) -> Entry {
+    let usual_us = focus.group().application.processing_us;
     let processing_us = match slow_us {
         Some(_) => None,
         None => Some((usual_us * 10).clamp(200_000, 60_000_000)),
@@ -153,7 +153,7 @@ pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
 const MAX_ROWS: usize = 6;
 
 /// The menu of the group on the screen.
-pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
+pub(super) fn group_menu(view: &ClusterView, focus: Focus) -> Menu {
     let group = &view.group;
     let is_staying = |consumer: &&ConsumerView| consumer.process != ProcessState::ShuttingDown;
     let count = u8::try_from(view.consumers.iter().filter(is_staying).count()).unwrap_or(u8::MAX);
@@ -166,7 +166,7 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
             MenuAction::ShowGroup(other.id.clone()),
         )
     }));
-    let members = |consumers| match *group.id == *world.group().consumer.group {
+    let members = |consumers| match *group.id == *focus.group().consumer.group {
         true => MenuAction::Act(Command::Consumers(consumers)),
         false => MenuAction::Act(Command::Group {
             group: group.id.clone(),
@@ -180,7 +180,7 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
             members(count.saturating_add(1)),
         )
         .unless(
-            world.wanted_consumers() >= Limits::MAX_CONSUMERS.into(),
+            focus.wanted_consumers() >= Limits::MAX_CONSUMERS.into(),
             "The run has as many consumers as it can have.",
         ),
         entry(
@@ -195,7 +195,7 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
             members(0),
         )
         .unless(count == 0, "It has no consumers."),
-        new_group(world.setup()),
+        new_group(focus.setup()),
         entry(
             "Reset offsets…",
             "kafka-consumer-groups --reset-offsets: earliest, latest, a time or an offset.",

@@ -179,23 +179,23 @@ impl Entry {
 
 /// The menu of an element of the picture. `None` if it has no actions.
 #[must_use]
-pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu> {
+pub fn menu_of(target: Target, view: &ClusterView, focus: Focus) -> Option<Menu> {
     match target {
-        Target::Broker(id) => broker_menu(id, view, world),
-        Target::Controller(number) => controller_menu(number, view, world),
-        Target::Partition(index) => partition_menu(index, view, world),
+        Target::Broker(id) => broker_menu(id, view, focus),
+        Target::Controller(number) => controller_menu(number, view, focus),
+        Target::Partition(index) => partition_menu(index, view, focus),
         Target::Replica(index, broker) => replica_menu(index, broker, view),
-        Target::Consumer(number) => groups::consumer_menu(number, view, world),
-        Target::Group => Some(groups::group_menu(view, world)),
-        Target::RetryTopic | Target::DeadLetterQueue => Some(failures::failed_records_menu(world)),
-        Target::Producers => Some(producers_menu(view, world)),
-        Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
-        Target::Permission(place) => permissions::menu(place, world.world()),
+        Target::Consumer(number) => groups::consumer_menu(number, view, focus),
+        Target::Group => Some(groups::group_menu(view, focus)),
+        Target::RetryTopic | Target::DeadLetterQueue => Some(failures::failed_records_menu(focus)),
+        Target::Producers => Some(producers_menu(view, focus)),
+        Target::System(part, inside) => Some(parts::menu(part, inside, focus.world())),
+        Target::Permission(place) => permissions::menu(place, focus.world()),
         _ => None,
     }
 }
 
-fn producers_menu(view: &ClusterView, world: Focus) -> Menu {
+fn producers_menu(view: &ClusterView, focus: Focus) -> Menu {
     let keys = MenuAction::OpenView(ViewId::Keys.into());
     let events = MenuAction::Events(Target::Producers);
     let mut entries = vec![
@@ -209,7 +209,7 @@ fn producers_menu(view: &ClusterView, world: Focus) -> Menu {
     // Real clients are not ours to kill.
     let simulated = view.producers.iter().map(|producer| producer.node);
     for node in simulated.filter(|node| matches!(node, NodeId::Producer(_))) {
-        let (fault, note) = match world.is_alive(node) {
+        let (fault, note) = match focus.is_alive(node) {
             true => (ProcessFault::Crash, "kill -9. The records in its buffer die with it."),
             false => (ProcessFault::Start, "It starts with an empty buffer."),
         };
@@ -225,14 +225,14 @@ fn producers_menu(view: &ClusterView, world: Focus) -> Menu {
 
 /// Builds the submenu `sub`. `None` if it is for a consumer that is not in `view`.
 #[must_use]
-pub fn more(sub: Submenu, view: &ClusterView, world: Focus) -> Option<Menu> {
+pub fn more(sub: Submenu, view: &ClusterView, focus: Focus) -> Option<Menu> {
     match sub {
         Submenu::Seek(consumer) => groups::seek_menu(consumer, view),
         Submenu::Reset => Some(groups::reset_menu(view)),
-        Submenu::FailurePolicy => Some(failures::policy_menu(world)),
+        Submenu::FailurePolicy => Some(failures::policy_menu(focus)),
         Submenu::Cut(broker) => Some(brokers::cut_menu(broker, view)),
         Submenu::Rare(target) => {
-            let mut menu = menu_of(target, view, world)?;
+            let mut menu = menu_of(target, view, focus)?;
             menu.entries.retain(|entry| entry.is_rare);
             Some(menu)
         }

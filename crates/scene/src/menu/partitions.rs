@@ -34,7 +34,7 @@ pub(super) fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> 
     })
 }
 
-pub(super) fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> {
+pub(super) fn partition_menu(index: u16, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let partition = view.partitions.iter().find(|partition| partition.index == index)?;
     let preferred = view.partitions.iter().all(|p| p.leader == p.replicas.first().copied());
     let offline = view.partitions.iter().any(|p| p.leader.is_none());
@@ -69,7 +69,7 @@ pub(super) fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Op
         entries.push(entry("Crash its leader", note, crash).if_it_is_there(leader.process.into()));
     }
     if let Some((key, _)) = partition.top.first() {
-        let key = world.dictionary().key_text(*key);
+        let key = focus.dictionary().key_text(*key);
         entries.push(entry(
             format!("Show where {} goes", shortened(key, 24)),
             "The key with the most records here. Opens the view Keys.",

@@ -10,7 +10,7 @@ use partitura_format::grouped;
 use partitura_lesson::ViewId;
 use partitura_run::symptom::is_cut_off;
 
-pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
+pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let broker = view.brokers.iter().find(|broker| broker.id == id)?;
     let node = NodeId::from(id);
     let what = match broker.controller {
@@ -18,15 +18,15 @@ pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Opt
         None => "The controller only notices missing heartbeats.",
     };
     let mut entries = process_entries(node, broker.process.into(), what);
-    entries.extend(brokers::worst_moment_entry(broker, view, world));
+    entries.extend(brokers::worst_moment_entry(broker, view, focus));
     entries.push(cut_entry(node, is_cut_off(view, id)));
     let cut = MenuAction::More(Submenu::Cut(id));
     entries.push(entry("Cut it only from…", "The clients, or one other broker.", cut).rare());
-    if world.setup().serves_clients {
+    if focus.setup().serves_clients {
         let note = "The next write of each real client is stored, but its connection breaks before the answer.";
         entries.push(entry("Lose an answer", note, MenuAction::Act(Command::LoseAnswer)));
     }
-    entries.extend(rare_broker_entries(broker, view, world).into_iter().map(Entry::rare));
+    entries.extend(rare_broker_entries(broker, view, focus).into_iter().map(Entry::rare));
     Some(Menu {
         title: format!("Broker {}", view.broker_ids.of(id)),
         entries,
@@ -34,10 +34,10 @@ pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Opt
 }
 
 /// Returns the entries for a broker's disk and machine, and for the cluster as a whole.
-fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, world: Focus) -> Vec<Entry> {
+fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Vec<Entry> {
     let id = broker.id;
     let node = NodeId::from(id);
-    let slow = slow_disk(world);
+    let slow = slow_disk(focus);
     let mut entries = Vec::new();
     let disk = |bytes_per_s| Command::SlowDisk {
         broker: id,
@@ -57,10 +57,10 @@ fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, world: Focus) ->
     });
     entries.push(destroy.unless(broker.process == ProcessState::DiskLost, "It is gone already."));
     entries.extend(brokers::power_entries(broker, view));
-    entries.extend(brokers::store_entries(&world));
-    entries.extend(brokers::membership_entries(broker, view, world));
-    entries.extend(brokers::rolling_entries(&world));
-    entries.extend(brokers::version_entries(node, &world));
+    entries.extend(brokers::store_entries(&focus));
+    entries.extend(brokers::membership_entries(broker, view, focus));
+    entries.extend(brokers::rolling_entries(&focus));
+    entries.extend(brokers::version_entries(node, &focus));
     entries.push(entry(
         "Show the disks",
         "What each broker has in memory and on its disk. Opens the view Disks.",
@@ -75,16 +75,16 @@ fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, world: Focus) ->
 }
 
 /// A quarter of the average write load of a broker's disk, in bytes per second.
-fn slow_disk(world: Focus) -> u64 {
+fn slow_disk(focus: Focus) -> u64 {
     /// Approximate overhead of a record beside its value, in bytes.
     const AROUND: u64 = 40;
-    let setup = world.setup();
-    let replication_factor = u64::from(world.topic().replication_factor);
-    let all = u64::from(world.rate()) * (u64::from(world.topic().workload.value_bytes) + AROUND) * replication_factor;
+    let setup = focus.setup();
+    let replication_factor = u64::from(focus.topic().replication_factor);
+    let all = u64::from(focus.rate()) * (u64::from(focus.topic().workload.value_bytes) + AROUND) * replication_factor;
     (all / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
 }
 
-pub(super) fn controller_menu(number: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
+pub(super) fn controller_menu(number: u8, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let controller = view.controllers.iter().find(|controller| controller.number == number)?;
     let node = NodeId::Controller(number);
     let mut entries = process_entries(
@@ -97,7 +97,7 @@ pub(super) fn controller_menu(number: u8, view: &ClusterView, world: Focus) -> O
         .iter()
         .any(|cut| cut.from == NodeSet::only(node) || cut.to == NodeSet::only(node));
     entries.push(cut_entry(node, is_cut));
-    entries.extend(brokers::version_entries(node, &world));
+    entries.extend(brokers::version_entries(node, &focus));
     let events = MenuAction::Events(Target::Controller(number));
     entries.push(entry("Show events", "What happened at this controller.", events));
     Some(Menu {

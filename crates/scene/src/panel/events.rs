@@ -47,10 +47,10 @@ pub struct Explanation {
 
 /// The causes of an event, as far as the trace still has them.
 pub fn explain(run: &Run, event: &Event) -> Explanation {
-    let world = run.focus();
-    let naming = event_naming(world);
-    let mut chain = chain(world.trace(), event);
-    let permission = PermissionStatus::behind(&mut chain, world.world());
+    let focus = run.focus();
+    let naming = event_naming(focus);
+    let mut chain = chain(focus.trace(), event);
+    let permission = PermissionStatus::behind(&mut chain, focus.world());
     let why = Why::new(&chain, &naming, |event| is_yours(event, run));
     let causes = why.links.iter().filter_map(|link| match link {
         ChainLink::Cause(cause) => Some(cause),
@@ -120,9 +120,9 @@ pub(crate) fn event_text(event: &Event, run: &Run) -> String {
     format!("{} {}", row.who, row.what)
 }
 
-fn event_naming(world: Focus<'_>) -> Labels<'_> {
+fn event_naming(focus: Focus<'_>) -> Labels<'_> {
     Labels {
-        names: world.world().names(),
-        topic: world.topic_id(),
+        names: focus.world().names(),
+        topic: focus.topic_id(),
     }
 }

@@ -30,10 +30,10 @@ pub struct ReadRow {
 
 /// The last processed records, in the order of reading. `about` narrows them to one subject.
 pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
-    let world = run.focus();
+    let focus = run.focus();
     let texts = run.world().dictionary();
     let row = |read: &ReadRecord| {
-        let record = world.record_at(read.partition, read.offset);
+        let record = focus.record_at(read.partition, read.offset);
         let value = record
             .and_then(|record| record.value)
             .map(|value| texts.value_text(value).to_string());

@@ -145,9 +145,9 @@ pub type ResultMetrics = [u64; LINES.len()];
 /// Reads the current ledger values of a run. The lines about producing refer to the [origin](Focus::origin) of the
 /// records.
 #[must_use]
-pub fn metrics(world: Focus) -> ResultMetrics {
-    let mut of_origin = Readings::new(world.origin());
-    let mut readings = Readings::new(world);
+pub fn metrics(focus: Focus) -> ResultMetrics {
+    let mut of_origin = Readings::new(focus.origin());
+    let mut readings = Readings::new(focus);
     std::array::from_fn(|index| match &LINES[index] {
         line if line.column.is_some() => of_origin.value(line.measure, None),
         line => readings.value(line.measure, None),
@@ -218,11 +218,11 @@ pub fn merged(run: &Run, palette: &Palette) -> Rc<[MergedRow]> {
 /// Returns the first records of a ledger column, at most [`LISTED`].
 #[must_use]
 pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow]> {
-    let world = run.focus();
-    let texts = world.dictionary();
-    let lines = world.ledger_lines(column, LISTED);
+    let focus = run.focus();
+    let texts = focus.dictionary();
+    let lines = focus.ledger_lines(column, LISTED);
     let row = |line: &partitura_engine::trace::LedgerLine| {
-        let record = line.offset.and_then(|offset| world.record_at(line.partition, offset));
+        let record = line.offset.and_then(|offset| focus.record_at(line.partition, offset));
         LedgerRow {
             key: palette.mark(line.subject),
             subject: format!("{} #{}", texts.key_text(line.subject), line.sequence),

@@ -46,12 +46,12 @@ impl TimelineScene {
     /// Collects what the timeline shows.
     pub fn from_playback(playback: &Playback) -> Self {
         let run = playback.run();
-        let world = run.focus();
+        let focus = run.focus();
         let now = run.now();
         let span_us = playback.span();
         let history = playback.history(Side::Left).unwrap_or(&run.projections().history);
         let furthest = playback.furthest();
-        let last_event = world.trace().get(world.trace().count());
+        let last_event = focus.trace().get(focus.trace().count());
         let to_come = run.plan().actions.iter().filter(|action| action.at_us > furthest);
         let to_come = to_come.map(|action| Mark {
             at_us: action.at_us,
@@ -82,10 +82,10 @@ impl TimelineScene {
         });
         Self {
             seed: run.plan().seed,
-            events: world.trace().count(),
-            digest: world.trace().digest(),
+            events: focus.trace().count(),
+            digest: focus.trace().digest(),
             per_second: run.projections().history.recent_per_second(now),
-            lag: (!world.is_unused_group()).then(|| run.projections().lag()),
+            lag: (!focus.is_unused_group()).then(|| run.projections().lag()),
             last_event: last_event.map(|event| event_text(event, run)).unwrap_or_default(),
             now_us: now,
             span_us,

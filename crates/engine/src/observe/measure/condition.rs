@@ -86,14 +86,14 @@ impl Condition {
 
     /// The current value of the measure.
     #[must_use]
-    pub fn value(&self, world: Focus) -> u64 {
-        self.measure.read(world, self.partition, None)
+    pub fn value(&self, focus: Focus) -> u64 {
+        self.measure.read(focus, self.partition, None)
     }
 
     /// Returns whether the condition is true now.
     #[must_use]
-    pub fn holds(&self, world: Focus) -> bool {
-        self.accepts.contains(&self.value(world).cmp(&self.bound))
+    pub fn holds(&self, focus: Focus) -> bool {
+        self.accepts.contains(&self.value(focus).cmp(&self.bound))
     }
 }
 

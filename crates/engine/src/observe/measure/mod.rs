@@ -139,8 +139,8 @@ impl Measure {
 
     /// All measures that exist for the run as a whole, with their current values.
     #[must_use]
-    pub fn of_run(world: Focus) -> Vec<(&'static str, u64)> {
-        let mut readings = Readings::new(world);
+    pub fn of_run(focus: Focus) -> Vec<(&'static str, u64)> {
+        let mut readings = Readings::new(focus);
         let of_run = Self::all().filter(|measure| measure.allows(false, false));
         let read = |measure: &'static Measure| (measure.name, measure.in_file(readings.get(measure, None, None)));
         of_run.map(read).collect()
@@ -156,12 +156,12 @@ impl Measure {
 
     /// Formats one CSV row: the current time, then the value of each measure for the run as a whole.
     #[must_use]
-    pub fn csv_line(measures: &[&Measure], world: Focus) -> String {
-        let mut readings = Readings::new(world);
+    pub fn csv_line(measures: &[&Measure], focus: Focus) -> String {
+        let mut readings = Readings::new(focus);
         let values = measures
             .iter()
             .map(|measure| measure.in_file(readings.get(measure, None, None)));
-        let values: Vec<String> = std::iter::once(world.now())
+        let values: Vec<String> = std::iter::once(focus.now())
             .chain(values)
             .map(|n| n.to_string())
             .collect();
@@ -170,8 +170,8 @@ impl Measure {
 
     /// Current value in the measure's [unit](Self::unit), for the run, a partition, or a key (or the key's partition).
     #[must_use]
-    pub fn read(&self, world: Focus, partition: Option<u16>, key: Option<&str>) -> u64 {
-        self.in_file(Readings::new(world).get(self, partition, key))
+    pub fn read(&self, focus: Focus, partition: Option<u16>, key: Option<&str>) -> u64 {
+        self.in_file(Readings::new(focus).get(self, partition, key))
     }
 
     /// Converts a raw reading to the measure's `unit`. A missing reading becomes 0.

@@ -16,7 +16,7 @@ use std::cell::OnceCell;
 
 /// The values of measures at one moment. Parts that several measures need are computed once.
 pub struct Readings<'w> {
-    pub(super) world: Focus<'w>,
+    pub(super) focus: Focus<'w>,
     selection: MeasureSubject,
     view: OnceCell<ClusterView>,
     ledger: OnceCell<Vec<LedgerMetrics>>,
@@ -44,9 +44,9 @@ enum MeasureSubject {
 impl<'w> Readings<'w> {
     /// Creates the readings for the current state of a world.
     #[must_use]
-    pub fn new(world: Focus<'w>) -> Self {
+    pub fn new(focus: Focus<'w>) -> Self {
         Self {
-            world,
+            focus,
             selection: MeasureSubject::Run,
             view: OnceCell::new(),
             ledger: OnceCell::new(),
@@ -72,10 +72,10 @@ impl<'w> Readings<'w> {
         );
         self.selection = match (partition, key) {
             (Some(partition), _) => MeasureSubject::Partition(partition),
-            (None, Some(key)) if by_key => MeasureSubject::Key(self.world.dictionary().find_key(key)),
+            (None, Some(key)) if by_key => MeasureSubject::Key(self.focus.dictionary().find_key(key)),
             (None, Some(key)) => {
-                let partitions = self.world.topic().partitions.max(self.world.partition_count());
-                MeasureSubject::Partition(self.world.topic().producer.partition_of(key, partitions))
+                let partitions = self.focus.topic().partitions.max(self.focus.partition_count());
+                MeasureSubject::Partition(self.focus.topic().producer.partition_of(key, partitions))
             }
             (None, None) => MeasureSubject::Run,
         };
@@ -91,7 +91,7 @@ pub(super) fn runs(process: ProcessState) -> bool {
 /// Helpers for the entries of the table of measures.
 impl Readings<'_> {
     pub(super) fn counters(&self) -> &Counters {
-        self.world.trace().counters()
+        self.focus.trace().counters()
     }
 
     /// The broker that the owner of the partition fetches it from.
@@ -99,8 +99,8 @@ impl Readings<'_> {
         let MeasureSubject::Partition(index) = self.selection else {
             return None;
         };
-        let partition = self.world.topic_id()?.partition_at(index);
-        let mut owned = self.world.consumer(self.group().next()?.owner?)?.owned();
+        let partition = self.focus.topic_id()?.partition_at(index);
+        let mut owned = self.focus.consumer(self.group().next()?.owner?)?.owned();
         owned.find(|owned| owned.partition == partition)?.read_replica
     }
 
@@ -113,23 +113,23 @@ impl Readings<'_> {
     ) -> u64 {
         match self.selection {
             MeasureSubject::Run => all,
-            MeasureSubject::Partition(index) => partition(self.world, index.into()).unwrap_or(0),
-            MeasureSubject::Key(known) => known.map_or(0, |known| key(self.world, known)),
+            MeasureSubject::Partition(index) => partition(self.focus, index.into()).unwrap_or(0),
+            MeasureSubject::Key(known) => known.map_or(0, |known| key(self.focus, known)),
         }
     }
 
     pub(super) fn writes(&self) -> &TopicWrites {
-        self.world.writes()
+        self.focus.writes()
     }
 
     pub(super) fn reads(&self) -> &Reads {
-        self.world.reads()
+        self.focus.reads()
     }
 
     /// Returns a percentile of the latency from `send()` to the end of processing, accurate to 0.8 %. `None` until a
     /// record is processed.
     pub(super) fn percentile_us(&self, permille: u64) -> Option<Micros> {
-        let latency = &self.world.reads().latency;
+        let latency = &self.focus.reads().latency;
         (latency.count() > 0).then(|| latency.percentile_us(permille))
     }
 
@@ -142,7 +142,7 @@ impl Readings<'_> {
     }
 
     pub(super) fn view(&self) -> &ClusterView {
-        self.view.get_or_init(|| self.world.view())
+        self.view.get_or_init(|| self.focus.view())
     }
 
     fn is_selected(&self, partition: u16) -> bool {
@@ -205,15 +205,15 @@ impl Readings<'_> {
 
     pub(super) fn remote_bytes(&self) -> u64 {
         let asked = self
-            .world
+            .focus
             .topic_partitions()
             .filter(|(id, _)| self.is_selected(id.index));
-        asked.map(|(id, _)| self.world.remote_store().bytes(id)).sum()
+        asked.map(|(id, _)| self.focus.remote_store().bytes(id)).sum()
     }
 
     fn leader_logs(&self) -> Vec<&Replica> {
-        let asked = (0..self.world.partition_count()).filter(|index| self.is_selected(*index));
-        asked.filter_map(|index| self.world.leader_of(index)).collect()
+        let asked = (0..self.focus.partition_count()).filter(|index| self.is_selected(*index));
+        asked.filter_map(|index| self.focus.leader_of(index)).collect()
     }
 
     /// Counts the records in the leaders' logs, from the log start offset on.
@@ -253,22 +253,22 @@ impl Readings<'_> {
     }
 
     pub(super) fn ledger(&self) -> LedgerMetrics {
-        let partitions = self.ledger.get_or_init(|| self.world.ledger_by_partition());
+        let partitions = self.ledger.get_or_init(|| self.focus.ledger_by_partition());
         let asked = (0..).zip(partitions).filter(|(index, _)| self.is_selected(*index));
         asked.map(|(_, metrics)| *metrics).sum()
     }
 
     pub(super) fn effects(&self) -> &EffectMetrics {
-        self.effects.get_or_init(|| self.world.effects())
+        self.effects.get_or_init(|| self.focus.effects())
     }
 
     /// Records that the group will never read. Includes its retry topics if no partition is selected.
     pub(super) fn never_read(&self) -> NeverRead {
         if let MeasureSubject::Partition(index) = self.selection {
-            let groups = self.world.consumer_group_reads();
+            let groups = self.focus.consumer_group_reads();
             let own = groups
                 .iter()
-                .find(|group| group.group == self.world.group().name())
+                .find(|group| group.group == self.focus.group().name())
                 .and_then(|group| group.partitions.get(usize::from(index)));
             return own.copied().unwrap_or_default();
         }
@@ -283,7 +283,7 @@ impl Readings<'_> {
     pub(super) fn unavailable_us(&self) -> Option<Micros> {
         let partitions = self.view().partitions.iter().map(|row| row.index);
         let asked = partitions.filter(|index| self.is_selected(*index));
-        asked.map(|index| self.world.longest_unavailable_us(index)).max()
+        asked.map(|index| self.focus.longest_unavailable_us(index)).max()
     }
 
     /// Returns the record count of the busiest partition, the record count of all partitions, and the number of
@@ -294,7 +294,7 @@ impl Readings<'_> {
     }
 
     pub(super) fn drains(&self) -> impl Iterator<Item = Drain> {
-        let drains = self.world.drain().into_iter();
+        let drains = self.focus.drain().into_iter();
         drains.filter(move |drain| self.is_selected(drain.partition))
     }
 
@@ -309,12 +309,12 @@ impl Readings<'_> {
 
     /// Metrics of `order.repair`, if it is on.
     pub(super) fn repair(&self) -> Option<MergeMetrics> {
-        self.world.reads().merge_metrics(self.world.now())
+        self.focus.reads().merge_metrics(self.focus.now())
     }
 
     /// The history of the group.
     pub(super) fn history(&self) -> Option<&GroupHistory> {
-        self.world.history()
+        self.focus.history()
     }
 
     /// Returns the progress of the group in focus in each selected partition.
@@ -327,14 +327,14 @@ impl Readings<'_> {
     pub(super) fn other_groups(&self) -> impl Iterator<Item = &GroupPartitionView> {
         let view = self.view();
         // Groups that read retries or dead letters come last. They have no offsets in this topic.
-        let of_topic = view.groups.iter().take(self.world.groups().count());
+        let of_topic = view.groups.iter().take(self.focus.groups().count());
         let others = of_topic.filter(move |group| group.id != view.group.id);
         let partitions = others.flat_map(|group| &group.partitions);
         partitions.filter(move |row| self.is_selected(row.partition))
     }
 
     pub(super) fn other(&self, product: System) -> Option<&OtherBrokerMetrics> {
-        self.world.other_broker(product).map(OtherBroker::metrics)
+        self.focus.other_broker(product).map(OtherBroker::metrics)
     }
 
     pub(super) fn longest_at(&self, product: System) -> Option<Micros> {
@@ -346,19 +346,19 @@ impl Readings<'_> {
     pub(super) fn mirrored(&self, value: fn(MirroringCounts) -> u64) -> Option<u64> {
         Region::ALL
             .into_iter()
-            .map(|region| self.world.mirrored_from(region).map(value))
+            .map(|region| self.focus.mirrored_from(region).map(value))
             .sum()
     }
 
     /// Sums `value` over the partitions of all share groups.
     pub(super) fn shared(&self, value: fn(&SharePartitionView) -> u64) -> u64 {
-        let groups = self.world.share_groups();
+        let groups = self.focus.share_groups();
         groups.iter().flat_map(|group| &group.partitions).map(value).sum()
     }
 
     /// Number of members of share groups.
     pub(super) fn share_members(&self) -> u64 {
-        let groups = self.world.share_groups();
+        let groups = self.focus.share_groups();
         let members = groups.iter().flat_map(|group| &group.members);
         members.filter(|member| member.is_member).count() as u64
     }

@@ -120,7 +120,7 @@ measures! { |s|
     failed (Run) "records that failed, as the application was told; also those that send() itself refused"
         = s.writes().failed;
     without_producer_id (Run) "idempotent producers whose records wait, because no broker has given them a producer id"
-        = s.world.without_producer_id();
+        = s.focus.without_producer_id();
     abandoned (Run) "records that had no result when their producer was killed. Those in flight may be stored"
         = s.writes().abandoned;
     refused (RunOrPartition) "records that failed, as the application was told"
@@ -138,18 +138,18 @@ measures! { |s|
     lost_by_group (RunOrPartition) "records that the group will never read: auto.offset.reset skipped them, or the \
         group committed past them" [RECORDS "never read" Less] = s.never_read().records;
     lost_in_retry (Run) "records that a retry topic or the DLQ has lost, or that never arrived there. Their originals \
-        are committed" [RECORDS "lost after a failure" Less] = s.world.lost_in_retry();
+        are committed" [RECORDS "lost after a failure" Less] = s.focus.lost_in_retry();
     failed_commits (Run) "offset commits that the coordinator refused, that timed out, or that threw because the \
         consumer was no member. Retries at a moved coordinator and rebalances do not count" = s.reads().failed_commits();
     poll_timeouts (Run) "how often a consumer did not poll within max.poll.interval.ms" = s.reads().poll_timeouts;
     skipped_by_reset (RunOrPartition) "records of lost_by_group that auto.offset.reset skipped"
         = s.never_read().skipped_by_reset;
     deleted_unread (Run) "deleted records that the group has not reached yet. They count in lost_by_group when it \
-        has passed them" = s.world.deleted_unread();
-    aborted_records (Run) "records of aborted transactions that are still in the log" = s.world.aborted_records();
+        has passed them" = s.focus.deleted_unread();
+    aborted_records (Run) "records of aborted transactions that are still in the log" = s.focus.aborted_records();
     aborted_processed (Run) "records of aborted_records that the group has processed, as read_uncommitted allows"
-        = s.world.aborted_processed();
-    removed (Run) "records that retention, compaction or DeleteRecords has removed" = s.world.removed();
+        = s.focus.aborted_processed();
+    removed (Run) "records that retention, compaction or DeleteRecords has removed" = s.focus.removed();
     effects (Run) "records that had an effect in the sink, each counted once" = s.effects().applied;
     effects_repeated (Run) "effects that were duplicated, because a record was processed again" = s.effects().repeated;
     effects_ignored (Run) "duplicate effects that the idempotent consumer prevented" = s.effects().ignored;
@@ -160,7 +160,7 @@ measures! { |s|
     unavailable_ms (RunOrPartition, Ms) "the longest time that a partition could not be written to"
         [COST "not writable" Less] = s.unavailable_us().unwrap_or(0);
     blocked_ms (Run, Ms) "how long send() blocked, all producers together: buffer.memory was full, or metadata was \
-        missing" [COST "send() blocked" Less] = s.world.blocked_us();
+        missing" [COST "send() blocked" Less] = s.focus.blocked_us();
     throttled_ms (Run, Ms) "how long brokers throttled clients that were over quota, all together"
         [COST "throttled" Neither] = s.counters().throttled_ms * 1_000;
     longest_ack_ms (Run, Ms) "longest time from send() to the acknowledgement so far"
@@ -171,16 +171,16 @@ measures! { |s|
     messages (Run) "requests and responses between all processes" [COST "messages" Neither] = s.counters().messages;
     bytes (Run, Bytes) "the size of all messages" [COST "bytes" Neither] = s.counters().bytes;
     cross_zone_bytes (Run, Bytes) "the size of all messages from one rack to another, between brokers and clients"
-        = s.world.cross_zone_bytes(|_, _| true);
+        = s.focus.cross_zone_bytes(|_, _| true);
     cross_zone_read_bytes (Run, Bytes) "the part of cross_zone_bytes that brokers sent to consumers, of all groups"
-        = s.world.cross_zone_bytes(|_, to| matches!(to, NodeId::Consumer(_)));
+        = s.focus.cross_zone_bytes(|_, to| matches!(to, NodeId::Consumer(_)));
     log_bytes (RunOrPartition, Bytes) "size of the leader's log" [COST "on one disk" Less]
         = s.logs(|leader| leader.log().bytes());
     only_in_memory (RunOrPartition) "records of the leader's log that are not on its disk yet"
-        = s.logs(|leader| leader.log().end() - leader.log().on_disk(s.world.now()));
-    events (Run) "events of the trace" = s.world.trace().count();
+        = s.logs(|leader| leader.log().end() - leader.log().on_disk(s.focus.now()));
+    events (Run) "events of the trace" = s.focus.trace().count();
     producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.writes().producer_epoch);
-    refused_requests (Run) "refused requests of administrators, for all topics" = s.world.refused_requests();
+    refused_requests (Run) "refused requests of administrators, for all topics" = s.focus.refused_requests();
 
     // The group.
     rebalances (Run) "how often the group rebalanced. To move one, cooperative groups need two"
@@ -194,7 +194,7 @@ measures! { |s|
     partitions_moved (Run) "partitions that changed their owner, all rebalances together"
         [GROUP "partitions moved" Less] = s.history().map_or(0, GroupHistory::moved);
     stopped_ms (Run, Ms) "how long members with work owned nothing because of a rebalance, all together"
-        [GROUP "members stopped" Less] = s.history().map_or(0, |group| group.stopped_us(s.world.now()));
+        [GROUP "members stopped" Less] = s.history().map_or(0, |group| group.stopped_us(s.focus.now()));
     rebalancing_ms (Run, Ms) "how long the group has rebalanced, all finished rebalances together"
         = s.history().map(|group| group.rebalancing_us);
     coordinator (Run, Broker) "id of the broker that coordinates the group; 0 for none"
@@ -226,15 +226,15 @@ measures! { |s|
     // Failures.
     failed_attempts (Run) "failed attempts to process a record" = s.reads().retries.failed_attempts;
     skipped (Run) "records that an application skipped, because of its failure policy" = s.reads().retries.skipped;
-    in_retry (Run) "records in retry topics that are not finished" = s.world.retries().in_retry();
-    dead_letters (Run) "records in the DLQ that were not redriven" = s.world.dead_letters();
+    in_retry (Run) "records in retry topics that are not finished" = s.focus.retries().in_retry();
+    dead_letters (Run) "records in the DLQ that were not redriven" = s.focus.dead_letters();
     redriven (Run) "dead letters that were sent back" = s.reads().retries.redriven;
     fatal_errors (Run) "how often an error has ended a process, such as a full disk or a failed task, in both regions"
-        = Region::ALL.into_iter().filter_map(|region| s.world.region(region))
+        = Region::ALL.into_iter().filter_map(|region| s.focus.region(region))
             .flat_map(World::fatal_errors).map(|errors| errors.times).sum::<u64>();
     failed_copies (Run) "sends to a retry topic or the DLQ that failed" = s.reads().retries.failed_retry_writes;
     blocked_by_copy (Run) "records that block their partition, because their copy cannot be written"
-        = s.world.failed_retry_writes().len() as u64;
+        = s.focus.failed_retry_writes().len() as u64;
 
     // The cluster.
     partitions (Run) "partitions of the topic, once it exists" = s.view().partitions.len() as u64;
@@ -264,12 +264,12 @@ measures! { |s|
     live_brokers (Run) "brokers whose process runs"
         = s.view().brokers.iter().filter(|broker| runs(broker.process)).count() as u64;
     empty_brokers (Run) "brokers of the cluster without a replica of the topic"
-        = s.world.cluster_brokers().filter(|_| !s.view().partitions.is_empty())
+        = s.focus.cluster_brokers().filter(|_| !s.view().partitions.is_empty())
             .filter(|id| s.view().partitions.iter().all(|row| !row.replicas.contains(id)))
             .count() as u64;
     reassigning (RunOrPartition) "partitions whose replicas are being moved"
         = s.partitions(|row| row.reassigning.into());
-    fenced_brokers (Run) "brokers that are registered and fenced" = s.world.fenced_brokers();
+    fenced_brokers (Run) "brokers that are registered and fenced" = s.focus.fenced_brokers();
     active_controller (Run) "number of the active controller; 0 for none" = s.view().active_controller.map(u64::from);
 
     // The logs of the leaders.
@@ -285,7 +285,7 @@ measures! { |s|
     stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored().values;
     tombstones (Any) "tombstones in the leader's log" = s.stored().tombstones;
     dirty (Partition, Permille) "the share of the closed segments that the cleaner has not compacted yet"
-        = s.logs(|leader| leader.log().cleanable(leader.high_watermark(), s.world.now().cast_signed()).dirty_permille());
+        = s.logs(|leader| leader.log().cleanable(leader.high_watermark(), s.focus.now().cast_signed()).dirty_permille());
 
     // Transactions.
     last_stable (Partition) "the leader's last stable offset: read_committed consumers read up to it"
@@ -317,13 +317,13 @@ measures! { |s|
     share_archived (Run) "records that were delivered too often" = s.writes().share.archived;
     share_refused (Run) "records whose acknowledgement was refused" = s.writes().share.refused;
     share_dead_lettered (Run) "dead letters of share groups that are in a DLQ"
-        = s.world.share_dead_letters();
+        = s.focus.share_dead_letters();
     share_dead_letters_lost (Run) "records that share groups gave up, and whose dead letter is in no DLQ"
-        = s.world.lost_share_dead_letters();
+        = s.focus.lost_share_dead_letters();
     share_skipped (Run) "records that share groups gave up without a DLQ, or accepted implicitly after a failure"
-        = s.world.skipped_by_share_groups();
+        = s.focus.skipped_by_share_groups();
     share_never_read (Run) "records that share groups will never read: they were skipped, or deleted too early"
-        = s.world.never_read_by_share_groups().records;
+        = s.focus.never_read_by_share_groups().records;
     share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
     share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
     share_processed_again (Run) "how often share consumers processed a record again"
@@ -333,56 +333,56 @@ measures! { |s|
 
     // Stream applications.
     counted (RunOrKey) "the counts in the stores of the group, added up"
-        = s.of_key(|key| s.world.counts(Some(key)).sum(), || s.world.counts(None).sum());
-    stores_of_key (Key) "stores that have a count of the key" = s.of_key(|key| s.world.counts(Some(key)).count() as u64, || 0);
+        = s.of_key(|key| s.focus.counts(Some(key)).sum(), || s.focus.counts(None).sum());
+    stores_of_key (Key) "stores that have a count of the key" = s.of_key(|key| s.focus.counts(Some(key)).count() as u64, || 0);
     miscounted (Run) "the difference between these counts and the records that the group has processed. Late records \
-        count as missing" = s.world.counts(None).sum::<u64>().abs_diff(s.world.sink().applied);
+        count as missing" = s.focus.counts(None).sum::<u64>().abs_diff(s.focus.sink().applied);
     counted_twice (Run) "by how much these counts are too high"
-        = s.world.counts(None).sum::<u64>().saturating_sub(s.world.sink().applied);
-    late_records (Run) "records that came after their window had closed" = s.world.stream().late;
+        = s.focus.counts(None).sum::<u64>().saturating_sub(s.focus.sink().applied);
+    late_records (Run) "records that came after their window had closed" = s.focus.stream().late;
     dropped_records (Run) "these, and the records that Kafka Streams has dropped because they have no key or no value"
-        = s.world.stream().late + s.world.stream().incomplete;
-    joined (Run) "records whose row a join has found" = s.world.stream().joined;
-    unjoined (Run) "records whose row it has not found" = s.world.stream().unjoined;
-    restored (Run) "records that the last restore of a state has read" = s.world.stream().restored;
-    restore_ms (Run, Ms) "how long that restore took" = s.world.stream().restore_us;
+        = s.focus.stream().late + s.focus.stream().incomplete;
+    joined (Run) "records whose row a join has found" = s.focus.stream().joined;
+    unjoined (Run) "records whose row it has not found" = s.focus.stream().unjoined;
+    restored (Run) "records that the last restore of a state has read" = s.focus.stream().restored;
+    restore_ms (Run, Ms) "how long that restore took" = s.focus.stream().restore_us;
 
     // The service, its database and its registry.
-    requests (Run) "requests that the service has taken" = s.world.service().map(Service::requests);
-    service_failed (Run) "events that the service could not send" = s.world.service().map(Service::failed);
-    rows (Run) "rows in the service's database" = s.world.agreement().map(|both| both.rows);
-    only_in_database (Run) "rows without an event in the topic" = s.world.agreement().map(|both| both.only_in_database);
+    requests (Run) "requests that the service has taken" = s.focus.service().map(Service::requests);
+    service_failed (Run) "events that the service could not send" = s.focus.service().map(Service::failed);
+    rows (Run) "rows in the service's database" = s.focus.agreement().map(|both| both.rows);
+    only_in_database (Run) "rows without an event in the topic" = s.focus.agreement().map(|both| both.only_in_database);
     missing_events (Run) "the part of only_in_database whose events are neither on their way nor deleted"
-        = s.world.agreement().map(|both| both.missing_events);
-    only_in_kafka (Run) "events without a row" = s.world.agreement().map(|both| both.only_in_kafka);
-    events_repeated (Run) "events that are in the service's topic again" = s.world.agreement().map(|both| both.repeated);
+        = s.focus.agreement().map(|both| both.missing_events);
+    only_in_kafka (Run) "events without a row" = s.focus.agreement().map(|both| both.only_in_kafka);
+    events_repeated (Run) "events that are in the service's topic again" = s.focus.agreement().map(|both| both.repeated);
     connect_failed (Run) "1 if the task of Kafka Connect has failed, else 0"
-        = s.world.connect().map(|connect| u64::from(connect.has_failed()));
-    schemas (Run) "schemas in the registry" = s.world.registry().map(|registry| registry.schemas().len() as u64);
+        = s.focus.connect().map(|connect| u64::from(connect.has_failed()));
+    schemas (Run) "schemas in the registry" = s.focus.registry().map(|registry| registry.schemas().len() as u64);
 
     // Two regions.
     not_mirrored (Run) "records in east that are not in west yet, without aborted ones that MirrorMaker leaves out"
-        = s.world.mirrored_from(Region::East).map(|east| east.not_mirrored);
+        = s.focus.mirrored_from(Region::East).map(|east| east.not_mirrored);
     not_mirrored_from_west (Run) "records in west that are not in east yet"
-        = s.world.mirrored_from(Region::West).map(|west| west.not_mirrored);
+        = s.focus.mirrored_from(Region::West).map(|west| west.not_mirrored);
     never_mirrored (Run) "records that were deleted before MirrorMaker mirrored them, in both regions"
         = s.mirrored(|from| from.never_mirrored);
     mirrored_lost (Run) "records acknowledged to MirrorMaker that are missing in a remote topic of either region"
-        = Region::ALL.map(|region| Some(s.world.ledger_of_remote_topic(region)?.outcomes.lost)).into_iter().sum::<Option<u64>>();
+        = Region::ALL.map(|region| Some(s.focus.ledger_of_remote_topic(region)?.outcomes.lost)).into_iter().sum::<Option<u64>>();
     aborted_mirrored (Run) "aborted records that MirrorMaker has copied. They are plain records in the other region"
         = s.mirrored(|from| from.aborted_mirrored);
     processed_in_both (Run) "records that the group has processed in both regions"
         = s.mirrored(|from| from.processed_twice);
     processed_nowhere (Run) "records that it has processed in neither"
-        = Region::ALL.into_iter().map(|region| s.world.unprocessed_from(region)).sum::<Option<u64>>();
+        = Region::ALL.into_iter().map(|region| s.focus.unprocessed_from(region)).sum::<Option<u64>>();
     written_in_west (Run) "records that producers have written in west"
-        = s.world.mirrored_from(Region::West).map(|west| west.written);
+        = s.focus.mirrored_from(Region::West).map(|west| west.written);
 
     // Other message brokers.
     rabbitmq_processed (Run) "messages that the consumers of RabbitMQ have processed, each counted once"
         = s.other(System::RabbitMq).map(Metrics::processed);
     rabbitmq_waiting (Run) "its messages without an acknowledgement"
-        = s.world.other_broker(System::RabbitMq).map(OtherBroker::waiting);
+        = s.focus.other_broker(System::RabbitMq).map(OtherBroker::waiting);
     rabbitmq_repeated (Run) "how often they processed a message again" = s.other(System::RabbitMq).map(Metrics::repeated);
     rabbitmq_out_of_order (Run) "messages that they processed after a later one about the same thing"
         = s.other(System::RabbitMq).map(|metrics| metrics.out_of_order);
@@ -393,7 +393,7 @@ measures! { |s|
     sqs_processed (Run) "messages that the consumers of SQS have processed, each counted once"
         = s.other(System::Sqs).map(Metrics::processed);
     sqs_waiting (Run) "its messages without an acknowledgement"
-        = s.world.other_broker(System::Sqs).map(OtherBroker::waiting);
+        = s.focus.other_broker(System::Sqs).map(OtherBroker::waiting);
     sqs_repeated (Run) "how often they processed a message again" = s.other(System::Sqs).map(Metrics::repeated);
     sqs_out_of_order (Run) "messages that they processed after a later one about the same thing"
         = s.other(System::Sqs).map(|metrics| metrics.out_of_order);
@@ -404,7 +404,7 @@ measures! { |s|
     pulsar_processed (Run) "messages that the consumers of Pulsar have processed, each counted once"
         = s.other(System::Pulsar).map(Metrics::processed);
     pulsar_waiting (Run) "its messages without an acknowledgement"
-        = s.world.other_broker(System::Pulsar).map(OtherBroker::waiting);
+        = s.focus.other_broker(System::Pulsar).map(OtherBroker::waiting);
     pulsar_repeated (Run) "how often they processed a message again" = s.other(System::Pulsar).map(Metrics::repeated);
     pulsar_out_of_order (Run) "messages that they processed after a later one about the same thing"
         = s.other(System::Pulsar).map(|metrics| metrics.out_of_order);
@@ -412,23 +412,23 @@ measures! { |s|
         = s.longest_at(System::Pulsar);
     pulsar_dropped (Run) "messages whose send has failed" = s.other(System::Pulsar).map(|metrics| metrics.dropped);
     migration_pending (Run) "messages of a migration that have had no effect so far"
-        = s.world.migration().map(|(_, pending)| pending);
+        = s.focus.migration().map(|(_, pending)| pending);
     migration_lost (Run) "of these, those that each side has processed, and left to the other one"
-        = s.world.migration().map(|(migration, _)| migration.lost());
+        = s.focus.migration().map(|(migration, _)| migration.lost());
     migration_repeated (Run) "effects that both sides of a migration have had"
-        = s.world.migration().map(|(migration, _)| migration.effects().repeated);
+        = s.focus.migration().map(|(migration, _)| migration.effects().repeated);
     migration_differences (Run) "messages for both sides that only one has processed so far"
-        = s.world.migration().map(|(migration, _)| migration.differences());
+        = s.focus.migration().map(|(migration, _)| migration.differences());
 
     // Operations.
-    alerts (Run) "alerts that fire" = s.world.alerts().len() as u64;
+    alerts (Run) "alerts that fire" = s.focus.alerts().len() as u64;
     at_min_isr (Run) "partitions with exactly min.insync.replicas in sync, in all topics: AtMinIsrPartitionCount"
-        = s.world.metric(Metric::AtMinIsr);
-    disk_percent (Run) "how much of the fullest disk is used, with disk.bytes" = s.world.metric(Metric::Disk);
+        = s.focus.metric(Metric::AtMinIsr);
+    disk_percent (Run) "how much of the fullest disk is used, with disk.bytes" = s.focus.metric(Metric::Disk);
     metadata_version (Run) "the finalized level of metadata.version: 21 for Kafka 3.9, 25 for 4.0, and 33 for 4.4"
-        = u64::from(s.world.features().of(Feature::Metadata));
+        = u64::from(s.focus.features().of(Feature::Metadata));
     old_brokers (Run) "brokers with a version before 4.4, whether they run or not"
-        = s.world.brokers().filter(|broker| broker.version() < KafkaVersion::V4_4).count() as u64;
+        = s.focus.brokers().filter(|broker| broker.version() < KafkaVersion::V4_4).count() as u64;
     restarted_brokers (Run) "brokers that the last rolling restart or upgrade has started again"
-        = s.world.rolling().map(|all| all.brokers.iter().filter(|one| **one == BrokerRestartState::Started).count() as u64);
+        = s.focus.rolling().map(|all| all.brokers.iter().filter(|one| **one == BrokerRestartState::Started).count() as u64);
 }

@@ -59,17 +59,17 @@ impl Traffic {
 
     /// Prepares for the next events, and must be called before they are absorbed. `highlighted` lists the records that
     /// the lesson highlights.
-    pub(super) fn prepare(&mut self, world: Focus, highlighted: &[RecordName]) {
-        self.named.expect(highlighted, world.dictionary());
-        self.routes.prepare(world);
-        self.work.has_workers = world.group().application.workers > 1;
+    pub(super) fn prepare(&mut self, focus: Focus, highlighted: &[RecordName]) {
+        self.named.expect(highlighted, focus.dictionary());
+        self.routes.prepare(focus);
+        self.work.has_workers = focus.group().application.workers > 1;
     }
 
     /// Counts an event. `is_late` is set if the event's record was processed after a later one about the same subject.
     #[inline(never)]
-    pub(super) fn absorb(&mut self, event: &Event, world: Focus, topic: Option<TopicId>, is_late: bool) {
+    pub(super) fn absorb(&mut self, event: &Event, focus: Focus, topic: Option<TopicId>, is_late: bool) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == topic;
-        let tier = || match world.consumer_app(event.node.number())?.role() {
+        let tier = || match focus.consumer_app(event.node.number())?.role() {
             ConsumerRole::Retry(tier) => Some(tier),
             ConsumerRole::Main | ConsumerRole::DeadLetter => None,
         };
@@ -83,7 +83,7 @@ impl Traffic {
                 let key = self.routes.add(event.at, subject, key, partition.index);
                 let sample = Sample::new(event, (subject, sequence), key, partition.index);
                 self.sent.add(sample);
-                self.named.sent(&sample, world);
+                self.named.sent(&sample, focus);
                 // No broker knows whether a real client is still waiting for a response.
                 *grown(&mut self.unacknowledged, partition.index.into()) += u64::from(!event.node.is_external());
             }
@@ -100,7 +100,7 @@ impl Traffic {
                 base_offset,
                 as_leader: true,
                 ..
-            } if is_shown(partition) => self.named.stored(event, partition, base_offset, world),
+            } if is_shown(partition) => self.named.stored(event, partition, base_offset, focus),
             Fact::RecordProcessed {
                 partition,
                 offset,
@@ -151,7 +151,7 @@ impl Traffic {
                 offset,
                 is_resent: false,
                 ..
-            } if is_shown(partition) && !world.group().application.commits_before_ack => {
+            } if is_shown(partition) && !focus.group().application.commits_before_ack => {
                 self.work.move_to(partition.index, offset);
             }
             Fact::PositionSet { partition, offset, .. } if is_shown(partition) => {
@@ -162,7 +162,7 @@ impl Traffic {
                 group,
                 partition,
                 offset,
-            } if is_shown(partition) && group == world.group_key(world.group().name()) => {
+            } if is_shown(partition) && group == focus.group_key(focus.group().name()) => {
                 self.work.commit(partition.index, offset);
             }
             Fact::PartitionsAdded { .. } => self.routes.partitions_changed(),

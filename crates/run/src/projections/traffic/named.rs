@@ -57,25 +57,25 @@ impl NamedRecords {
     }
 
     #[inline]
-    pub(super) fn sent(&mut self, sample: &Sample, world: Focus) {
+    pub(super) fn sent(&mut self, sample: &Sample, focus: Focus) {
         let id = sample.id;
-        let listed = &world.topic().workload.listed;
+        let listed = &focus.topic().workload.listed;
         if listed.is_empty() && self.expected.is_empty() {
             return;
         }
         // A record listed in the workload gets its text when it is sent, without waiting for the append.
         let first = listed.partition_point(|event| event.at_us < sample.at_us);
         let mut now = listed[first..].iter().take_while(|event| event.at_us == sample.at_us);
-        let event = now.find(|event| *event.key == **world.dictionary().key_text(id.0));
+        let event = now.find(|event| *event.key == **focus.dictionary().key_text(id.0));
         if (event.is_some() || self.expected.binary_search(&id).is_ok()) && self.find(id).is_none() {
             self.add(id, sample.key, sample.at_us, sample.partition).text = event.map(|event| (&*event.value).into());
         }
     }
 
     /// Looks for named records in the batch that a leader has appended.
-    pub(super) fn stored(&mut self, event: &Event, partition: PartitionId, base_offset: Offset, world: Focus) {
+    pub(super) fn stored(&mut self, event: &Event, partition: PartitionId, base_offset: Offset, focus: Focus) {
         let NodeId::Broker(broker) = event.node else { return };
-        let replica = world.replica_at(BrokerId(broker), partition);
+        let replica = focus.replica_at(BrokerId(broker), partition);
         let Some(entry) = replica.and_then(|replica| replica.log().entries_from(base_offset).next()) else {
             return;
         };
@@ -88,7 +88,7 @@ impl NamedRecords {
             }
             if let Some(named) = self.find(id) {
                 (named.partition, named.offset) = (partition.index, Some(entry.offset_at(index)));
-                named.text = value.map(|value| world.dictionary().value_text(value).into());
+                named.text = value.map(|value| focus.dictionary().value_text(value).into());
             }
         }
     }

@@ -116,10 +116,10 @@ impl Routes {
         (index > 0).then_some(index.into())
     }
 
-    pub(super) fn prepare(&mut self, world: Focus) {
-        self.has_many_parts = world.key_rule().keys_per_subject() > Self::PARTS;
+    pub(super) fn prepare(&mut self, focus: Focus) {
+        self.has_many_parts = focus.key_rule().keys_per_subject() > Self::PARTS;
         grown(&mut self.subjects, 0);
-        let known = world.known_keys();
+        let known = focus.known_keys();
         for subject in known.iter().take(Self::OF_THE_WORKLOAD).skip(self.known) {
             self.admit(*subject);
         }

@@ -62,16 +62,16 @@ impl ProducerCard {
 
     /// Lays out the card of the shown topic's producers, with its top left corner at `corner`.
     pub(crate) fn new(sheet: &Sheet, corner: Point, height: f64) -> Self {
-        let world = sheet.world;
+        let focus = sheet.focus;
         let role = if sheet.shown.view.producers.len() == 1 {
             "producer"
         } else {
             "producers"
         };
-        let own_name = producer_names(world).or_else(|| sheet.run.scenario().producer_name.clone());
+        let own_name = producer_names(focus).or_else(|| sheet.run.scenario().producer_name.clone());
         let note = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
         let mut card = Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), note);
-        card.is_down = sheet.shown.view.producers.iter().any(|one| !world.is_alive(one.node));
+        card.is_down = sheet.shown.view.producers.iter().any(|one| !focus.is_alive(one.node));
         card
     }
 
@@ -161,7 +161,7 @@ impl Sheet<'_> {
 
     /// Draws the records that `writer` sends to `partition`, on the thin ribbon that ends in `slot`.
     pub(crate) fn records_on_ribbon(&mut self, writer: Party, partition: PartitionId, courses: &[Course], slot: Rect) {
-        let is_shown = Some(partition.topic) == self.world.topic_id();
+        let is_shown = Some(partition.topic) == self.focus.topic_id();
         if let Some(arrivals) = self.run.arrivals().filter(|_| is_shown) {
             let own = Vec::from_iter(arrivals.iter().filter(|one| one.partition == partition.index).copied());
             let slot = self.follows_each_record.then_some((slot, true));

@@ -38,9 +38,9 @@ impl BrokerLook {
             .find(|one| one.kind == SymptomKind::DiskLimited && one.nodes.contains(&broker.id.into()));
         let disk = disk.map(|symptom| symptom.severity);
         let version = sheet
-            .world
+            .focus
             .version_of(broker.id.into())
-            .filter(|_| sheet.world.uses_versions());
+            .filter(|_| sheet.focus.uses_versions());
         let version = version.map(KafkaVersion::name);
 
         let word = match (status, disk) {
@@ -94,7 +94,7 @@ impl BrokerLook {
         }
 
         // The countdown could reveal the answer to an open question.
-        let session = Session::of(broker, &sheet.shown.view, sheet.world);
+        let session = Session::of(broker, &sheet.shown.view, sheet.focus);
         let is_asking = sheet.style.is_simplified && sheet.style.hides_results;
         let counts =
             session.state == SessionState::Expiring && sheet.style.details.has(Detail::Countdown) && !is_asking;

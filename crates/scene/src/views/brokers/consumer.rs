@@ -23,8 +23,8 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
         name: consumer
             .client_id
             .as_ref()
-            .map(|id| client_name(&sheet.world, id, SHORT_NAME)),
-        busy: utilization(sheet.run, sheet.world, number),
+            .map(|id| client_name(&sheet.focus, id, SHORT_NAME)),
+        busy: utilization(sheet.run, sheet.focus, number),
         severity: symptoms
             .of_consumer(number)
             .or(of_group)

@@ -21,7 +21,7 @@ const BADGE_GAP: f64 = 4.0;
 /// real latency of milliseconds is too short to see, so it is drawn in flight until the next one is due.
 pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Course], width: f64) -> Option<Shape> {
     let wire = Rc::new(Route::along(courses));
-    let session = Session::of(broker, &sheet.shown.view, sheet.world);
+    let session = Session::of(broker, &sheet.shown.view, sheet.focus);
     let mut shapes = Vec::new();
     if session.is_heard {
         shapes.push(Ink::Ok.stroke(2.0).faded(WIRE_OPACITY).path(path_along(courses)));
@@ -42,7 +42,7 @@ pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Cours
     } else {
         LOST_HEARTBEAT_REACH
     };
-    let interval_us = sheet.world.setup().broker.heartbeat_interval_us;
+    let interval_us = sheet.focus.setup().broker.heartbeat_interval_us;
     let progress = sheet.now.checked_sub(sent_us)? as f64 / interval_us.max(1) as f64;
 
     // The heartbeat stops short of the controller, so that it does not cover its label.
@@ -58,7 +58,7 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
         .controllers
         .iter()
         .find(|one| Some(one.number) == view.active_controller);
-    let has_majority = sheet.world.controllers_have_majority();
+    let has_majority = sheet.focus.controllers_have_majority();
     let (id, names, ink, subtitle) = match active {
         None => (
             "quorum-lost",

@@ -237,20 +237,20 @@ pub(super) fn offsets(partition: &PartitionView, replica: &ReplicaView, behind: 
 }
 
 pub(super) fn of_producers(sheet: &Sheet) -> String {
-    let world = sheet.world;
+    let focus = sheet.focus;
     let all = &sheet.shown.view.producers;
-    let (who, rate) = match producer_names(world) {
-        Some(names) => (names, world.measured_rate()),
-        None => (counted(all.len() as u64, "producer"), world.rate()),
+    let (who, rate) = match producer_names(focus) {
+        Some(names) => (names, focus.measured_rate()),
+        None => (counted(all.len() as u64, "producer"), focus.rate()),
     };
     let blocked = all.iter().filter(|producer| producer.blocked).count();
     let is_throttled = all.iter().any(|producer| producer.throttled_until_us > Some(sheet.now));
     let facts = [
         Some(format!("{who} · {} records/s", grouped(rate.into()))),
-        world
+        focus
             .is_record_limit_reached()
-            .then(|| format!("stopped at {} records", grouped(world.setup().limits.records))),
-        perf_test(world),
+            .then(|| format!("stopped at {} records", grouped(focus.setup().limits.records))),
+        perf_test(focus),
         (blocked > 0).then(|| format!("send() blocks in {blocked}")),
         is_throttled.then(|| "throttled".to_owned()),
     ];
@@ -267,12 +267,12 @@ pub(super) fn of_producers(sheet: &Sheet) -> String {
 
 /// Describes the console's running performance test, with its acknowledged records per second since the start. `None`
 /// if no test is running.
-fn perf_test(world: Focus) -> Option<String> {
-    let producer = world.console_producer()?;
+fn perf_test(focus: Focus) -> Option<String> {
+    let producer = focus.console_producer()?;
     let total = &Some(producer.test()?.report())
         .filter(|report| !report.has_ended)?
         .total;
-    let rate = total.records * 1_000_000 / world.now().saturating_sub(total.from_us).max(1);
+    let rate = total.records * 1_000_000 / focus.now().saturating_sub(total.from_us).max(1);
     Some(format!(
         "{} records/s in a perf test · to {}",
         grouped(rate),
@@ -319,7 +319,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
     let real = consumer
         .client_id
         .as_ref()
-        .map(|id| format!(", the real client {}", client_name(&sheet.world, id, LONG_NAME)));
+        .map(|id| format!(", the real client {}", client_name(&sheet.focus, id, LONG_NAME)));
     let state = status.notice().map(|word| format!(", {word}")).unwrap_or_default();
     let mut said = format!(
         "Consumer {number}{}: owns {owns}, lag {}{state}.",

@@ -33,12 +33,12 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
 
     sheet.dot_speed = DOT_SPEED;
-    let rolling = RollingFacts::from_world(sheet.world);
-    let alerts = Lamp::all(sheet.world, view);
+    let rolling = RollingFacts::from_world(sheet.focus);
+    let alerts = Lamp::all(sheet.focus, view);
     let wanted = RowCandidates::wanted(sheet);
 
     // Restarts, versions and alerts are about whole brokers, which only the grid shows.
-    let is_about_brokers = rolling.is_some() || !alerts.is_empty() || sheet.world.uses_versions();
+    let is_about_brokers = rolling.is_some() || !alerts.is_empty() || sheet.focus.uses_versions();
     let is_single = wanted.count() == 1 && view.brokers.len() <= stack::MAX_BROKERS && !is_about_brokers;
     if wanted.is_opened || is_single {
         stack::draw(sheet, wanted);

@@ -63,8 +63,8 @@ impl<'v> RowCandidates<'v> {
         let mut pinned = resolve_highlights(
             sheet.style.highlights,
             &shown.view,
-            &sheet.world.topic().producer,
-            (sheet.world.dictionary(), &shown.palette),
+            &sheet.focus.topic().producer,
+            (sheet.focus.dictionary(), &shown.palette),
         )
         .targets;
         pinned.extend(sheet.style.pinned_partition.map(Target::Partition));
@@ -105,7 +105,7 @@ impl<'v> RowCandidates<'v> {
         // The ledger reads the logs, which is slow with many partitions.
         let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         let needs_counts = has_losses || sheet.style.is_simplified;
-        let ledgers = LazyCell::new(|| sheet.world.ledger_by_partition());
+        let ledgers = LazyCell::new(|| sheet.focus.ledger_by_partition());
         let ledger_of = |index: u16| ledgers.get(usize::from(index)).copied().unwrap_or_default();
 
         // The counts could reveal the answer to an open question.
@@ -118,11 +118,11 @@ impl<'v> RowCandidates<'v> {
                 .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
             let stuck = sheet.shown.symptoms.waiting_for(partition.index);
             // Search the end of the log first, which is cheap. The ledger then confirms that a write was duplicated.
-            let repeats = duplicates(sheet.world, partition.index);
+            let repeats = duplicates(sheet.focus, partition.index);
             let has_duplicates =
                 may_tell && !repeats.is_empty() && ledger_of(partition.index).outcomes.stored_twice > 0;
             Some(PartitionRow {
-                id: sheet.world.topic_id()?.partition_at(partition.index),
+                id: sheet.focus.topic_id()?.partition_at(partition.index),
                 index: row_index,
                 partition,
                 waiting: if stuck > 0 { stuck } else { on_their_way },
@@ -138,14 +138,14 @@ impl<'v> RowCandidates<'v> {
     }
 }
 
-fn duplicates(world: Focus, partition: u16) -> Vec<Offset> {
+fn duplicates(focus: Focus, partition: u16) -> Vec<Offset> {
     /// How many offsets at the end of the log are searched for duplicates. A producer has at most five requests in
     /// flight, so the duplicate of a small batch follows soon.
     const SEARCHED: u64 = 32;
-    let end = world.leader_of(partition).map_or(0, |leader| leader.log().end());
+    let end = focus.leader_of(partition).map_or(0, |leader| leader.log().end());
     let mut seen = BTreeSet::new();
     let is_repeat = |offset: &Offset| {
-        world
+        focus
             .record_at(partition, *offset)
             .is_some_and(|record| !seen.insert((record.subject, record.sequence)))
     };

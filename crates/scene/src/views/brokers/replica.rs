@@ -59,7 +59,7 @@ impl<'v> Replica<'v> {
                 view,
                 broker,
                 role: Role::of(view, row.partition, broker, cluster),
-                log: sheet.world.world().replica_at(view.broker, row.id)?.log(),
+                log: sheet.focus.world().replica_at(view.broker, row.id)?.log(),
                 behind: end.saturating_sub(view.log_end),
             })
         };
@@ -148,7 +148,7 @@ impl<'v> Replica<'v> {
     /// Whether the producer considers the record at `offset` stored.
     pub(super) fn is_acknowledged(&self, sheet: &Sheet, row: &PartitionRow, offset: Offset) -> bool {
         sheet
-            .world
+            .focus
             .record_in(row.id, self.log, offset)
             .is_some_and(|record| record.acknowledged)
     }
@@ -161,7 +161,7 @@ impl<'v> Replica<'v> {
         strip: &Strip,
         cursor: Option<Offset>,
     ) -> Rect {
-        let (view, world) = (self.view, sheet.world);
+        let (view, world) = (self.view, sheet.focus);
         let is_down = ProcessStatus::from(self.broker.process).is_gone();
         let is_acknowledged = |offset| {
             world

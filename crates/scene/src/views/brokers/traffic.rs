@@ -133,7 +133,7 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
 pub(super) fn draw_messages(sheet: &mut Sheet, routes: &[TrafficRoute], hearts: Vec<Shape>, side: f64) {
     let mut shapes = hearts;
     // A slow message is drawn where it really is. Fast traffic is drawn as a stream of samples.
-    if sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US {
+    if sheet.focus.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US {
         shapes.extend(batches(sheet, routes, side));
     } else {
         routes.iter().for_each(|route| stream(sheet, route));
@@ -166,7 +166,7 @@ fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
         return;
     }
     let projections = sheet.run.projections();
-    let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
+    let on_the_way = f64::from(sheet.focus.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
     let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
     let since_us = projections
         .leader_change(route.partition)
@@ -192,7 +192,7 @@ fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
 /// Draws the records of the batches that are on the network.
 fn batches(sheet: &Sheet, routes: &[TrafficRoute], side: f64) -> Vec<Shape> {
     let mut flights = Vec::new();
-    sheet.world.flights(&mut flights);
+    sheet.focus.flights(&mut flights);
     let mut records = Vec::new();
     for flight in flights {
         let wanted = (flight.partition.index, flight.kind, flight.to);

@@ -12,7 +12,7 @@ use crate::choices::ClientsPicture;
 use crate::drawing::Sheet;
 
 pub(super) fn draw(sheet: &mut Sheet) {
-    let usual = || ClientsPicture::from_setup(sheet.world.setup());
+    let usual = || ClientsPicture::from_setup(sheet.focus.setup());
     match sheet.request.choices.clients.unwrap_or_else(usual) {
         ClientsPicture::Quotas => quotas::draw(sheet),
         ClientsPicture::TransactionalIds => transactional_ids::draw(sheet),

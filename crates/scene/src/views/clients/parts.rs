@@ -17,14 +17,14 @@ const TRAVEL_US: f64 = 900_000.0;
 
 /// The colour of a producer's topic.
 pub(super) fn topic_ink(sheet: &Sheet, producer: NodeId) -> Ink {
-    let topic = sheet.world.topic_of(producer);
+    let topic = sheet.focus.topic_of(producer);
     topic.map_or(Ink::Edge, |topic| Ink::Key(Colour::from_rank(topic.0 + 1)))
 }
 
 /// Returns a node's display name, such as `Broker 2`, `Producer 1` or `Consumer 3`.
 pub(super) fn name(sheet: &Sheet, node: NodeId) -> String {
     match node {
-        NodeId::Broker(number) => format!("Broker {}", sheet.world.setup().broker_ids.of(BrokerId(number))),
+        NodeId::Broker(number) => format!("Broker {}", sheet.focus.setup().broker_ids.of(BrokerId(number))),
         NodeId::Producer(number) => format!("Producer {number}"),
         _ => format!("Consumer {}", node.number()),
     }
@@ -32,8 +32,8 @@ pub(super) fn name(sheet: &Sheet, node: NodeId) -> String {
 
 /// The topic of a producer, or the group of a consumer.
 pub(super) fn purpose(sheet: &Sheet, node: NodeId) -> String {
-    let topic = || Some(sheet.world.setup().topics[sheet.world.topic_of(node)?].name.clone());
-    let group = sheet.world.group_of(node).map(ToString::to_string);
+    let topic = || Some(sheet.focus.setup().topics[sheet.focus.topic_of(node)?].name.clone());
+    let group = sheet.focus.group_of(node).map(ToString::to_string);
     group.or_else(topic).unwrap_or_default()
 }
 
@@ -61,7 +61,7 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
     match node {
         NodeId::Producer(_) => sheet.front.extend(symbols::producer(symbol, radius, Ink::Soft)),
         _ => {
-            let mood = ProcessStatus::of(node, sheet.world.world()).mood(true);
+            let mood = ProcessStatus::of(node, sheet.focus.world()).mood(true);
             sheet
                 .front
                 .extend(symbols::ConsumerSymbol::new(mood).shapes(symbol, radius));
@@ -75,7 +75,7 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
 
 /// The card of a node, which opens its menu.
 pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<Ink>) {
-    let is_down = !sheet.world.is_alive(node);
+    let is_down = !sheet.focus.is_alive(node);
     let name = name(sheet, node);
     sheet.layer(format!("card-{name}"), symbols::card(rect, is_down, symptom));
     if is_down {
@@ -124,10 +124,10 @@ pub(super) fn stack(sheet: &mut Sheet, bounds: Rect, records: u64, ink: Ink) {
 
 /// Returns the number of records below the high watermark that a consumer has not processed yet in its partitions.
 pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
-    let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
+    let owned = sheet.focus.consumer(consumer).into_iter().flat_map(Consumer::owned);
     let unread = owned.filter(|owned| owned.has_position).filter_map(|owned| {
-        let leader = sheet.world.authoritative_image().leader(owned.partition)?;
-        let replica = sheet.world.broker_of(leader)?.replica(owned.partition)?;
+        let leader = sheet.focus.authoritative_image().leader(owned.partition)?;
+        let replica = sheet.focus.broker_of(leader)?.replica(owned.partition)?;
         Some(replica.high_watermark().saturating_sub(owned.processed))
     });
     unread.sum()
@@ -140,6 +140,6 @@ pub(super) fn per_second(bytes: u64) -> String {
 
 /// Returns the bytes per second that a topic's producers must send at the scenario's highest rate. Band widths are
 /// scaled to it, so a drop in throughput stays visible.
-pub(super) fn highest_load(world: Focus) -> u64 {
-    u64::from(world.highest_scripted_rate()) * u64::from(world.topic().workload.value_bytes)
+pub(super) fn highest_load(focus: Focus) -> u64 {
+    u64::from(focus.highest_scripted_rate()) * u64::from(focus.topic().workload.value_bytes)
 }

@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     if rows == 0 {
         return sheet.nothing_to_show("This run has no producer.");
     }
-    let brokers: Vec<NodeId> = sheet.world.brokers().map(|broker| broker.id().into()).collect();
+    let brokers: Vec<NodeId> = sheet.focus.brokers().map(|broker| broker.id().into()).collect();
     let (width, height) = sheet.drawing.size;
     let height = height.max(2.0 * MARGIN + (MIN_ROW * rows as f64).max(MIN_BROKER * brokers.len() as f64));
     sheet.grow_to(height);
@@ -55,7 +55,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
         .flat_map(|gate| &gate.clients)
         .map(|client| rate(sheet, *client));
     let loads = sheet
-        .world
+        .focus
         .topics()
         .map(|topic| highest_load(topic) / u64::from(topic.topic().producers.max(1)));
     let is_narrow = width < 560.0;
@@ -85,14 +85,14 @@ pub(super) fn draw(sheet: &mut Sheet) {
         draw_gate(sheet, gate, &columns, top, &boxes);
         top += row * gate.clients.len() as f64;
     }
-    for (broker, (node, rect)) in sheet.world.world().brokers().zip(boxes) {
+    for (broker, (node, rect)) in sheet.focus.world().brokers().zip(boxes) {
         draw_broker(sheet, node, rect, broker.capacity().bytes_per_s);
     }
 }
 
 /// Returns a gate for each `client.id` of the producers, and for each one of the consumers that has a quota.
 fn gates<'r>(sheet: &Sheet<'r>) -> Vec<Gate<'r>> {
-    let world = sheet.world.world();
+    let world = sheet.focus.world();
     let producers = (1..=u8::MAX).map_while(|n| Some((NodeId::Producer(n), world.producer(n)?.client_id())));
     let consumers = (1..=u8::MAX).map_while(|n| Some((NodeId::Consumer(n), world.consumer(n)?.client_id())));
     let mut gates: Vec<Gate> = Vec::new();
@@ -212,15 +212,15 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
 
 /// Draws a client with its waiting records. Returns whether a broker currently throttles it.
 fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> bool {
-    let (waiting, is_throttled) = match (client, sheet.world.producer(client.number())) {
+    let (waiting, is_throttled) = match (client, sheet.focus.producer(client.number())) {
         (NodeId::Producer(number), Some(own)) => (
-            own.waiting() + sheet.world.producer_backlog(number),
+            own.waiting() + sheet.focus.producer_backlog(number),
             own.throttled_until(sheet.now).is_some(),
         ),
         _ => (
             unread(sheet, client.number()),
             sheet
-                .world
+                .focus
                 .consumer(client.number())
                 .is_some_and(|consumer| consumer.is_throttled(sheet.now)),
         ),

@@ -39,7 +39,7 @@ impl Lane {
 }
 
 pub(super) fn draw(sheet: &mut Sheet) {
-    let world = sheet.world.world();
+    let world = sheet.focus.world();
     let producers = (1..=u8::MAX).map_while(|number| Some((number, world.producer(number)?)));
     let producers: Vec<(u8, &Producer)> = producers.filter(|(_, own)| own.transaction().is_some()).collect();
     if producers.is_empty() {

@@ -31,7 +31,7 @@ const LONGEST_DELAY_US: Micros = 600_000;
 const KINDS: [&str; 3] = ["writes", "replication", "reads"];
 
 pub(super) fn draw(sheet: &mut Sheet) {
-    let world = sheet.world.world();
+    let world = sheet.focus.world();
     let zones = world.setup().rack_names();
     if zones.is_empty() {
         return sheet.nothing_to_show("The brokers have no racks. Set racks to 3.");
@@ -86,12 +86,12 @@ fn consumer_lines(sheet: &Sheet) -> f64 {
 
 /// Lays out the shown topic's producers and consumers, and the brokers, that are in `zone`.
 fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
-    let world = sheet.world;
+    let focus = sheet.focus;
     let line = sheet.font + 4.0;
-    let producers = world.setup().producers_of(world.topic).map(NodeId::Producer);
-    let consumers = (1..=u8::MAX).take(world.consumer_count()).map(NodeId::Consumer);
-    let consumers = consumers.filter(|node| world.shows(*node) && world.is_alive(*node));
-    let brokers = world.brokers().map(|broker| broker.id().into());
+    let producers = focus.setup().producers_of(focus.topic).map(NodeId::Producer);
+    let consumers = (1..=u8::MAX).take(focus.consumer_count()).map(NodeId::Consumer);
+    let consumers = consumers.filter(|node| focus.shows(*node) && focus.is_alive(*node));
+    let brokers = focus.brokers().map(|broker| broker.id().into());
     let consumer_high = consumer_lines(sheet) * line + 18.0;
     let padding = if is_low(sheet) { 4.0 } else { 12.0 };
     let rows: [(Vec<NodeId>, f64, f64); 3] = [
@@ -113,7 +113,7 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     ];
     let mut boxes = Vec::new();
     for (mut nodes, y, high) in rows {
-        nodes.retain(|node| world.zone_of(*node) == Some(zone));
+        nodes.retain(|node| focus.zone_of(*node) == Some(zone));
         nodes.truncate(MAX_NODES);
         let step = rect.w / nodes.len().max(1) as f64;
         let wide = (step - 6.0).min((0.6 * rect.w).max(92.0));
@@ -129,19 +129,19 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
 
 /// Draws the traffic between nodes as bands. Returns the cross-zone bytes per second for each of [`KINDS`].
 fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
-    let world = sheet.world;
+    let focus = sheet.focus;
     let now = sheet.now;
     let activity = &sheet.run.projections().clients;
     let writes = activity
         .transfers()
         .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
     let rates = writes.map(|(_, _, transfers)| transfers.bytes_per_s(now));
-    let max_rate = rates.fold(highest_load(world).max(1), u64::max) as f64;
+    let max_rate = rates.fold(highest_load(focus).max(1), u64::max) as f64;
     let box_of = |node| boxes.iter().find(|(own, _)| *own == node).map(|(_, rect)| *rect);
     let mut crossing = [0; 3];
     for (from, to, transfers) in activity.transfers() {
         let rate = transfers.bytes_per_s(now);
-        let Some((source, target)) = world.zone_of(from).zip(world.zone_of(to)).filter(|_| rate > 0) else {
+        let Some((source, target)) = focus.zone_of(from).zip(focus.zone_of(to)).filter(|_| rate > 0) else {
             continue;
         };
         let kind = match (from, to) {
@@ -184,7 +184,7 @@ fn course(start: Rect, end: Rect) -> Course {
 
 /// The brokers that a consumer fetches from.
 fn read_replicas(sheet: &Sheet, consumer: u8) -> Vec<NodeId> {
-    let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
+    let owned = sheet.focus.consumer(consumer).into_iter().flat_map(Consumer::owned);
     let mut brokers: Vec<NodeId> = owned.filter_map(|owned| Some(owned.read_replica?.into())).collect();
     sort(&mut brokers);
     brokers.dedup();
@@ -240,11 +240,11 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
 /// Draws the strip of a replica. An offset has the same place in all replicas of the partition.
 fn draw_log(sheet: &mut Sheet, replica: &ReplicaView, rect: Rect) -> Option<()> {
     let (world, id) = (
-        sheet.world.world(),
-        sheet.world.topic_id()?.partition_at(replica.partition),
+        sheet.focus.world(),
+        sheet.focus.topic_id()?.partition_at(replica.partition),
     );
     let logs = Vec::from_iter(world.brokers().filter_map(|broker| Some(broker.replica(id)?.log())));
-    let content = StripContent::aligned(&logs, sheet.world.rate().into());
+    let content = StripContent::aligned(&logs, sheet.focus.rate().into());
     let strip = sheet.strip(
         replica.partition,
         rect,
@@ -309,14 +309,14 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
             .front
             .extend([Ink::Line.fill().rect(track, 3.0), ink.fill().rect(bar, 3.0)]);
     }
-    let world = sheet.world;
+    let focus = sheet.focus;
     let mut sources: Vec<&str> = read_replicas(sheet, number)
         .into_iter()
-        .filter_map(|broker| world.world().zone_of(broker))
+        .filter_map(|broker| focus.world().zone_of(broker))
         .collect();
     sort(&mut sources);
     sources.dedup();
-    if let Some(zone) = world.zone_of(node).filter(|_| !sources.is_empty()) {
+    if let Some(zone) = focus.zone_of(node).filter(|_| !sources.is_empty()) {
         let delay = sheet
             .run
             .projections()
@@ -335,11 +335,11 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
 /// Draws the cross-zone throughput as a bar with a section for each kind of traffic.
 fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
     let (width, height) = sheet.drawing.size;
-    let world = sheet.world;
+    let focus = sheet.focus;
     let total: u64 = crossing.iter().sum();
     // A record crosses zones at most once to reach its leader, once per follower, and once per group.
-    let crossings = u64::from(world.topic().replication_factor) + world.groups().count() as u64;
-    let max_rate = (highest_load(world) * crossings).max(total).max(1);
+    let crossings = u64::from(focus.topic().replication_factor) + focus.groups().count() as u64;
+    let max_rate = (highest_load(focus) * crossings).max(total).max(1);
     let high = bar_height(sheet);
     let track = Rect::new(MARGIN, height - high - 4.0, width - 2.0 * MARGIN, high);
     let heading = format!("Between zones: {}", per_second(total));

@@ -30,7 +30,7 @@ pub(super) fn draw<'r>(
     for (broker, rect) in placed {
         let status = ProcessStatus::from_broker(broker, view);
         let id = broker.id;
-        let fetched = sheet.world.broker_of(id).map_or(0, |own| own.image().offset);
+        let fetched = sheet.focus.broker_of(id).map_or(0, |own| own.image().offset);
         let replica_log = ReplicaLog {
             part: FIRST_PART + u32::from(id.0),
             rect: strip(rect, 0.36, 0.57),
@@ -39,7 +39,7 @@ pub(super) fn draw<'r>(
             source: active.map(log_strip),
             runs: status.runs(),
         };
-        let session = Session::of(broker, view, sheet.world);
+        let session = Session::of(broker, view, sheet.focus);
         let mut shapes = wire(view, session.is_heard, rect, layout);
         shapes.extend(card(rect, !status.runs(), None));
         shapes.extend(head(sheet, view, broker, session, strip(rect, 0.04, 0.32)));
@@ -127,8 +127,8 @@ fn crown_position(cell: Rect) -> (Point, f64) {
 /// Draws the log of each broker that has a replica of the partition. A replica that is in sync is green.
 fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLayout) -> Option<()> {
     let (world, id) = (
-        sheet.world.world(),
-        sheet.world.topic_id()?.partition_at(partition.index),
+        sheet.focus.world(),
+        sheet.focus.topic_id()?.partition_at(partition.index),
     );
     let replicas = layout.brokers.iter();
     let replicas = Vec::from_iter(

@@ -36,7 +36,7 @@ const FRESH_US: Micros = 10_000_000;
 
 impl<'r> MetadataLog<'r> {
     pub(super) fn new(sheet: &Sheet<'r>, slots: usize) -> Self {
-        let world = sheet.world.world();
+        let world = sheet.focus.world();
         let active = world.active_controller();
         let best = world
             .controllers()
@@ -103,7 +103,7 @@ impl<'r> MetadataLog<'r> {
 /// Whether the entry was written during the current lesson step or, outside a lesson, within `FRESH_US`.
 fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
     let since_us = sheet.style.clip_start_us.unwrap_or(sheet.now.saturating_sub(FRESH_US));
-    let cause = sheet.world.world().trace().since(entry.cause.saturating_sub(1)).next();
+    let cause = sheet.focus.world().trace().since(entry.cause.saturating_sub(1)).next();
     cause.is_some_and(|event| event.id == entry.cause && event.at >= since_us)
 }
 

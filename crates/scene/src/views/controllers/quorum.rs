@@ -38,7 +38,7 @@ pub(super) fn draw<'r>(
     let links = pairs.flat_map(|(from, to)| link(view, layout, from, to));
     sheet.layer("links", links.collect());
     let active = view.active_controller.and_then(|number| layout.controller(number));
-    let all = view.controllers.iter().zip(sheet.world.world().controllers());
+    let all = view.controllers.iter().zip(sheet.focus.world().controllers());
     for ((seen, controller), &rect) in all.zip(&layout.controllers) {
         let replica_log = ReplicaLog {
             part: seen.number.into(),

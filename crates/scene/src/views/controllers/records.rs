@@ -42,14 +42,14 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
         sheet,
         layout.producer,
         index,
-        is_stuck.then(|| Measure::WAITING.read(sheet.world, None, None)),
+        is_stuck.then(|| Measure::WAITING.read(sheet.focus, None, None)),
     );
     consumers(sheet, view, layout.consumer, index);
 }
 
 fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partition: u16) -> Vec<Shape> {
     // A dot travels for about four seconds of wall-clock time.
-    let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * 4.0;
+    let on_the_way = f64::from(sheet.focus.rate()) * sheet.speed * 4.0;
     let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
     let passed = |level| {
         let all = samples.into_iter().flat_map(move |samples| samples.newest(level));
@@ -76,7 +76,7 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
 fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
     let mut shapes = ProducerCard::filling(rect, "producer", sheet.font).shapes(waiting.map(|_| Ink::Bad));
     if let Some(waiting) = waiting {
-        let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
+        let full = (u64::from(sheet.focus.rate()) * FULL_S).max(waiting).max(1);
         let length = 0.5 * rect.w * waiting as f64 / full as f64;
         let pile = Rect::new(rect.right() + 4.0, rect.y + 0.2 * rect.h, length, 0.6 * rect.h);
         shapes.extend(striped(pile, Ink::Bad));

@@ -34,14 +34,14 @@ pub(super) struct DiskLevel {
 
 impl DiskLevel {
     /// Computes the fill level of a broker's disk. Returns `None` if the disks have no size limit.
-    pub(super) fn new(world: Focus, id: BrokerId, partitions: &[PartitionView], disk: Rect) -> Option<Self> {
-        let percent = world.disk_percent(id)?;
-        let broker = world.broker_of(id)?;
-        let size = world.setup().broker.disk_bytes;
-        let used = broker.stored_bytes(world.now());
+    pub(super) fn new(focus: Focus, id: BrokerId, partitions: &[PartitionView], disk: Rect) -> Option<Self> {
+        let percent = focus.disk_percent(id)?;
+        let broker = focus.broker_of(id)?;
+        let size = focus.setup().broker.disk_bytes;
+        let used = broker.stored_bytes(focus.now());
         let in_logs: u64 = broker.replicas().map(|(_, replica)| replica.log().bytes()).sum();
         let of_row = |row: &PartitionView| {
-            let bytes = replica_of(&world, id, row.index)?.log().bytes();
+            let bytes = replica_of(&focus, id, row.index)?.log().bytes();
             Some((DiskContent::Log(Some(row.index)), bytes))
         };
         let own: Vec<(DiskContent, u64)> = partitions.iter().filter_map(of_row).collect();
@@ -62,8 +62,8 @@ impl DiskLevel {
             deleted_percent: (deleted * 100 / size).min(percent),
             layers,
             surface,
-            limit: world.setup().systems.has_alerts.then_some(limit),
-            is_filling: world.rate() > 0 && world.is_running(id.into()),
+            limit: focus.setup().systems.has_alerts.then_some(limit),
+            is_filling: focus.rate() > 0 && focus.is_running(id.into()),
         })
     }
 }
@@ -71,9 +71,9 @@ impl DiskLevel {
 impl MachineLayout {
     /// Returns the layout with the disk drawn lower if the scenario enlarges the disks later, so that the cylinder has
     /// space to grow.
-    pub(super) fn with_disk_of(&self, world: Focus) -> Self {
-        let size = world.setup().broker.disk_bytes;
-        let later = world.setup().commands.iter().filter_map(|(_, command)| match command {
+    pub(super) fn with_disk_of(&self, focus: Focus) -> Self {
+        let size = focus.setup().broker.disk_bytes;
+        let later = focus.setup().commands.iter().filter_map(|(_, command)| match command {
             Command::DiskSize(bytes) => Some(*bytes),
             _ => None,
         });

@@ -83,16 +83,16 @@ pub(super) struct MachineScale {
 
 /// Returns four offsets of a replica: the log start, the end of what is on disk, the log end, and the log end before
 /// a power cut whose loss is drawn.
-pub(super) fn log_boundaries(world: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
+pub(super) fn log_boundaries(focus: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
     let log = replica.log();
     let is_off = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
     // What no replica has any more stays in the picture until new records take its offsets.
-    let is_gone = |to| to == log.end() && world.ledger().outcomes.lost > 0;
+    let is_gone = |to| to == log.end() && focus.ledger().outcomes.lost > 0;
     let lost = replica
         .truncation()
         .filter(|cut| has_memory && (is_off(cut.at_us) || is_gone(cut.to)));
     let on_disk = if has_memory {
-        log.on_disk(world.now())
+        log.on_disk(focus.now())
     } else {
         log.end()
     };
@@ -105,10 +105,10 @@ pub(super) fn log_boundaries(world: Focus, broker: &BrokerView, replica: &Replic
 }
 
 /// Returns a broker's replica of a partition of the shown topic.
-pub(super) fn replica_of<'w>(world: &'w Focus, broker: BrokerId, partition: u16) -> Option<&'w Replica> {
-    world
+pub(super) fn replica_of<'w>(focus: &'w Focus, broker: BrokerId, partition: u16) -> Option<&'w Replica> {
+    focus
         .broker_of(broker)?
-        .replica(world.topic_id()?.partition_at(partition))
+        .replica(focus.topic_id()?.partition_at(partition))
 }
 
 impl MachineLayout {
@@ -224,13 +224,13 @@ impl FlushMode {
     }
 }
 
-fn flush_mode(world: Focus, broker: &BrokerView, replica: &Replica) -> Option<FlushMode> {
-    let config = &world.setup().broker;
+fn flush_mode(focus: Focus, broker: &BrokerView, replica: &Replica) -> Option<FlushMode> {
+    let config = &focus.setup().broker;
     // With `flush.messages=1` every write is flushed, so nothing waits for the write-back.
     if config.flush_messages_of(replica.log().config()) == Some(1) {
         return ProcessStatus::from(broker.process).runs().then_some(FlushMode::Flushed);
     }
-    let left_us = replica.log().write_back_us(world.now())? - world.now();
+    let left_us = replica.log().write_back_us(focus.now())? - focus.now();
     // At worst, a dirty page must first expire and then wait for the next write-back. Both settings are in
     // centiseconds.
     let longest_us = f64::from(config.dirty_expire_cs + config.dirty_writeback_cs) * 10_000.0;
@@ -238,16 +238,16 @@ fn flush_mode(world: Focus, broker: &BrokerView, replica: &Replica) -> Option<Fl
 }
 
 fn replica_lane(
-    world: Focus,
+    focus: Focus,
     broker: &BrokerView,
     row: &PartitionView,
     layout: &MachineLayout,
     scale: &MachineScale,
 ) -> ReplicaLane {
     let (rect, in_memory) = layout.lane(row.index.into(), scale.lanes);
-    let replica = replica_of(&world, broker.id, row.index);
+    let replica = replica_of(&focus, broker.id, row.index);
     let [start, on_disk, end, lost_end] = replica.map_or([0; 4], |replica| {
-        log_boundaries(world, broker, replica, in_memory.is_some())
+        log_boundaries(focus, broker, replica, in_memory.is_some())
     });
     let each = scale.records_per_block;
     let first = start / each;
@@ -281,10 +281,10 @@ fn replica_lane(
     }
 }
 
-fn other_topics(world: Focus, broker: BrokerId, layout: &MachineLayout, scale: &MachineScale) -> Option<ReplicaLane> {
-    let partitions = world.authoritative_image().partitions.iter();
+fn other_topics(focus: Focus, broker: BrokerId, layout: &MachineLayout, scale: &MachineScale) -> Option<ReplicaLane> {
+    let partitions = focus.authoritative_image().partitions.iter();
     let others =
-        partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
+        partitions.filter(|(id, state)| Some(id.topic) != focus.topic_id() && state.replicas.contains(&broker));
     let replica_count = others.count() as u64;
     let rect = layout.lane(scale.lanes - 1, scale.lanes).0;
     let stack = Stack::fitting(rect, replica_count.max(20), LARGEST);

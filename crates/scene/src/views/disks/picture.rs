@@ -23,7 +23,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if sheet.shown.view.brokers.is_empty() {
         return sheet.nothing_to_show("No broker is running yet.");
     }
-    let scene = DisksScene::from_world(sheet.world, sheet.shown, sheet.style.details, sheet.size);
+    let scene = DisksScene::from_world(sheet.focus, sheet.shown, sheet.style.details, sheet.size);
     sheet.grow_to(scene.size.1);
     sheet.say(scene.description());
     for rack in &scene.racks {

@@ -66,7 +66,7 @@ pub(super) struct Receipts {
 impl DisksScene {
     /// Lays out the picture of the shown topic for a viewport of the given width and height.
     pub(super) fn from_world(
-        world: Focus,
+        focus: Focus,
         shown: &ShownRun,
         details: ShownDetails,
         (width, height): (f64, f64),
@@ -76,7 +76,7 @@ impl DisksScene {
         let has_memory = details.has(Detail::PageCache);
         let margin = (width * 0.02).clamp(6.0, 18.0);
         let has_receipts = details.has(Detail::Acks) && height > 260.0;
-        let lamps = Lamp::all(world, view);
+        let lamps = Lamp::all(focus, view);
         let side = if lamps.is_empty() { 0.0 } else { lamps_width(width) };
         let receipts = Rect::new(
             margin,
@@ -91,13 +91,13 @@ impl DisksScene {
         let frames = frames(&brokers, Rect::new(margin, top, receipts.w, height - top - LINE));
         let layouts: Vec<_> = frames
             .iter()
-            .map(|frame| MachineLayout::new(*frame, has_memory).with_disk_of(world))
+            .map(|frame| MachineLayout::new(*frame, has_memory).with_disk_of(focus))
             .collect();
         let lanes = (partitions.len() + usize::from(details.is_free() || !has_memory)).max(1);
-        let scale = scale(world, &brokers, partitions, &layouts[0], lanes);
+        let scale = scale(focus, &brokers, partitions, &layouts[0], lanes);
         let machines = brokers.iter().zip(layouts);
         let machines =
-            machines.map(|(broker, layouts)| Machine::new((world, shown), broker, partitions, layouts, &scale));
+            machines.map(|(broker, layouts)| Machine::new((focus, shown), broker, partitions, layouts, &scale));
         let mut scene = Self {
             size: (
                 width,
@@ -105,7 +105,7 @@ impl DisksScene {
             ),
             machines: machines.collect(),
             racks: racks(&brokers, &frames),
-            receipts: has_receipts.then(|| Receipts::new(world, receipts, scale.records_per_block)),
+            receipts: has_receipts.then(|| Receipts::new(focus, receipts, scale.records_per_block)),
             catch_up_arrows: Vec::new(),
             lamps: None,
             records_per_block: scale.records_per_block,
@@ -158,9 +158,9 @@ impl DisksScene {
 }
 
 impl Receipts {
-    fn new(world: Focus, rect: Rect, each: u64) -> Self {
-        let acknowledged = world.writes().acknowledged;
-        let lost = world.ledger().outcomes.lost;
+    fn new(focus: Focus, rect: Rect, each: u64) -> Self {
+        let acknowledged = focus.writes().acknowledged;
+        let lost = focus.ledger().outcomes.lost;
         // These counts cover all partitions and include deleted records, so they may need larger blocks.
         let each = each.max(records_per_block(acknowledged, 150));
         let area = Rect::new(
@@ -234,7 +234,7 @@ fn racks(brokers: &[&BrokerView], frames: &[Rect]) -> Vec<RackFrame> {
 /// Returns the scale with the fewest records per block at which the longest replica fits on the disk, and the longest
 /// unflushed tail fits in the memory.
 fn scale(
-    world: Focus,
+    focus: Focus,
     brokers: &[&BrokerView],
     partitions: &[PartitionView],
     layout: &MachineLayout,
@@ -245,8 +245,8 @@ fn scale(
         .iter()
         .flat_map(|broker| partitions.iter().map(move |row| (*broker, row.index)));
     let needs = replicas.filter_map(|(broker, partition)| {
-        let replica = replica_of(&world, broker.id, partition)?;
-        let [start, flushed, _, end] = log_boundaries(world, broker, replica, layout.memory.is_some());
+        let replica = replica_of(&focus, broker.id, partition)?;
+        let [start, flushed, _, end] = log_boundaries(focus, broker, replica, layout.memory.is_some());
         Some(records_per_block(end - start, on_disk).max(records_per_block(end - flushed, on_disk / 2)))
     });
     let (disk, memory) = layout.lane(0, lanes);

@@ -30,7 +30,7 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
         Some(group) => format!("share group “{}”", group.id),
         None => format!("group “{}”", flow.view.group.id),
     };
-    let topic = &sheet.world.topic().name;
+    let topic = &sheet.focus.topic().name;
     let mut sentences = vec![format!(
         "Records flow through {partitions} of “{topic}” to the {reader}, and stay there."
     )];

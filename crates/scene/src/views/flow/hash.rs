@@ -65,7 +65,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
 
     let palette = &sheet.shown.palette;
     let keys: Vec<(Option<KeyId>, &str)> = match choices.key.as_deref().filter(|key| !key.is_empty()) {
-        Some(key) => vec![(sheet.world.dictionary().find_key(key), key)],
+        Some(key) => vec![(sheet.focus.dictionary().find_key(key), key)],
         None if is_keyless(sheet, flow) => Vec::new(),
         None => Vec::from_iter(
             keys_to_explain(sheet, flow)
@@ -75,7 +75,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     };
 
     // There is space for two chains: two keys, or one key under two partitioners.
-    let ignores_keys = sheet.world.topic().producer.partitioner_ignore_keys;
+    let ignores_keys = sheet.focus.topic().producer.partitioner_ignore_keys;
     let mut classes = partitioners(sheet, flow);
     classes.retain(|class| !(ignores_keys && class.is_built_in()));
     classes.truncate(if keys.len() == 1 { 2 } else { 1 });
@@ -87,7 +87,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
 
     // Without a hash, show the rule that picks the partition instead. An empty chain keeps its line free.
     if chains.is_empty() {
-        let lines = computation::lines(sheet.world, &flow.view, None);
+        let lines = computation::lines(sheet.focus, &flow.view, None);
         let line = |index: usize| {
             lines
                 .get(index)
@@ -136,7 +136,7 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     }
 
     // A salted subject shows its salted keys in turn.
-    let Some(&subject) = sheet.highlighted_keys.first().or(sheet.world.known_keys().first()) else {
+    let Some(&subject) = sheet.highlighted_keys.first().or(sheet.focus.known_keys().first()) else {
         return Vec::new();
     };
     let own = || routes().filter(|route| route.subject == Some(subject));
@@ -151,7 +151,7 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
         && let Some(newest) = newest_key(flow)
     {
         let index = sheet.state.first(("explained key", turn), newest.index() as f64);
-        keys.extend(sheet.world.dictionary().key_at(index as usize));
+        keys.extend(sheet.focus.dictionary().key_at(index as usize));
     }
     Vec::from_iter(keys.get(turn % keys.len().max(1)).copied())
 }

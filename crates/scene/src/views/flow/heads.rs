@@ -80,7 +80,7 @@ impl Head {
 pub(super) fn partitioner(sheet: &Sheet, flow: &Flow) -> String {
     match sources::is_keyless(sheet, flow) {
         true => "no key".to_owned(),
-        false if sheet.world.real_producers().next().is_some() => "partitioner".to_owned(),
+        false if sheet.focus.real_producers().next().is_some() => "partitioner".to_owned(),
         false => format!("hash mod {}", known_partitions(&flow.view)),
     }
 }
@@ -111,7 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
             "Topic"
         };
         let topic = Head {
-            name: sheet.world.topic().name.clone(),
+            name: sheet.focus.topic().name.clone(),
             leads: Some((ViewId::Brokers, "The brokers that hold these partitions")),
             ..Head::new("lanes", left.max(layout.strips.x), group_left - GAP, format!("{kind} "))
         };

@@ -176,7 +176,7 @@ impl Layout {
         let rail = if parts.side_topics == 0 { 0.0 } else { spacing.rail };
         let right = width - spacing.margin;
         let output = column(right - if parts.has_output { Output::width(sheet) } else { 0.0 }, right);
-        let has_workers = flow.share_group.is_none() && sheet.world.group().application.workers > 1;
+        let has_workers = flow.share_group.is_none() && sheet.focus.group().application.workers > 1;
         let card_width = match parts.has_output {
             _ if has_workers => (0.3 * width).min(320.0),
             true => spacing.card_beside_output_ems * font,
@@ -187,7 +187,7 @@ impl Layout {
         let (keys, gate, names_x) = if flow.has_keys {
             let keys_width = sources::names_width(sheet, flow).min(spacing.max_keys_share * width);
             // Keys that stand close together fan out gracefully.
-            let h = (KEY_PITCH_EMS * font * sheet.world.known_keys().len() as f64)
+            let h = (KEY_PITCH_EMS * font * sheet.focus.known_keys().len() as f64)
                 .max(MIN_KEYS_SHARE * height)
                 .min(height);
             let keys = Rect::new(spacing.margin, head.bottom() + (height - h) / 2.0, keys_width, h);

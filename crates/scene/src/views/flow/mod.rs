@@ -65,7 +65,7 @@ struct Group<'r> {
 
 impl<'r> Flow<'r> {
     fn new(sheet: &Sheet<'r>, topic: TopicId) -> Self {
-        let (shown, world) = (sheet.shown, sheet.world);
+        let (shown, world) = (sheet.shown, sheet.focus);
         let view = shown.own_view(sheet.run);
         let share_group = chosen_share_group(sheet);
         // A close-up of the brokers says nothing about how to draw this view.
@@ -117,9 +117,9 @@ impl<'r> Flow<'r> {
 
 /// Returns the share group that the user has chosen, or the first one if the step or the run is about share groups.
 fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
-    let mut all = sheet.world.share_groups();
+    let mut all = sheet.focus.share_groups();
     let chosen = sheet.run.selection().group.as_ref();
-    let is_needed = sheet.shown.pointed.share_groups || sheet.world.has_only_share_groups();
+    let is_needed = sheet.shown.pointed.share_groups || sheet.focus.has_only_share_groups();
     let index = all.iter().position(|group| Some(&group.id) == chosen);
     let index = index.or((is_needed && !all.is_empty()).then_some(0))?;
     Some((Party::ShareGroup(index as u8), all.swap_remove(index)))
@@ -128,7 +128,7 @@ fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
 pub(super) fn draw(sheet: &mut Sheet) {
     sheet.focus_on_logs();
     let topic = sheet
-        .world
+        .focus
         .topic_id()
         .filter(|_| !sheet.shown.view.partitions.is_empty());
     let Some(topic) = topic else {

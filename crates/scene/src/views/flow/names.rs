@@ -31,7 +31,7 @@ pub(super) fn named<'r>(sheet: &Sheet, flow: &Flow<'r>) -> Vec<&'r NamedRecord> 
 
 /// Returns the key that the user has chosen, or else the keys that the lesson step is about.
 fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
-    let dictionary = sheet.world.dictionary();
+    let dictionary = sheet.focus.dictionary();
     let chosen = sheet.request.choices.key.as_deref();
     if let Some(key) = chosen
         .filter(|_| flow.has_keys)
@@ -105,7 +105,7 @@ fn pointed_names(
     of_step: &[(RecordName, Option<String>)],
     control_used_us: Option<Micros>,
 ) -> Names {
-    let id_of = |name: &RecordName| Some((sheet.world.dictionary().find_key(&name.subject)?, name.sequence));
+    let id_of = |name: &RecordName| Some((sheet.focus.dictionary().find_key(&name.subject)?, name.sequence));
 
     // A record sent before the user operated a lesson control is still the same record, so it keeps the step's label.
     let predates_control = |(name, _): &&(RecordName, Option<String>)| {

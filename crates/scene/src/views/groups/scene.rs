@@ -40,17 +40,17 @@ pub struct GroupsScene {
 impl GroupsScene {
     /// Builds the content for the group in `view`, which must be the snapshot of the shown group.
     pub fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms) -> Self {
-        let world = run.focus();
+        let focus = run.focus();
         let group = &view.group;
-        let topic = &world.topic().name;
-        let trace = world.trace();
-        let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
+        let topic = &focus.topic().name;
+        let trace = focus.trace();
+        let history = focus.group_key(&group.id).and_then(|key| trace.groups().of(key));
         let naming = Labels {
-            names: world.world().names(),
-            topic: world.topic_id(),
+            names: focus.world().names(),
+            topic: focus.topic_id(),
         };
         let past = ChartHistory::from_run(run, view, symptoms, ChartWindow::default());
-        let is_of_topic = group.id == world.group().name();
+        let is_of_topic = group.id == focus.group().name();
         Self {
             mark: SymptomMark::from_worst(symptoms),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
@@ -158,14 +158,14 @@ pub struct ChartHistory {
 impl ChartHistory {
     /// The history of the group in `view`.
     pub(crate) fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms, window: ChartWindow) -> Self {
-        let world = run.focus();
+        let focus = run.focus();
         let group = &view.group;
-        let history = world
+        let history = focus
             .group_key(&group.id)
-            .and_then(|key| world.trace().groups().of(key));
+            .and_then(|key| focus.trace().groups().of(key));
         let naming = Labels {
-            names: world.world().names(),
-            topic: world.topic_id(),
+            names: focus.world().names(),
+            topic: focus.topic_id(),
         };
         let mut past = history.map_or_else(ChartHistory::default, |history| {
             let people = history.current_activities().map(|spell| {

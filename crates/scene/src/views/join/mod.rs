@@ -40,7 +40,7 @@ pub(crate) fn applies(world: &World) -> bool {
 }
 
 pub(crate) fn draw(sheet: &mut Sheet) {
-    let Some(topology) = Topology::find(sheet.world) else {
+    let Some(topology) = Topology::find(sheet.focus) else {
         return sheet.nothing_to_show("No application of this run joins or counts.");
     };
     let (layout, journeys) = (JoinLayout::new(sheet, &topology), Journeys::new(sheet, &topology));

@@ -39,7 +39,7 @@ impl LineLayout {
 pub(super) fn reading(sheet: &Sheet, key: KeyId, journey: Option<&Journey>) -> String {
     let key = sheet.shown.palette.text(key);
     match journey.and_then(|journey| journey.value) {
-        Some(value) => format!("{key}: {}", sheet.world.dictionary().value_text(value)),
+        Some(value) => format!("{key}: {}", sheet.focus.dictionary().value_text(value)),
         None => key.to_owned(),
     }
 }

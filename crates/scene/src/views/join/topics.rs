@@ -89,7 +89,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
             format!("P{index}"),
         );
         shapes.push(Ink::Text.text(label.strong()));
-        if topic.topic == sheet.world.topic {
+        if topic.topic == sheet.focus.topic {
             sheet.target(Target::Partition(index), rect);
         }
     }

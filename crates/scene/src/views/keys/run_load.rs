@@ -52,13 +52,13 @@ impl PartialEq for RunLoad {
 impl RunLoadKey {
     /// Builds the cache key of a run's load. `run_number` identifies the run on the screen.
     pub fn from_run(run: &Run, run_number: u64, partitions: u32) -> Self {
-        let world = run.focus();
+        let focus = run.focus();
         Self {
             run: run_number,
             partitions,
-            keys: world.keys().to_vec(),
+            keys: focus.keys().to_vec(),
             settings: SETTINGS.iter().map(|name| run.value(name)).collect(),
-            letters: world.known_keys().len(),
+            letters: focus.known_keys().len(),
         }
     }
 }

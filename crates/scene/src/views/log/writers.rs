@@ -46,16 +46,16 @@ pub(super) struct Transaction {
 }
 
 /// The writers of all topics: first the applications, then the other transactional ids.
-pub fn writers(world: Focus) -> Vec<LogWriter> {
-    let mut all: Vec<LogWriter> = world.world().topics().flat_map(applications).collect();
-    let mut known: Vec<_> = world.transactions().collect();
+pub fn writers(focus: Focus) -> Vec<LogWriter> {
+    let mut all: Vec<LogWriter> = focus.world().topics().flat_map(applications).collect();
+    let mut known: Vec<_> = focus.transactions().collect();
     sort_by_key(&mut known, |(_, state)| state.producer_id);
     for (id, state) in known {
-        let owner = world.transaction_owner(id).map(|node| match node {
+        let owner = focus.transaction_owner(id).map(|node| match node {
             NodeId::Relay(consumer) => NodeId::Consumer(consumer),
             producer => producer,
         });
-        let process = owner.map(|owner| (owner, ProcessStatus::of(owner, world.world())));
+        let process = owner.map(|owner| (owner, ProcessStatus::of(owner, focus.world())));
         let own = all
             .iter()
             .position(|writer| writer.process.is_some_and(|(node, _)| Some(node) == owner));
@@ -65,21 +65,21 @@ pub fn writers(world: Focus) -> Vec<LogWriter> {
             None if owner.is_none() && state.partitions.is_empty() => continue,
             None => all.push_mut(LogWriter {
                 name: id.to_string(),
-                commands: owner.map(|owner| calls(owner, world)).unwrap_or_default(),
+                commands: owner.map(|owner| calls(owner, focus)).unwrap_or_default(),
                 process,
-                is_gone: process.map_or(!world.has_external_clients(), |(_, status)| status.is_gone()),
+                is_gone: process.map_or(!focus.has_external_clients(), |(_, status)| status.is_gone()),
                 transaction: None,
                 topics: Vec::from_iter(
-                    owner.and_then(|owner| Some(world.setup().topics[world.topic_of(owner)?].name.clone())),
+                    owner.and_then(|owner| Some(focus.setup().topics[focus.topic_of(owner)?].name.clone())),
                 ),
                 description: String::new(),
             }),
         };
         let waiting = match owner {
-            Some(NodeId::Producer(number)) => world.producer(number).map_or(0, Producer::waiting),
+            Some(NodeId::Producer(number)) => focus.producer(number).map_or(0, Producer::waiting),
             _ => 0,
         };
-        let left_us = (state.started_us + state.timeout_us).saturating_sub(world.now());
+        let left_us = (state.started_us + state.timeout_us).saturating_sub(focus.now());
         let transaction = Transaction {
             state: state.state,
             partitions: state.partitions.clone(),
@@ -87,7 +87,7 @@ pub fn writers(world: Focus) -> Vec<LogWriter> {
                 .then(|| (left_us, left_us as f64 / state.timeout_us.max(1) as f64)),
             waiting,
         };
-        writer.description += &describe(id, state, &transaction, world);
+        writer.description += &describe(id, state, &transaction, focus);
         if owner.is_none() && writer.is_gone {
             writer.description += " Its producer is gone.";
         }
@@ -97,8 +97,8 @@ pub fn writers(world: Focus) -> Vec<LogWriter> {
     all
 }
 
-fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, world: Focus) -> String {
-    let name = |partition: &PartitionId| match world.names().partition(*partition) {
+fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, focus: Focus) -> String {
+    let name = |partition: &PartitionId| match focus.names().partition(*partition) {
         name if name.starts_with("__") => "the group's offsets".to_owned(),
         name => name,
     };
@@ -115,9 +115,9 @@ fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, wo
         (TransactionState::CompleteAbort, _) => "Its last transaction is aborted.".to_owned(),
         _ => "No transaction yet.".to_owned(),
     };
-    let coordinator = world
+    let coordinator = focus
         .transaction_coordinator(id)
-        .map_or(0, |broker| world.setup().broker_ids.of(broker));
+        .map_or(0, |broker| focus.setup().broker_ids.of(broker));
     let mut description = format!(
         "The transactional id {id} has the producer id {} in epoch {}, and broker {coordinator} coordinates it. {}: {sentence}",
         state.producer_id,
@@ -131,11 +131,11 @@ fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, wo
 }
 
 /// Returns the commands Begin, Commit and Abort if the user controls the transactions of `owner` by hand.
-fn calls(owner: NodeId, world: Focus) -> Vec<(String, Command)> {
+fn calls(owner: NodeId, focus: Focus) -> Vec<(String, Command)> {
     let NodeId::Producer(producer) = owner else {
         return Vec::new();
     };
-    let is_by_hand = world
+    let is_by_hand = focus
         .topics()
         .any(|topic| topic.shows(owner) && topic.topic().producer.transaction_interval_us == 0);
     let calls = [("Begin", None), ("Commit", Some(true)), ("Abort", Some(false))]

@@ -19,7 +19,7 @@ const MAX_PREFETCHED: usize = 24;
 
 /// Returns the card of the consumer `number` of any broker.
 pub(super) fn card_look(sheet: &Sheet, number: u8, status: ProcessStatus, is_blocked: bool) -> ConsumerLook {
-    let usual_us = sheet.world.group().application.processing_us;
+    let usual_us = sheet.focus.group().application.processing_us;
     let (status, note) = match status {
         _ if is_blocked => (ProcessStatus::Running, Some(("fails", Severity::Fault))),
         ProcessStatus::Slow(us) if us > usual_us => (status, Some(("slow", Severity::Warning))),

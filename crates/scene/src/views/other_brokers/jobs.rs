@@ -114,7 +114,7 @@ impl JobTiles {
 }
 
 fn are_followed(sheet: &Sheet) -> bool {
-    f64::from(sheet.world.rate()) * sheet.speed <= MAX_FOLLOWED
+    f64::from(sheet.focus.rate()) * sheet.speed <= MAX_FOLLOWED
 }
 
 /// Draws a tinted frame behind some jobs.

@@ -51,7 +51,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
     let topic = row.lane(0).strip.union(&row.lane(lanes.len().max(1) - 1).strip);
     let jobs = counted(waiting, "job");
     let description = format!("Kafka keeps each job in its log. Its group has {jobs} to do.");
-    let name = sheet.world.topic().name.clone();
+    let name = sheet.focus.topic().name.clone();
     sheet.part(&name, topic, description, Click::NOTHING);
 
     let mut consumers = Vec::from_iter(members(&view));
@@ -61,7 +61,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
         sort_by_key(&mut consumers, |consumer| first_lane(consumer).unwrap_or(usize::MAX));
         consumers.truncate(MAX_LANES);
     }
-    let per_s = f64::from(sheet.world.rate()) / view.partitions.len() as f64;
+    let per_s = f64::from(sheet.focus.rate()) / view.partitions.len() as f64;
     let contents = Vec::from_iter(lanes.iter().map(|lane| StripContent {
         offsets: lane.log.start()..lane.log.end(),
         cursor: Some(lane.position),
@@ -94,7 +94,7 @@ fn shown_lanes<'r>(sheet: &Sheet<'r>, view: &ClusterView) -> Vec<Lane<'r>> {
     sort_by_key(&mut partitions, |partition| partition.index);
 
     let lane = |partition: &PartitionView| {
-        let id = sheet.world.topic_id()?.partition_at(partition.index);
+        let id = sheet.focus.topic_id()?.partition_at(partition.index);
         let log = sheet.run.world().log_of(id)?;
         // A group that has not read yet has all records before it.
         let position = partition.position.or(partition.committed).unwrap_or(log.start());
@@ -145,12 +145,12 @@ impl Lane<'_> {
             Ink::Soft,
             format!("P{index}"),
         );
-        let mut shapes = sheet.thin_ribbon(&ribbon, slot, sheet.world.rate() > 0).to_vec();
+        let mut shapes = sheet.thin_ribbon(&ribbon, slot, sheet.focus.rate() > 0).to_vec();
         shapes.push(line.thin(card.is_some() && !self.is_blocked));
         shapes.extend([line.cursor(Ink::Text), Shape::Text(name.end())]);
         sheet.layer(format!("{id}-lines"), shapes);
         sheet.records_on_ribbon(Party::Producers, self.id, &ribbon, slot);
-        sheet.records_on_line(sheet.world.group, self.id, &line);
+        sheet.records_on_line(sheet.focus.group, self.id, &line);
 
         let kept = counted(self.log.end() - self.log.start(), "job");
         let description = format!("P{index} keeps {kept}. Not processed: {}.", grouped(waiting));

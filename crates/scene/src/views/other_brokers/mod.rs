@@ -49,7 +49,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     if !applies(world) {
         return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
     }
-    if beside.topic != sheet.world.topic {
+    if beside.topic != sheet.focus.topic {
         return sheet.nothing_to_show(&format!("Choose the topic “{}”.", beside.topic().name));
     }
     sheet.focus_on_logs();
@@ -124,9 +124,9 @@ fn draw_rows(sheet: &mut Sheet, bounds: Rect, brokers: &[Option<&ComparedBroker>
 /// Draws the producer, which gives each job to all brokers.
 fn draw_producer(sheet: &mut Sheet, id: &str, card: &ProducerCard) {
     sheet.layer(id, card.shapes(None));
-    let jobs = counted(sheet.world.rate().into(), "job");
+    let jobs = counted(sheet.focus.rate().into(), "job");
     sheet.target(Target::Producers, card.rect);
-    sheet.part_bounds(&format!("producers of {}", sheet.world.topic().name), card.rect);
+    sheet.part_bounds(&format!("producers of {}", sheet.focus.topic().name), card.rect);
     let description = format!("The producer sends {jobs} a second.");
     sheet.hotspot(id.to_owned(), card.rect, description, Click::NOTHING);
 }

@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     let content = StripContent {
         offsets: topic.stored(),
         cursor: Some(topic.first_unacked()),
-        per_s: sheet.world.rate().into(),
+        per_s: sheet.focus.rate().into(),
     };
     let pitch = sheet.zoom("pulsar", row.cells(), &[content], None);
     let strip = Strip::new(lane.strip, pitch, topic.stored());
@@ -37,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     let card = row.station(sheet, owner);
     let inlet = row.line_to(card);
     let ribbon = ribbon_from(Point::new(card.x + 6.0, card.bottom()), lane.ribbon_y(0.0), slot);
-    let is_live = broker.model.outage().is_none() && sheet.world.rate() > 0;
+    let is_live = broker.model.outage().is_none() && sheet.focus.rate() > 0;
     let mut shapes = open_lane(strip.rect, slot, None);
     shapes.push(trunk(&inlet));
     shapes.extend(sheet.thin_ribbon(&ribbon, slot, is_live));

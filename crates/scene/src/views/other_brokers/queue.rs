@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
         part = part.union(&exchange);
     }
     let ribbon = ribbon_from(top, lane.ribbon_y(0.0), slot);
-    shapes.extend(sheet.thin_ribbon(&ribbon, slot, sheet.world.rate() > 0));
+    shapes.extend(sheet.thin_ribbon(&ribbon, slot, sheet.focus.rate() > 0));
     sheet.layer(row.id("queue"), shapes);
     let entry = Vec::from_iter(courses.iter().chain(&ribbon).flat_map(|course| course.points()));
 

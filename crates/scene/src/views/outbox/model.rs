@@ -36,8 +36,8 @@ impl<'r> Model<'r> {
         let world = sheet.run.world();
         let requests = &sheet.run.projections().requests;
         let own = ServiceRequests::topic(world)?;
-        let topic = if sheet.world.topic == own.topic {
-            sheet.world
+        let topic = if sheet.focus.topic == own.topic {
+            sheet.focus
         } else {
             own
         };

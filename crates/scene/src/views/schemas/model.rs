@@ -69,7 +69,7 @@ impl<'r> SchemasModel<'r> {
     /// # Errors
     /// A sentence on why there is nothing to show.
     pub(super) fn new(sheet: &Sheet<'r>) -> Result<Self, String> {
-        let topic = sheet.world;
+        let topic = sheet.focus;
         let world = sheet.run.world();
         let requests = &sheet.run.projections().requests;
         let parts = world.service().zip(world.registry()).zip(ServiceRequests::topic(world));
@@ -122,9 +122,9 @@ impl WriterState {
             .filter(|request| request.is_unsent && request.taken_us >= since);
         let mut unsent: Vec<RecordId> = unsent.take(MAX_UNSENT).map(|request| request.id).collect();
         unsent.reverse();
-        let lacks_id = id.is_none() && sheet.world.is_alive(NodeId::System(System::Service));
+        let lacks_id = id.is_none() && sheet.focus.is_alive(NodeId::System(System::Service));
         let is_stored =
-            |id: RecordId| ServiceRequests::last_events(sheet.world).any(|own| (own.subject, own.sequence) == id);
+            |id: RecordId| ServiceRequests::last_events(sheet.focus).any(|own| (own.subject, own.sequence) == id);
         let newest = requests
             .last()
             .next_back()
@@ -144,7 +144,7 @@ impl WriterState {
 
 impl<'r> ReaderState<'r> {
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
-        let topic = sheet.world;
+        let topic = sheet.focus;
         let mut backlog = 0;
         let mut heads = Vec::new();
         for (index, replica) in (0..).zip(topic.longest_logs()) {

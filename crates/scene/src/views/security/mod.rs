@@ -14,7 +14,7 @@ use layout::SecurityLayout;
 use model::Application;
 
 pub(crate) fn draw(sheet: &mut Sheet) {
-    if !sheet.world.setup().broker.is_secured {
+    if !sheet.focus.setup().broker.is_secured {
         return sheet.nothing_to_show("No gates: security.protocol is PLAINTEXT.");
     }
     let applications = Application::shown(sheet);

@@ -56,7 +56,7 @@ pub(super) struct ReadTopic<'w> {
 impl<'w> Application<'w> {
     /// Returns the applications that the open step highlights, or else all that have started.
     pub(super) fn shown(sheet: &Sheet<'w>) -> Vec<Self> {
-        let world = sheet.world.world();
+        let world = sheet.focus.world();
         let setup = world.setup();
         let needed = permissions::needed(world);
         let mut all = Vec::new();
@@ -152,7 +152,7 @@ impl<'w> Application<'w> {
         acls: &[Acl],
         needed: &[Acl],
     ) -> Option<Self> {
-        let world = sheet.world.world();
+        let world = sheet.focus.world();
         let refusals = &sheet.run.projections().watch.refusals;
         let mut permissions: Vec<(u16, PermissionStatus)> = Vec::new();
         for (index, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {

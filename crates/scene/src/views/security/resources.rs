@@ -19,7 +19,7 @@ const MAX_STRIP_HEIGHT: f64 = 56.0;
 const LINE_GAP: f64 = 9.0;
 
 pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &ApplicationRow, layout: &SecurityLayout) {
-    let world = sheet.world.world();
+    let world = sheet.focus.world();
     for ((index, permission), lane) in application.permissions.iter().zip(&row.lanes) {
         let acl = &permission.acl;
         let id = format!("{}-{index}", application.name);
@@ -169,7 +169,7 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
     let y = rect.centre().y;
     let mut shapes = card(rect, false, None);
     let mut width = rect.w - 12.0;
-    let group = sheet.world.group_named(&acl.name).map(|(_, group)| group);
+    let group = sheet.focus.group_named(&acl.name).map(|(_, group)| group);
     let mut name = format!("{}{}", acl.name, if acl.is_prefixed { "*" } else { "" });
     let mut long = format!("{} {name}", acl.resource_type.option());
     if let Some(group) = group.filter(|_| acl.resource_type == ResourceType::Group) {

@@ -32,15 +32,15 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     }
     let view = sheet.shown.view.clone();
     let symptoms = sheet.shown.marked_symptoms();
-    let world = sheet.world;
+    let focus = sheet.focus;
     // In a challenge, the number of brokers is part of the design, so no action may change it.
     let has_button = sheet.style.details.is_free() && sheet.run.scenario().challenge.is_none();
     let button_w = if has_button { BUTTON_W } else { 0.0 };
     let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
     let left = (strip.w - button_w - pitch * view.brokers.len() as f64) / 2.0;
     // The topics of the setup, without Kafka's own.
-    let image = world.authoritative_image();
-    let topics = image.topics.keys().filter(|topic| world.is_listed(**topic));
+    let image = focus.authoritative_image();
+    let topics = image.topics.keys().filter(|topic| focus.is_listed(**topic));
     let partitions = topics.flat_map(|topic| image.partitions_of(*topic));
     let leaders: Vec<_> = partitions.filter_map(|(_, state)| state.leader).collect();
     let mut shapes = Vec::new();

@@ -95,7 +95,7 @@ pub(super) struct Graph<'w> {
 impl<'w> Graph<'w> {
     pub(super) fn new(sheet: &Sheet<'w>) -> Self {
         let mut graph = Self::default();
-        let shown = sheet.world;
+        let shown = sheet.focus;
         let is_chosen = |detail| sheet.style.details.is_chosen(detail);
         if is_chosen(Detail::OneGroup) {
             let topic = graph.add_topic(shown, Region::East);

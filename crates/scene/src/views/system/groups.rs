@@ -97,7 +97,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     }
     let is_down = count > 0 && members.iter().all(|member| member.status.is_gone());
     draw_members(card, members, bounds);
-    if card.node.region == Region::East && group.group == card.sheet.world.group {
+    if card.node.region == Region::East && group.group == card.sheet.focus.group {
         card.sheet.target(Target::Group, card.ports.rect);
     }
     let real = member_names(group);

@@ -99,7 +99,7 @@ pub(super) fn draw(card: &mut Card) {
     } else {
         plain_card(card, producers, stuck, heading);
     }
-    if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
+    if card.node.region == Region::East && topic.topic == card.sheet.focus.topic {
         card.sheet.target(Target::Producers, card.ports.rect);
     }
 }

@@ -183,7 +183,7 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
             continue;
         };
         let frame = Rect::new(6.0, all.y - 24.0, layout.size.0 - 12.0, all.h + 32.0);
-        let is_up = sheet.world.region(region).is_some_and(is_up);
+        let is_up = sheet.focus.region(region).is_some_and(is_up);
         let (ink, state) = if is_up { (Ink::Soft, "") } else { (Ink::Bad, ", down") };
         let label = format!("Region {}{state}", region.name());
         let name = text_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &label)

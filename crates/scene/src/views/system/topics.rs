@@ -153,7 +153,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         }
     }
     card.lanes(lanes);
-    if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
+    if (topic.topic, card.node.region) == (card.sheet.focus.topic, Region::East) {
         for row in card.ports.rows.clone() {
             if let RowKind::Partition(index) = row.of {
                 card.sheet.target(Target::Partition(index), row.rect);

@@ -32,7 +32,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let top = (0.12 * sheet.size.1).clamp(44.0, 66.0);
     // At least two rows, so that two applications can always be compared.
     let max_rows = (((sheet.size.1 - top - 4.0) / MIN_ROW) as usize).max(2);
-    let Some(model) = WindowsModel::new(sheet.world, &sheet.run.projections().streams, max_rows) else {
+    let Some(model) = WindowsModel::new(sheet.focus, &sheet.run.projections().streams, max_rows) else {
         return sheet.nothing_to_show("No application of this run counts in windows.");
     };
     let rows_height = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * MIN_ROW);

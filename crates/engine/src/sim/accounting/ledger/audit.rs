@@ -48,21 +48,21 @@ pub(crate) struct AuthoritativeReplica {
 
 impl Audit {
     /// Reads the records that were appended since the last call.
-    pub(crate) fn refresh(&mut self, world: Focus) {
-        for (id, state) in world.topic_partitions() {
+    pub(crate) fn refresh(&mut self, focus: Focus) {
+        for (id, state) in focus.topic_partitions() {
             let index = usize::from(id.index);
             if index >= self.partitions.len() {
                 self.partitions.resize_with(index + 1, PartitionAudit::default);
             }
-            if let Some((authoritative_replica, log)) = world.authoritative_replica(id, state)
+            if let Some((authoritative_replica, log)) = focus.authoritative_replica(id, state)
                 && self.partitions[index].read(authoritative_replica, log)
             {
                 self.repeats = ApplicationDuplicates::default();
             }
         }
-        if ApplicationDuplicates::are_possible(world) {
-            for (id, state) in world.topic_partitions() {
-                if let Some((_, log)) = world.authoritative_replica(id, state) {
+        if ApplicationDuplicates::are_possible(focus) {
+            for (id, state) in focus.topic_partitions() {
+                if let Some((_, log)) = focus.authoritative_replica(id, state) {
                     self.repeats.read(id.index, log);
                 }
             }
@@ -95,10 +95,10 @@ impl Audit {
     }
 
     /// Returns whether all logs are read to their ends.
-    pub(crate) fn is_fresh(&self, world: Focus) -> bool {
-        world.topic_partitions().all(|(id, state)| {
+    pub(crate) fn is_fresh(&self, focus: Focus) -> bool {
+        focus.topic_partitions().all(|(id, state)| {
             let partition_audit = self.partitions.get(usize::from(id.index));
-            match (partition_audit, world.authoritative_replica(id, state)) {
+            match (partition_audit, focus.authoritative_replica(id, state)) {
                 (_, None) => true,
                 (None, Some(_)) => false,
                 (Some(partition_audit), Some((authoritative_replica, log))) => {

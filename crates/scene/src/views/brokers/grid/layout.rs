@@ -64,7 +64,7 @@ impl Parts {
             has_space && height >= HEIGHT_FOR_HASH && (!details.is_free() || width >= WIDTH_FOR_HASH);
         Self {
             heartbeats: details.has(Detail::Heartbeats) && has_space,
-            buffer: details.has(Detail::Buffer) && !has_only_real_producers(sheet.world),
+            buffer: details.has(Detail::Buffer) && !has_only_real_producers(sheet.focus),
             consumers: !is_close_up,
             hash: details.has(Detail::Hash) && !is_close_up && has_space_for_hash,
             rolling,

@@ -133,7 +133,7 @@ fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &PartitionRow) -> Vec<Sh
     let space = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(MIN_PADDING);
     let stack = Stack::with_side(space, (space.w / SQUARES_PER_ROW).max(MIN_SQUARE));
     // The level approaches the top, so that any backlog fits and still visibly grows.
-    let scale_records = f64::from(sheet.world.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
+    let scale_records = f64::from(sheet.focus.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
     let level = 1.0 - (-(row.waiting as f64) / scale_records.max(MIN_SCALE_RECORDS)).exp();
     let count = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
 
@@ -232,7 +232,7 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
             _ => None,
         })
     });
-    let lines = computation::lines(sheet.world, cluster.view, about);
+    let lines = computation::lines(sheet.focus, cluster.view, about);
     let space = cluster.grid.above;
     let label = |text: String| text_at(space.x, HASH / 2.0, HASH_FONT.max(sheet.min_font), text).mono();
     if let [first, .., last] = &lines[..] {

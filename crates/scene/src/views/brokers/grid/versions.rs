@@ -25,7 +25,7 @@ const SHOWN_US: Micros = 3_000_000;
 /// Draws the version badges in the upper left corner. The badge of the feature levels is filled and has a padlock once
 /// no older version can start.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
-    let world = sheet.world.world();
+    let world = sheet.focus.world();
     let above = cluster.grid.above;
     if !world.uses_versions() {
         return;

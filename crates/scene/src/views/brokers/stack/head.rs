@@ -85,7 +85,7 @@ fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f
         x = frame.right() + GAP;
     }
 
-    let names = [format!("{} P{index}", sheet.world.topic().name), format!("P{index}")];
+    let names = [format!("{} P{index}", sheet.focus.topic().name), format!("P{index}")];
     let blank = sheet.text(x, y, Ink::Soft, "").strong();
     let name = blank
         .clone()

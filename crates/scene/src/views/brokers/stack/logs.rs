@@ -125,7 +125,7 @@ fn draw_duplicate(sheet: &mut Sheet, stack: &Stack, strip: &Strip, slot: Rect) -
     }
 
     // In a lesson, a duplicate that the step is not about would distract.
-    let record = sheet.world.record_at(dropped.partition, dropped.offset)?;
+    let record = sheet.focus.record_at(dropped.partition, dropped.offset)?;
     let id = (record.subject, record.sequence);
     let is_named = sheet
         .drawing

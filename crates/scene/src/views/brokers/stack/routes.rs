@@ -89,8 +89,8 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
 
 /// Returns the frozen broker that the producers still take for the leader. Its connections stay open, so they wait for it.
 fn frozen_leader(sheet: &Sheet, stack: &Stack) -> Option<BrokerId> {
-    let first = sheet.world.setup().producers_of(sheet.world.topic).next()?;
-    let broker = sheet.world.producer(first)?.known_leader(stack.row.partition.index)?;
+    let first = sheet.focus.setup().producers_of(sheet.focus.topic).next()?;
+    let broker = sheet.focus.producer(first)?.known_leader(stack.row.partition.index)?;
     (ProcessStatus::from(stack.shelf(broker)?.broker.process) == ProcessStatus::Paused).then_some(broker)
 }
 

@@ -160,7 +160,7 @@ fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -
         .named(format!("failed {}×", blocking.attempts))
         .with_look(RecordLook::Failed);
 
-    let delay_us = sheet.world.group().application.delay_after(blocking.attempts);
+    let delay_us = sheet.focus.group().application.delay_after(blocking.attempts);
     let next_us = blocking
         .paused_until_us
         .or(delay_us.map(|delay_us| blocking.tried_us + delay_us));

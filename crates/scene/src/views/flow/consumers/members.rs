@@ -81,7 +81,7 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, index: usize, consumer: &Co
     look.name = consumer
         .client_id
         .as_ref()
-        .map(|id| client_name(&sheet.world, id, SHORT_NAME));
+        .map(|id| client_name(&sheet.focus, id, SHORT_NAME));
     look.busy = utilization(sheet.run, group.focus, node.number())
         .filter(|_| mood == ConsumerStatus::Works && !flow.is_close_up);
 
@@ -143,7 +143,7 @@ fn countdown(event: &str, left_us: u64, whole_us: u64) -> (f64, Vec<String>) {
 }
 
 fn session(sheet: &Sheet, group: &Group, node: NodeId) -> Option<(f64, Vec<String>)> {
-    let session = sheet.world.group_named(&group.view.group.id)?.1.session_of(node)?;
+    let session = sheet.focus.group_named(&group.view.group.id)?.1.session_of(node)?;
     Some(countdown(
         "out",
         session.end.checked_sub(sheet.now)?,

@@ -23,14 +23,14 @@ pub(in crate::views::flow) struct Database {
 
 impl Database {
     pub(super) fn new(sheet: &Sheet) -> Self {
-        let mut effects = sheet.world.effects();
+        let mut effects = sheet.focus.effects();
         // The duplicates would give away the answer.
         if sheet.style.hides_results {
             (effects.repeated, effects.ignored) = (0, 0);
         }
         Self {
             effects,
-            sent: sheet.world.writes().sent,
+            sent: sheet.focus.writes().sent,
         }
     }
 

@@ -45,7 +45,7 @@ impl Output {
 
         let details = sheet.style.details;
         let is_asked = |detail| details.is_chosen(detail);
-        let is_down = sheet.world.is_sink_down();
+        let is_down = sheet.focus.is_sink_down();
         let has_names = details.has(Detail::Order) && names::named(sheet, flow).len() > 1;
         if is_asked(Detail::Effects) {
             return Some(Self::Database(Database::new(sheet)));
@@ -66,7 +66,7 @@ impl Output {
                 .first()
                 .copied()
                 .or(split)
-                .or(sheet.world.keys().first().copied()),
+                .or(sheet.focus.keys().first().copied()),
             // Beside the settings panel, a small window needs its space for the strips.
             false => split.filter(|_| sheet.size.0 >= WIDTH_FOR_SUM),
         };

@@ -38,11 +38,11 @@ struct PartialCount {
 
 impl Sum {
     pub(super) fn new(sheet: &Sheet, flow: &Flow, subject: KeyId) -> Self {
-        let world = sheet.world;
+        let focus = sheet.focus;
         let slot = flow.traffic.routes.index_of(subject);
-        let (total, key_count) = world.reads().total_about(subject);
+        let (total, key_count) = focus.reads().total_about(subject);
         let has_few_salts = (2..=2 * Routes::PARTS).contains(&key_count);
-        let parts = has_few_salts.then(|| world.reads().partial_counts(subject));
+        let parts = has_few_salts.then(|| focus.reads().partial_counts(subject));
         let parts = Vec::from_iter(parts.into_iter().flatten());
         let count = |node: NodeId| {
             let count = Some(flow.traffic.work.count(Handler::Node(node), slot?)).filter(|count| *count > 0)?;
@@ -64,7 +64,7 @@ impl Sum {
                 .filter_map(|consumer| count(consumer.node))
                 .collect(),
             total,
-            sent: (!sheet.style.hides_results).then(|| world.writes().about(subject).sent),
+            sent: (!sheet.style.hides_results).then(|| focus.writes().about(subject).sent),
         }
     }
 

@@ -133,7 +133,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
 /// Frames the records that the group has processed before, and will read again.
 fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<Shape> {
     // Workers finish records out of order, so no single offset shows which are redelivered.
-    let is_in_order = sheet.world.group().application.workers <= 1 && row.shared.is_none();
+    let is_in_order = sheet.focus.group().application.workers <= 1 && row.shared.is_none();
     let reached = flow
         .traffic
         .work

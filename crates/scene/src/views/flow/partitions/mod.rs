@@ -29,7 +29,7 @@ const MIN_EMS_FOR_TEXT: f64 = 1.4;
 /// Lays out the strip of each partition that has a row. They share one pitch, so that a hot log is longer than the others.
 pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout: &Layout) -> Vec<Row<'f>> {
     let cell_width = |(index, bounds): &(u16, RowBounds)| {
-        let end = sheet.world.log_of(flow.topic.partition_at(*index)).map_or(0, Log::end);
+        let end = sheet.focus.log_of(flow.topic.partition_at(*index)).map_or(0, Log::end);
         sheet.cell_width(bounds.strip, end, flow.names_keys)
     };
     // A row that is too low for any text has no say.
@@ -72,7 +72,7 @@ pub(super) fn draw(
         let index = row.partition.index;
         let id = format!("lane-{index}");
         let symptom = row.worst_symptom().map(|symptom| severity_ink(symptom.severity));
-        let group = sheet.world;
+        let group = sheet.focus;
         if let Some(log) = row.log {
             sheet.log(&LogPicture {
                 instance: Row::INSTANCE,

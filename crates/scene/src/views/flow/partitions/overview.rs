@@ -87,7 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
 }
 
 fn content(sheet: &Sheet, flow: &Flow, partition: &PartitionView) -> StripContent {
-    let log = sheet.world.log_of(flow.topic.partition_at(partition.index));
+    let log = sheet.focus.log_of(flow.topic.partition_at(partition.index));
     let offsets = log.map_or(0..0, |log| log.start()..log.end());
     StripContent {
         cursor: Some(offsets.end.saturating_sub(partition.unprocessed)),

@@ -52,7 +52,7 @@ impl<'f> Row<'f> {
     pub(super) fn new<'r: 'f>(sheet: &Sheet<'r>, flow: &'f Flow, index: u16, bounds: RowBounds, cells: Pitch) -> Self {
         let partition = &flow.view.partitions[usize::from(index)];
         let id = flow.topic.partition_at(index);
-        let log = sheet.world.world().log_of(id);
+        let log = sheet.focus.world().log_of(id);
         let start = log.map_or(0, Log::start);
         let end = log.map_or(0, Log::end);
 
@@ -96,7 +96,7 @@ impl<'f> Row<'f> {
             strip: Strip::new(bounds.strip, cells, start..end),
             content,
             named: named.filter_map(|record| record.offset).collect(),
-            high_watermark: sheet.world.readable_end(id),
+            high_watermark: sheet.focus.readable_end(id),
             cursors,
             committed,
             shared,
@@ -138,20 +138,20 @@ fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Opt
     // A crashed consumer's position stays visible until the next consumer takes over. An empty group has no position,
     // because its offsets may be reset.
     let has_crashed = flow.view.partitions[usize::from(index)].position.is_none() && flow.view.group.members > 0;
-    if has_commits && has_crashed && sheet.world.group().application.workers <= 1 {
+    if has_commits && has_crashed && sheet.focus.group().application.workers <= 1 {
         cursors[0] = flow.traffic.work.position(index).or(cursors[0]);
     }
     cursors
 }
 
 fn skipped(sheet: &Sheet, flow: &Flow, index: u16) -> u64 {
-    if sheet.world.group().application.workers <= 1 {
+    if sheet.focus.group().application.workers <= 1 {
         return flow.traffic.work.skipped(index);
     }
 
     // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
-    let reads = sheet.world.consumer_group_reads();
-    let of_group = reads.iter().find(|reads| reads.group == sheet.world.group().name());
+    let reads = sheet.focus.consumer_group_reads();
+    let of_group = reads.iter().find(|reads| reads.group == sheet.focus.group().name());
     let never_read = of_group.and_then(|reads| reads.partitions.get(usize::from(index)));
     never_read.map_or(0, |never_read| never_read.records)
 }

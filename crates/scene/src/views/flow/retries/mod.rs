@@ -60,7 +60,7 @@ pub(super) fn draw(
         _ => to_rail(),
     };
     // Without the retry topics, a line from the consumers would skip them, and would report a failure that is history.
-    let is_folded = side_rows.len() < sheet.world.group().side_roles().len();
+    let is_folded = side_rows.len() < sheet.focus.group().side_roles().len();
     let mut origin = Origin {
         exits: if is_folded { Vec::new() } else { exits },
         line: None,
@@ -96,7 +96,7 @@ fn has_only_poison_pills(sheet: &Sheet, rows: &[SideRow]) -> bool {
     let SideTopic {
         entered, done, waiting, ..
     } = *last_retry.topic;
-    !sheet.world.group().application.retries_poison && entered <= done + waiting
+    !sheet.focus.group().application.retries_poison && entered <= done + waiting
 }
 
 /// Draws the line on which failed records come from the consumers above to the end of the row's strip. Returns its last
@@ -195,7 +195,7 @@ fn follow(
             .or(of_partition.map(|line| &line.line))
             .map(ReaderLine::end);
         let mut route = redrives.route(leg.partition.index);
-        if route.is_empty() || sheet.world.group().application.redrives_to() != leg.role {
+        if route.is_empty() || sheet.focus.group().application.redrives_to() != leg.role {
             let to_rail = card
                 .zip(entrance.first())
                 .map(|(card, rail)| [card, Point::new(rail.x, card.y)]);
@@ -214,7 +214,7 @@ fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
         return sheet.layer(id, symbols::open_lane(row.strip.rect, row.next_slot(), None));
     };
 
-    let logs = sheet.world.retry_logs();
+    let logs = sheet.focus.retry_logs();
     let is_alarming = topic.role == ConsumerRole::DeadLetter && topic.waiting > 0;
     sheet.log(&LogPicture {
         instance: topic.instance(),
@@ -235,7 +235,7 @@ fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
     if let Some(line) = &row.line {
         let width = (0.08 * row.bounds.strip.h).clamp(2.0, 4.0);
         sheet.layer(format!("{id}-line"), vec![line.live(width), line.cursor(Ink::Text)]);
-        if let Some(read) = record_flow(sheet.run, Party::Group(sheet.world.group), side.id) {
+        if let Some(read) = record_flow(sheet.run, Party::Group(sheet.focus.group), side.id) {
             sheet.copies(line, width, read, topic.instance(), 0);
         }
     }

@@ -32,7 +32,7 @@ impl Redrives {
             return Self::default();
         };
 
-        let role = sheet.world.group().application.redrives_to();
+        let role = sheet.focus.group().application.redrives_to();
         let goals: Vec<(Option<u16>, RowBounds, Rect, Option<&Log>)> =
             match side_rows.iter().find(|row| row.topic.role == role) {
                 Some(retry) => vec![(

@@ -37,7 +37,7 @@ pub(super) fn lay_out<'t>(
     let row = |(topic, &bounds): (&'t SideTopic, &RowBounds)| {
         let written = topic
             .shown
-            .and_then(|side| record_flow(sheet.run, Party::Output(sheet.world.group), side.id));
+            .and_then(|side| record_flow(sheet.run, Party::Output(sheet.focus.group), side.id));
         let per_s = written.map_or(0.0, |written| written.per_s(sheet.now));
         let end = topic.shown.map_or(0, |side| side.log.end());
         let next = topic.shown.map_or(0, |side| side.next.min(end));

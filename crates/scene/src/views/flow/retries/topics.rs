@@ -67,15 +67,15 @@ impl SideTopic<'_> {
 }
 
 pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) -> Vec<SideTopic<'r>> {
-    let world = sheet.world;
-    let roles = world.group().side_roles();
+    let focus = sheet.focus;
+    let roles = focus.group().side_roles();
     let is_chosen = |detail| sheet.style.details.is_chosen(detail);
     if roles.is_empty() || is_chosen(Detail::OneTopic) || flow.share_group.is_some() {
         return Vec::new();
     }
 
-    let view = world.retries();
-    let retry_logs = world.retry_logs();
+    let view = focus.retries();
+    let retry_logs = focus.retry_logs();
     let topic = |role: ConsumerRole| {
         let logs = retry_logs.logs(role);
         let tier = view.tiers.iter().find(|tier| role == ConsumerRole::Retry(tier.tier));
@@ -86,7 +86,7 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
         };
         SideTopic {
             role,
-            name: world.topic_for(role),
+            name: focus.topic_for(role),
             delay_us: tier.map(|tier| tier.delay_us),
             shown: choose_partition(sheet, flow, &logs),
             partitions: logs.len(),

@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         .map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
     let mut left = layout.strips.x;
     if let Some(card) = &layout.producers {
-        let share = (backlog as f64 / (FULL_S * usual_rate(sheet.world))).min(1.0);
+        let share = (backlog as f64 / (FULL_S * usual_rate(sheet.focus))).min(1.0);
         let x = card.rect.right() + GAP;
         let pile = Rect::new(
             x,

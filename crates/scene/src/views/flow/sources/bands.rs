@@ -100,7 +100,7 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
         name: match subject {
             Some(subject) => sheet.shown.palette.text(subject).to_owned(),
             None if !flow.has_keys => {
-                producer_names(sheet.world).unwrap_or_else(|| counted(flow.view.producers.len() as u64, "producer"))
+                producer_names(sheet.focus).unwrap_or_else(|| counted(flow.view.producers.len() as u64, "producer"))
             }
             None if left_out == 0 => "others".to_owned(),
             None => format!("+{left_out}"),
@@ -140,7 +140,7 @@ fn add_coming_routes(sheet: &Sheet, flow: &Flow, routes: &mut Vec<Route>) {
 /// current lesson step, or else their numbers. Empty in any other run.
 pub(super) fn producer_labels(sheet: &Sheet, flow: &Flow) -> Vec<String> {
     let producers = &flow.view.producers;
-    if sheet.world.keys().len() != 1 || producers.len() != 2 || partitioners(sheet, flow).len() != 2 {
+    if sheet.focus.keys().len() != 1 || producers.len() != 2 || partitioners(sheet, flow).len() != 2 {
         return Vec::new();
     }
     let label = |number: u8| {
@@ -195,7 +195,7 @@ fn moved_from(sheet: &Sheet, flow: &Flow, key: &str, now: u16) -> Option<u16> {
 /// Returns the subjects (unsalted keys) that get a row, and the number left out. They keep the order of the workload, so
 /// that the hash visibly scatters them.
 fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (Vec<KeyId>, usize) {
-    let workload = sheet.world.keys();
+    let workload = sheet.focus.keys();
     let highlighted = &sheet.highlighted_keys;
     let is_tracked = |subject: &KeyId| flow.traffic.routes.index_of(*subject).is_some();
     let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(is_tracked).collect();

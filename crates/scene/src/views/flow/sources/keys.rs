@@ -59,7 +59,7 @@ fn is_salted(source: &Source) -> bool {
 /// Returns the width that the names of the keys need.
 pub(in crate::views::flow) fn names_width(sheet: &Sheet, flow: &Flow) -> f64 {
     let keys = sheet
-        .world
+        .focus
         .known_keys()
         .iter()
         .take(MAX_KEYS)
@@ -180,7 +180,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, sources: &[S
 /// Writes a salted or compound key on its ribbon, before the hash. A key that has moved to another partition says so.
 fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ribbon, has_space: bool) {
     let band = &source.bands[ribbon.band];
-    let texts = match (band.key, band.moved_from.zip(ribbon.partition), sheet.world.key_rule()) {
+    let texts = match (band.key, band.moved_from.zip(ribbon.partition), sheet.focus.key_rule()) {
         (RouteKey::Part(key), ..) if has_space => {
             // Where `ad-1|region-3` does not fit, `region-3` or `3` is enough.
             let whole = sheet.shown.palette.text(key);
@@ -288,7 +288,7 @@ pub(super) fn draw_typed(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: 
         let index = row.partition.index;
         let slot = row.next_slot();
         let ribbon = sheet
-            .world
+            .focus
             .dictionary()
             .find_key(key)
             .and_then(|subject| all.of_unsalted(subject, index));

@@ -12,7 +12,7 @@ pub(in crate::views::flow) fn partitioners(sheet: &Sheet, flow: &Flow) -> Vec<Pa
     let mut classes = Vec::new();
     for producer in &flow.view.producers {
         if let NodeId::Producer(number) = producer.node
-            && let class = sheet.world.partitioner_of(number)
+            && let class = sheet.focus.partitioner_of(number)
             && !classes.contains(&class)
         {
             classes.push(class);
@@ -34,9 +34,9 @@ pub(in crate::views::flow) fn partition_by(class: &PartitionerClass, key: &str, 
 /// The topic's initial partition count. In a lesson, this is the scenario's count, even if a change has restarted the
 /// run.
 pub(in crate::views::flow) fn first_partitions(sheet: &Sheet) -> u16 {
-    match sheet.run.scenario().setup.topics.get(sheet.world.topic.0) {
+    match sheet.run.scenario().setup.topics.get(sheet.focus.topic.0) {
         Some(topic) if sheet.style.is_simplified => topic.partitions,
-        _ => sheet.world.topic().partitions,
+        _ => sheet.focus.topic().partitions,
     }
 }
 
@@ -54,6 +54,6 @@ pub(in crate::views::flow) fn is_keyless(sheet: &Sheet, flow: &Flow) -> bool {
 
     // The measured rates lag behind a change of the key rule.
     let is_most = 2.0 * keyless().map(|route| route.per_s).sum::<f64>() >= all;
-    let has_keys_again = newest_key(flow).is_some() && !sheet.world.topic().producer.partitioner_ignore_keys;
-    keyless().next().is_some() && (*sheet.world.key_rule() == KeyRule::None || is_most && !has_keys_again)
+    let has_keys_again = newest_key(flow).is_some() && !sheet.focus.topic().producer.partitioner_ignore_keys;
+    keyless().next().is_some() && (*sheet.focus.key_rule() == KeyRule::None || is_most && !has_keys_again)
 }

@@ -87,7 +87,7 @@ impl Ribbons {
             .flat_map(|source| &source.bands)
             .map(|band| band.per_s)
             .sum();
-        let usual = Some(usual_rate(sheet.world))
+        let usual = Some(usual_rate(sheet.focus))
             .filter(|rate| *rate > 0.0)
             .unwrap_or(RATE_OF_SINGLE_RECORDS);
         let full_rate = if measured > RESCALE_FACTOR * usual {

@@ -24,7 +24,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     let shown = sheet.shown;
     let run = sheet.run;
     let mut scene = LogScene::from_world(
-        sheet.world,
+        sheet.focus,
         &shown.palette,
         &shown.pointed,
         &shown.symptoms,
@@ -32,7 +32,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     )
     .with_details(sheet.style.details)
     .with_intended(shown.intended)
-    .with_symptoms(sheet.world, &|other| shown.marked_symptoms_of(run, other));
+    .with_symptoms(sheet.focus, &|other| shown.marked_symptoms_of(run, other));
     if sheet.style.hides_results {
         scene = scene.without_answers();
     }
@@ -42,7 +42,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if scene.topics.iter().all(|topic| topic.replicas.is_empty()) {
         return sheet.nothing_to_show("The topic does not exist.");
     }
-    let writers = writers(sheet.world);
+    let writers = writers(sheet.focus);
     let (width, height) = sheet.size;
     let margin = (0.02 * width).clamp(6.0, 20.0);
     let (cards, gutter) = match writers.is_empty() {

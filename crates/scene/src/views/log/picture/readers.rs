@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
         sheet.keep_clear(marked);
         sheet.keep_clear(Rect { w: x - way.x, ..way });
-        let is_shown = log.topic.is_shown && reader.group == sheet.world.group().name();
+        let is_shown = log.topic.is_shown && reader.group == sheet.focus.group().name();
         if is_shown && log.replica.id.0.index == 0 {
             sheet.target(Target::Group, marked);
         }

@@ -138,13 +138,13 @@ impl LogScene {
         let views: Vec<ClusterView> = topics.iter().map(Focus::view).collect();
         let nothing = Highlights::default();
         let topic = |(topic, view): (&Focus, &ClusterView)| {
-            let (world, pointed) = if is_shown(topic) {
+            let (focus, pointed) = if is_shown(topic) {
                 (shown, pointed)
             } else {
                 (*topic, &nothing)
             };
             TopicFacts {
-                world,
+                focus,
                 view,
                 palette,
                 pointed,
@@ -278,7 +278,7 @@ impl LogScene {
 
 /// The inputs for building the scene of one topic.
 struct TopicFacts<'a> {
-    world: Focus<'a>,
+    focus: Focus<'a>,
     view: &'a ClusterView,
     palette: &'a Palette,
     pointed: &'a Highlights,
@@ -297,7 +297,7 @@ impl TopicFacts<'_> {
         let mut hidden = 0;
         for (index, (partition, topic)) in partitions
             .into_iter()
-            .zip(self.world.topic_id().into_iter().cycle())
+            .zip(self.focus.topic_id().into_iter().cycle())
             .enumerate()
         {
             let id = topic.partition_at(partition.index);
@@ -318,55 +318,55 @@ impl TopicFacts<'_> {
                 .copied()
                 .filter(|broker| Some(*broker) == first || is_wanted(broker));
             if let Some(first) = first.filter(|_| self.is_tiered(id)) {
-                replicas.push(store::remote_log(self.world.world(), id, first, &|record| {
+                replicas.push(store::remote_log(self.focus.world(), id, first, &|record| {
                     self.describe(record)
                 }));
             }
             replicas.extend(brokers.filter_map(|broker| self.replica_log((id, broker), Some(broker) == first)));
         }
         let config = self
-            .world
+            .focus
             .leader_of(0)
-            .map_or(&self.world.topic().log, |leader| leader.log().config());
+            .map_or(&self.focus.topic().log, |leader| leader.log().config());
         TopicLogs {
-            name: self.world.topic().name.clone(),
+            name: self.focus.topic().name.clone(),
             is_shown,
             policy: policy(config),
             short_policy: short_policy(config),
             is_usual: *config == LogConfig::default(),
-            is_table: config.cleanup.compact && *self.world.key_rule() == KeyRule::Subject,
+            is_table: config.cleanup.compact && *self.focus.key_rule() == KeyRule::Subject,
             replicas,
             marks: TopicMarks::default(),
             hidden,
-            has_transactions: is_written_in_transactions(self.world),
-            has_producers: self.world.topic().producers > 0 && !is_written_in_transactions(self.world),
+            has_transactions: is_written_in_transactions(self.focus),
+            has_producers: self.focus.topic().producers > 0 && !is_written_in_transactions(self.focus),
         }
     }
 
     fn is_tiered(&self, id: PartitionId) -> bool {
-        let topic = self.world.metadata().topics.get(&id.topic);
+        let topic = self.focus.metadata().topics.get(&id.topic);
         topic
             .and_then(|topic| topic.log.as_ref())
             .is_some_and(|log| log.is_tiered)
     }
 
     fn describe(&self, record: &Record) -> ColumnContent {
-        let value = record.value.map(|value| self.world.dictionary().value_text(value));
+        let value = record.value.map(|value| self.focus.dictionary().value_text(value));
         describe(record, self.palette, value)
     }
 
     fn replica_log(&self, (id, broker): OpenedReplica, is_read: bool) -> Option<ReplicaLog> {
         // If the disk of a tiered partition is lost, an empty lane is drawn below the remote store.
-        let world = self.world;
+        let focus = self.focus;
         let empty = (is_read && self.is_tiered(id)).then(Replica::default);
-        let replica = world.replica_at(broker, id).or(empty.as_ref())?;
+        let replica = focus.replica_at(broker, id).or(empty.as_ref())?;
         let log = replica.log();
         let committed = replica.high_watermark();
-        let tasks = world.next_log_tasks(broker);
+        let tasks = focus.next_log_tasks(broker);
         let strip = LogStrip::from_log(log, &|record| self.describe(record));
-        let cleanup = Cleanup::from_replica(replica, world.now(), tasks.unwrap_or_default());
+        let cleanup = Cleanup::from_replica(replica, focus.now(), tasks.unwrap_or_default());
         let own = || {
-            world
+            focus
                 .transactions()
                 .map(|(_, state)| state)
                 .filter(|state| state.partitions.contains(&id))
@@ -375,7 +375,7 @@ impl TopicFacts<'_> {
             .filter(|state| state.decision().is_some())
             .map(|state| state.producer_id)
             .collect();
-        let groups = world.groups().filter(|_| is_read);
+        let groups = focus.groups().filter(|_| is_read);
         let readers: Vec<GroupReadProgress> = groups
             .filter_map(|group| GroupReadProgress::from_group(group, self.view, id, (&strip, log)))
             .take(READERS)
@@ -396,7 +396,7 @@ impl TopicFacts<'_> {
             is_read,
             is_down: tasks.is_none(),
             states: strip.frames.iter().map(|frame| cleanup.state(frame)).collect(),
-            lifetimes: lifetimes(&strip, log, world.now()),
+            lifetimes: lifetimes(&strip, log, focus.now()),
             outcomes: strip
                 .columns
                 .iter()

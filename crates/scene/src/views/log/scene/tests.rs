@@ -20,13 +20,13 @@ fn run(id: &str, settings: &[(&str, &str)]) -> Run {
 
 fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
     run.advance_to(ms * 1_000, || true);
-    let world = run.focus();
+    let focus = run.focus();
     let opened = opened
-        .zip(world.topic_id())
+        .zip(focus.topic_id())
         .map(|(broker, topic)| (topic.partition_at(0), BrokerId(broker)));
     LogScene::from_world(
-        world,
-        &Palette::new(world.dictionary(), world.known_keys()),
+        focus,
+        &Palette::new(focus.dictionary(), focus.known_keys()),
         &Highlights::default(),
         &Symptoms::from_run(run),
         opened,

@@ -97,8 +97,8 @@ fn in_queue<'r>(queue: &ComparedBroker<'r>) -> impl Iterator<Item = MigratedMess
 fn in_kafka(sheet: &Sheet) -> Vec<MigratedMessage> {
     let mut messages = Vec::new();
     for partition in &sheet.shown.view.partitions {
-        let id = sheet.world.topic_id().map(|topic| topic.partition_at(partition.index));
-        let Some(log) = id.and_then(|id| sheet.world.log_of(id)) else {
+        let id = sheet.focus.topic_id().map(|topic| topic.partition_at(partition.index));
+        let Some(log) = id.and_then(|id| sheet.focus.log_of(id)) else {
             continue;
         };
         let position = partition.position.or(partition.committed).unwrap_or(0).max(log.start());

@@ -85,8 +85,8 @@ pub(super) fn draw(
     if is_queue {
         sheet.part("consumers of rabbitmq", card, description, Click::NOTHING);
     } else {
-        let topic = sheet.world.topic().name.clone();
-        let group = sheet.world.group().name().to_owned();
+        let topic = sheet.focus.topic().name.clone();
+        let group = sheet.focus.group().name().to_owned();
         sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), Click::NOTHING);
         sheet.target(Target::Group, card);
         sheet.part(&group, card, description, Click::NOTHING);

@@ -119,7 +119,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.metrics.written > 0 && !is_about_offsets);
     let shows_west = world
         .remote_topic()
-        .is_some_and(|remote| remote.topic == sheet.world.topic);
+        .is_some_and(|remote| remote.topic == sheet.focus.topic);
     let main = if shows_west { Region::West } else { Region::East };
     let layout = Layout::new(sheet, of_west.as_ref().map(|_| main));
     let pairs = [of_east].into_iter().chain(of_west);

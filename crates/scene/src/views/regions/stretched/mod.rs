@@ -45,7 +45,7 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
             edge_towards(site, rect.centre()),
             0.0,
         );
-        let is_live = !model.sites[leader].is_down && sheet.world.rate() > 0;
+        let is_live = !model.sites[leader].is_down && sheet.focus.rate() > 0;
         shapes.extend(sheet.edge(&[course], if is_live { 5.0 } else { 0.0 }));
     }
     shapes.extend(client(Client::Producer, rect, "producer", sheet.font, false));
@@ -83,9 +83,9 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
 
 /// Draws a tick or a cross for each controller, but only while at least one is down.
 fn draw_quorum(sheet: &mut Sheet, corner: Point) {
-    let numbers = 1..=sheet.world.setup().controllers;
+    let numbers = 1..=sheet.focus.setup().controllers;
     let are_up: Vec<bool> = numbers
-        .map(|number| sheet.world.is_alive(NodeId::Controller(number)))
+        .map(|number| sheet.focus.is_alive(NodeId::Controller(number)))
         .collect();
     let up = are_up.iter().filter(|is_up| **is_up).count();
     let all = are_up.len();

@@ -47,25 +47,25 @@ pub(super) struct Wait {
 impl<'w> Stretched<'w> {
     /// The first partition of the shown topic. `None` until it exists.
     pub(super) fn from_sheet(sheet: &Sheet<'w>) -> Option<Self> {
-        let world = sheet.world;
+        let focus = sheet.focus;
         let projections = sheet.run.projections();
         let row = sheet.shown.view.partitions.first()?;
-        let id = world.topic_id()?.partition_at(row.index);
+        let id = focus.topic_id()?.partition_at(row.index);
         let mut brokers = row.replicas.clone();
         if let Some(index) = brokers.iter().position(|broker| Some(*broker) == row.leader) {
             // Only the first `MAX_SITES` replicas are drawn, and the leader must be among them.
             brokers.swap(index, index.min(MAX_SITES - 1));
         }
         let mut flights = Vec::new();
-        world.flights(&mut flights);
+        focus.flights(&mut flights);
         flights.retain(|flight| flight.kind == FlightKind::Replicate && flight.partition == id);
         let site = |broker: &BrokerId| {
-            let is_down = !world.is_alive((*broker).into());
+            let is_down = !focus.is_alive((*broker).into());
             let flight = flights.iter().find(|flight| flight.to == (*broker).into());
             Some(Site {
-                rack: world.world().zone_of((*broker).into())?,
+                rack: focus.world().zone_of((*broker).into())?,
                 broker: *broker,
-                log: world.world().replica_at(*broker, id)?.log(),
+                log: focus.world().replica_at(*broker, id)?.log(),
                 is_down,
                 is_in_sync: row.isr.contains(broker),
                 session_left: session_left(sheet, *broker).filter(|_| is_down),
@@ -89,7 +89,7 @@ impl<'w> Stretched<'w> {
             sites,
             unanswered,
             round_trips: &projections.round_trips,
-            near_us: world.setup().network.broker.latency_us,
+            near_us: focus.setup().network.broker.latency_us,
         })
     }
 

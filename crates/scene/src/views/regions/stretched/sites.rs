@@ -16,7 +16,7 @@ pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let logs = Vec::from_iter(model.sites.iter().map(|site| site.log));
-    let content = StripContent::aligned(&logs, sheet.world.rate().into());
+    let content = StripContent::aligned(&logs, sheet.focus.rate().into());
     for (index, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
         let id = sheet.shown.view.broker_ids.of(site.broker);
         let leads = model.leader == Some(index);

@@ -20,24 +20,24 @@ pub(in crate::views::brokers) struct RollingFacts {
 
 impl RollingFacts {
     /// Reads the progress of the rolling restart. `None` if the run has had none and none is planned.
-    pub(in crate::views::brokers) fn from_world(world: Focus) -> Option<Self> {
+    pub(in crate::views::brokers) fn from_world(focus: Focus) -> Option<Self> {
         let planned = || {
-            world
+            focus
                 .setup()
                 .commands
                 .iter()
                 .find_map(|(at_us, command)| match command {
-                    Command::Roll { is_upgrade } if *at_us >= world.now() => Some(*is_upgrade),
+                    Command::Roll { is_upgrade } if *at_us >= focus.now() => Some(*is_upgrade),
                     _ => None,
                 })
         };
-        let rolling = world.world().rolling();
+        let rolling = focus.world().rolling();
         Some(Self {
             is_upgrade: rolling.map(|rolling| rolling.is_upgrade).or_else(planned)?,
             is_done: rolling.is_some_and(|rolling| rolling.is_done),
             brokers: rolling.map(|rolling| rolling.brokers.clone()).unwrap_or_default(),
-            are_new: if world.uses_versions() {
-                let brokers = world.world().brokers();
+            are_new: if focus.uses_versions() {
+                let brokers = focus.world().brokers();
                 brokers.map(|broker| broker.version() == KafkaVersion::V4_4).collect()
             } else {
                 Vec::new()
