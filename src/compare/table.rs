@@ -30,7 +30,7 @@ pub fn ComparisonTable() -> Html {
     let is_alone = !page.playback.is_comparing();
     table.keep_only(|row| match &*chosen {
         ChosenMetrics::Differing => is_alone || row.differs(),
-        ChosenMetrics::Only(measures) => measures.iter().any(|id| id == row.id),
+        ChosenMetrics::Only(metrics) => metrics.iter().any(|id| id == row.id),
         ChosenMetrics::All => true,
     });
     let switch = |text, rows: ChosenMetrics| {

@@ -35,7 +35,7 @@ pub enum MetricForm {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct MetricProps {
+pub struct MetricDisplayProps {
     /// The name of the metric. `None` in a table, whose headings name the value.
     #[prop_or_default]
     pub name: Option<AttrValue>,
@@ -63,7 +63,7 @@ pub struct MetricProps {
 
 /// Renders a value with its name. The CSS of the container arranges and sizes the parts.
 #[partitura_component::component]
-pub fn Metric(props: &MetricProps) -> Html {
+pub fn MetricDisplay(props: &MetricDisplayProps) -> Html {
     let [whole_tag, name_tag, value_tag, note_tag] = match props.form {
         MetricForm::Listed => ["div", "dt", "dd", "dd"],
         MetricForm::NameFirst | MetricForm::ValueFirst => ["span", "span", "b", "small"],

@@ -2,7 +2,7 @@
 
 use crate::components::button::button;
 use crate::components::icon::{Icon, icon_svg};
-use crate::components::metric::{Metric, MetricForm};
+use crate::components::metric::{MetricDisplay, MetricForm};
 use crate::components::status_line::status_line;
 use crate::context::{Pace, use_run, use_unless_seeking};
 use crate::views::drawing::use_with_picture;
@@ -57,7 +57,7 @@ pub fn metric(playback: &Playback) -> Html {
     html! {
         if let Some((name, value)) = playback.metric() {
             <p class="step-metric" data-testid="figure">
-                <Metric form={MetricForm::NameFirst} name={name.to_owned()} {value} />
+                <MetricDisplay form={MetricForm::NameFirst} name={name.to_owned()} {value} />
             </p>
         }
     }

@@ -19,10 +19,10 @@ pub struct ProofBarProps {
 pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let bar = use_first_focus(());
     let shows_all = use_state(|| false);
-    let measures = question.compared_measures();
-    let has_few = measures.is_some() && !*shows_all;
+    let metrics = question.compared_metrics();
+    let has_few = metrics.is_some() && !*shows_all;
     let chosen = use_dispatch::<ChosenMetrics>();
-    let rows = measures
+    let rows = metrics
         .clone()
         .filter(|_| has_few)
         .map_or(ChosenMetrics::All, ChosenMetrics::Only);
@@ -39,7 +39,7 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
         <aside {class} ref={bar} aria-label="What to look for" tabindex="-1">
             <a class="strong" href={way_back.to_string()}>{ back }</a>
             <p class="proof-text">{ prose(&question.see) }</p>
-            if measures.is_some() {
+            if metrics.is_some() {
                 <button class="quiet" onclick={move |_| shows_all.set(has_few)}>
                     { if has_few { "All metrics" } else { "Fewer metrics" } }
                 </button>

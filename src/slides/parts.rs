@@ -3,7 +3,7 @@
 use super::Msg;
 use crate::components::button::button;
 use crate::components::icon::Icon;
-use crate::components::metric::{Metric, MetricForm};
+use crate::components::metric::{MetricDisplay, MetricForm};
 use crate::components::status_line::status_line;
 use crate::components::transport;
 use crate::lesson::{attempts, control, text};
@@ -43,7 +43,7 @@ pub(super) fn caption(playback: &Playback, symptoms: &Symptoms, on: &Callback<Ms
 pub(super) fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
     let metric = button("step-metric", "figure").disabled(is_fixed);
     let metric = metric.on(on.reform(|_| Msg::NextNumber));
-    metric.html(html! { <Metric form={MetricForm::NameFirst} name={name.to_owned()} {value} /> })
+    metric.html(html! { <MetricDisplay form={MetricForm::NameFirst} name={name.to_owned()} {value} /> })
 }
 
 /// Renders the lesson's text on a slide: its question, the point of its step, or its summary. Renders nothing while a

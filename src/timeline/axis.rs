@@ -5,7 +5,7 @@ use super::{Playhead, RunDetailsButton, lanes, tools};
 use crate::browser::{clear, context_of, theme_values};
 use crate::components::button::button;
 use crate::components::icon::{Icon, icon_svg};
-use crate::components::metric::{Metric, MetricForm};
+use crate::components::metric::{MetricDisplay, MetricForm};
 use crate::components::transport::play;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -191,7 +191,7 @@ fn head(metrics: &TimelineScene, is_playing: bool, tools: Html) -> Html {
         html! {
             <>
                 <span {class} aria-hidden="true"></span>
-                <Metric form={MetricForm::NameFirst} {name} {value} mono=true />
+                <MetricDisplay form={MetricForm::NameFirst} {name} {value} mono=true />
             </>
         }
     };
@@ -212,7 +212,7 @@ fn head(metrics: &TimelineScene, is_playing: bool, tools: Html) -> Html {
             <p class="identity mono">
                 <span>{ "seed " }<b data-testid="seed">{ metrics.seed }</b></span>
                 <span>
-                    <Metric form={MetricForm::ValueFirst} value={metrics.events} name="events" value_id="events" />
+                    <MetricDisplay form={MetricForm::ValueFirst} value={metrics.events} name="events" value_id="events" />
                 </span>
                 <b
                     data-testid="digest"

@@ -18,7 +18,7 @@ use partitura_import::Report;
 use partitura_jobs::{Job, JobReply, SentDesign};
 use partitura_judge::{Objection, TestOutcome, TestRun};
 use partitura_lesson::{Scenario, Solution};
-use partitura_run::measure_change::MeasureChange;
+use partitura_run::metric_change::MetricChange;
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
 use yew::platform::spawn_local;
 
@@ -155,7 +155,7 @@ pub async fn check_lesson(file: String) -> Result<Vec<(usize, usize, String)>, S
 }
 
 /// Simulates the lesson in `file` in a worker, and returns the metrics that change during its first step.
-pub async fn find_changes(file: String) -> Result<Vec<MeasureChange>, String> {
+pub async fn find_changes(file: String) -> Result<Vec<MetricChange>, String> {
     match JobWorker::start().await?.run(Job::FindChanges(file)).await? {
         JobReply::Changes(changes) => Ok(changes),
         _ => Err(STOPPED.to_owned()),

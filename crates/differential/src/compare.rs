@@ -1,7 +1,7 @@
 //! Compares a recording with simulated runs of the same experiment.
 
 use crate::experiment::{Experiment, SECOND};
-use crate::metric::{Metric, metrics_of};
+use crate::metric::{ComparedMetric, metrics_of};
 use crate::placement::{self, Placement};
 use crate::recording::Recording;
 use crate::simulated::SimulatedRun;
@@ -109,7 +109,7 @@ struct Point {
 }
 
 impl Comparison<'_> {
-    fn row(&self, index: usize, metric: Metric, mut name: String) -> Row {
+    fn row(&self, index: usize, metric: ComparedMetric, mut name: String) -> Row {
         let kind = metric.quantity.kind();
         let workload = self.recording.workloads[metric.topic.0];
         let points = self.points(index, metric, &name);
@@ -149,7 +149,7 @@ impl Comparison<'_> {
         }
     }
 
-    fn points(&self, index: usize, metric: Metric, name: &str) -> Vec<Point> {
+    fn points(&self, index: usize, metric: ComparedMetric, name: &str) -> Vec<Point> {
         let kind = metric.quantity.kind();
         // Another seed makes a few more or fewer records, so a total is shifted to the recorded workload.
         let adjusted = |run: &SimulatedRun, value: u64| match kind {

@@ -4,7 +4,7 @@ use crate::tolerance::Kind;
 use partitura_engine::assignor::Strategy;
 use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::client::consumer::Protocol;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup};
 use partitura_engine::sim::{Focus, World};
 
@@ -88,13 +88,13 @@ impl Quantity {
 
 /// A quantity of one topic, or of one group on that topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Metric {
+pub(crate) struct ComparedMetric {
     pub(crate) quantity: Quantity,
     pub(crate) topic: TopicIndex,
     pub(crate) group: Option<GroupIndex>,
 }
 
-impl Metric {
+impl ComparedMetric {
     /// The name in tables and recordings, such as `orders, billing: backlog`.
     pub(crate) fn name(self, setup: &Setup) -> String {
         let topic = &setup.topics[self.topic].name;
@@ -108,10 +108,14 @@ impl Metric {
 }
 
 /// Returns the metrics of a run that has been played to its end.
-pub(crate) fn metrics_of(world: &World) -> Vec<Metric> {
+pub(crate) fn metrics_of(world: &World) -> Vec<ComparedMetric> {
     let mut metrics = Vec::new();
     let mut add = |quantities: Vec<Quantity>, topic, group| {
-        metrics.extend(quantities.into_iter().map(|quantity| Metric { quantity, topic, group }));
+        metrics.extend(
+            quantities
+                .into_iter()
+                .map(|quantity| ComparedMetric { quantity, topic, group }),
+        );
     };
     for topic in world.topics().filter(|focus| focus.topic().producers > 0) {
         add(of_topic(topic), topic.topic, None);
@@ -142,7 +146,7 @@ fn of_topic(focus: Focus) -> Vec<Quantity> {
     if !policy.contains("compact") {
         quantities.insert(1, Lost);
     }
-    if Measure::REMOVED.read(focus, None, None) > 0 {
+    if Metric::REMOVED.read(focus, None, None) > 0 {
         quantities.push(Stored);
     }
     quantities.extend((0..focus.topic().partitions).map(Leader));

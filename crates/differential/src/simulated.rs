@@ -1,9 +1,9 @@
-//! Reads the metrics from the engine, through the same measures that lessons and the page use.
+//! Reads the metrics from the engine, through the same readings that lessons and the page use.
 
 use crate::experiment::{Experiment, SECOND};
-use crate::metric::{Metric, Quantity};
+use crate::metric::{ComparedMetric, Quantity};
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::sim::{Focus, World};
 
 /// The time between two samples.
@@ -19,7 +19,7 @@ pub(crate) struct SimulatedRun {
 
 impl SimulatedRun {
     /// Plays one of an experiment's [runs](Experiment::start).
-    pub(crate) fn play(experiment: &Experiment, run: u64, metrics: &[Metric]) -> Self {
+    pub(crate) fn play(experiment: &Experiment, run: u64, metrics: &[ComparedMetric]) -> Self {
         let mut world = experiment.start(run);
         let mut samples = vec![Vec::new(); metrics.len()];
         while world.now() < experiment.end_us {
@@ -50,12 +50,12 @@ impl SimulatedRun {
 }
 
 /// Returns the value of each metric, or `None` if it is only read at the end.
-fn read_all(world: &World, metrics: &[Metric], is_end: bool) -> Vec<Option<u64>> {
+fn read_all(world: &World, metrics: &[ComparedMetric], is_end: bool) -> Vec<Option<u64>> {
     let mut values = Vec::new();
     // The metrics of one topic and group share a snapshot.
     for related in metrics.chunk_by(|a, b| (a.topic, a.group) == (b.topic, b.group)) {
         let mut readings = focus_of(related[0], world).map(Readings::new);
-        for Metric { quantity, .. } in related {
+        for ComparedMetric { quantity, .. } in related {
             let is_due = is_end || quantity.kind().window_us() > 0;
             values.push(match &mut readings {
                 _ if !is_due => None,
@@ -69,7 +69,7 @@ fn read_all(world: &World, metrics: &[Metric], is_end: bool) -> Vec<Option<u64>>
     values
 }
 
-fn focus_of(metric: Metric, world: &World) -> Option<Focus<'_>> {
+fn focus_of(metric: ComparedMetric, world: &World) -> Option<Focus<'_>> {
     match metric.group {
         Some(group) => (group.0 < world.setup().groups.len()).then(|| world.on(metric.topic, group)),
         None => Some(world.on_topic(metric.topic)),
@@ -77,38 +77,38 @@ fn focus_of(metric: Metric, world: &World) -> Option<Focus<'_>> {
 }
 
 fn read(quantity: Quantity, readings: &mut Readings) -> u64 {
-    let mut get = |measure: &Measure, partition| readings.get(measure, partition, None).unwrap_or(0);
-    let measure = match quantity {
-        Quantity::Leader(partition) => return get(Measure::LEADER, Some(partition)),
-        Quantity::Owner(partition) => return get(Measure::OWNER, Some(partition)),
+    let mut get = |metric: &Metric, partition| readings.get(metric, partition, None).unwrap_or(0);
+    let metric = match quantity {
+        Quantity::Leader(partition) => return get(Metric::LEADER, Some(partition)),
+        Quantity::Owner(partition) => return get(Metric::OWNER, Some(partition)),
         Quantity::OwnedPartitions => {
-            let partitions = 0..get(Measure::PARTITIONS, None) as u16;
+            let partitions = 0..get(Metric::PARTITIONS, None) as u16;
             return partitions
-                .filter(|partition| get(Measure::OWNER, Some(*partition)) > 0)
+                .filter(|partition| get(Metric::OWNER, Some(*partition)) > 0)
                 .count() as u64;
         }
         Quantity::Backlog => {
-            let finished = get(Measure::EFFECTS, None) + get(Measure::SKIPPED, None);
-            return get(Measure::SENT, None).saturating_sub(finished);
+            let finished = get(Metric::EFFECTS, None) + get(Metric::SKIPPED, None);
+            return get(Metric::SENT, None).saturating_sub(finished);
         }
-        Quantity::Acknowledged => Measure::ACKNOWLEDGED,
-        Quantity::FailedSends => Measure::FAILED,
-        Quantity::Lost => Measure::LOST,
-        Quantity::Duplicated => Measure::DUPLICATED,
-        Quantity::SlowestAck => Measure::LONGEST_ACK_MS,
-        Quantity::MaxShare => Measure::MAX_SHARE,
-        Quantity::SourceBacklog => Measure::BACKLOG,
-        Quantity::Stored => Measure::STORED,
-        Quantity::InSyncReplicas => Measure::IN_SYNC,
-        Quantity::Processed => Measure::EFFECTS,
-        Quantity::Redelivered => Measure::REDELIVERED,
-        Quantity::OutOfOrder => Measure::OUT_OF_ORDER,
-        Quantity::LongestLatency => Measure::LONGEST_LATENCY_MS,
-        Quantity::FailedAttempts => Measure::FAILED_ATTEMPTS,
-        Quantity::Skipped => Measure::SKIPPED,
-        Quantity::DeadLetters => Measure::DEAD_LETTERS,
-        Quantity::Redriven => Measure::REDRIVEN,
-        Quantity::RefusedRequests => Measure::REFUSED_REQUESTS,
+        Quantity::Acknowledged => Metric::ACKNOWLEDGED,
+        Quantity::FailedSends => Metric::FAILED,
+        Quantity::Lost => Metric::LOST,
+        Quantity::Duplicated => Metric::DUPLICATED,
+        Quantity::SlowestAck => Metric::LONGEST_ACK_MS,
+        Quantity::MaxShare => Metric::MAX_SHARE,
+        Quantity::SourceBacklog => Metric::BACKLOG,
+        Quantity::Stored => Metric::STORED,
+        Quantity::InSyncReplicas => Metric::IN_SYNC,
+        Quantity::Processed => Metric::EFFECTS,
+        Quantity::Redelivered => Metric::REDELIVERED,
+        Quantity::OutOfOrder => Metric::OUT_OF_ORDER,
+        Quantity::LongestLatency => Metric::LONGEST_LATENCY_MS,
+        Quantity::FailedAttempts => Metric::FAILED_ATTEMPTS,
+        Quantity::Skipped => Metric::SKIPPED,
+        Quantity::DeadLetters => Metric::DEAD_LETTERS,
+        Quantity::Redriven => Metric::REDRIVEN,
+        Quantity::RefusedRequests => Metric::REFUSED_REQUESTS,
     };
-    get(measure, None)
+    get(metric, None)
 }

@@ -12,14 +12,14 @@
 //!    [`World::command`](sim::World::command) applies one now, and [`World::schedule`](sim::World::schedule) later.
 //!    [`parse_action`](setup::parse_action) parses one from scenario file syntax.
 //! 4. **Read the result.** A [`Focus`](sim::Focus) is a topic and one group that reads it. It provides snapshots and
-//!    the value of each [`Measure`](observe::Measure). [`World::trace`](sim::World::trace) returns the events, each
+//!    the value of each [`Metric`](observe::Metric). [`World::trace`](sim::World::trace) returns the events, each
 //!    with its cause.
 //!
 //! In this example the leader of a partition crashes. The controller fences it and elects a replica from the ISR, so
 //! no acknowledged record is lost.
 //!
 //! ```
-//! use partitura_engine::observe::Measure;
+//! use partitura_engine::observe::Metric;
 //! use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 //! use partitura_engine::sim::World;
 //!
@@ -46,9 +46,9 @@
 //! world.run_until(30 * SECOND);
 //!
 //! assert_ne!(leader(&world), old_leader);
-//! let read = |measure: &Measure| measure.read(world.first(), None, None);
-//! assert!(read(Measure::ACKNOWLEDGED) > 400);
-//! assert_eq!(read(Measure::LOST), 0);
+//! let read = |metric: &Metric| metric.read(world.first(), None, None);
+//! assert!(read(Metric::ACKNOWLEDGED) > 400);
+//! assert_eq!(read(Metric::LOST), 0);
 //! ```
 //!
 //! A [`World`](sim::World) is `Clone`, and a clone runs independently. That is how the page goes back in time.

@@ -2,7 +2,7 @@
 
 use partitura_engine::apps::workload::{KeyDistribution, Rate};
 use partitura_engine::base::{BrokerId, NodeId};
-use partitura_engine::observe::{DrainTime, Measure, NoDrainReason};
+use partitura_engine::observe::{DrainTime, Metric, NoDrainReason};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
@@ -336,7 +336,7 @@ fn a_changed_quota_applies_on_every_broker_during_the_run() {
 #[test]
 fn percentiles_cover_all_processed_records() {
     let world = run(&setup(400, 50), 16);
-    let read = |name| Measure::named(name).unwrap().read(world.first(), None, None);
+    let read = |name| Metric::named(name).unwrap().read(world.first(), None, None);
     let mean = read("latency_us");
     let half = read("p50_us");
     let most = read("p99_us");

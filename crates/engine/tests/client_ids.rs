@@ -1,7 +1,7 @@
 //! What follows from the ids of clients: quotas by `client.id`, and fencing by `transactional.id`.
 
 use partitura_engine::base::{ErrorCode, TopicIndex};
-use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::{ScopedSetting, Setup, apply_all, parse_action, validate};
 use partitura_engine::sim::World;
 
@@ -26,12 +26,11 @@ pub(crate) fn act(world: &mut World, at_s: u64, action: &str) {
     world.command(&parse_action(action).unwrap());
 }
 
-/// By how much a measure of the first two topics grows between two seconds.
-fn growth(world: &mut World, measure: &str, from_s: u64, until_s: u64) -> [u64; 2] {
+/// By how much a metric of the first two topics grows between two seconds.
+fn growth(world: &mut World, metric: &str, from_s: u64, until_s: u64) -> [u64; 2] {
     let mut at = |second: u64| {
         world.run_until(second * 1_000_000);
-        [0, 1]
-            .map(|topic| Readings::new(world.on_topic(TopicIndex(topic))).value(Measure::named(measure).unwrap(), None))
+        [0, 1].map(|topic| Readings::new(world.on_topic(TopicIndex(topic))).value(Metric::named(metric).unwrap(), None))
     };
     let before = at(from_s);
     let after = at(until_s);

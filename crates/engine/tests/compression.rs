@@ -1,7 +1,7 @@
 //! Compares the sizes of compressed batches with those of the Java client 4.4.0 (`tests/measured/compression.json`).
 
 use partitura_engine::log::{Codec, Content};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup};
 use partitura_engine::sim::World;
 use serde_json::Value;
@@ -46,7 +46,7 @@ fn full_batches_begin_and_end_as_those_of_a_real_producer() {
         world.run_until(3_000_000);
         let log = world.first().leader_of(0).unwrap().log().clone();
         let first = &log.entries_from(0).next().unwrap().batch;
-        let each = Measure::named("bytes_per_record")
+        let each = Metric::named("bytes_per_record")
             .unwrap()
             .read(world.first(), None, None);
         let played = [first.len().into(), first.size_bytes().into(), each as f64];

@@ -1,7 +1,7 @@
 //! Reading from a follower in the consumer's rack (KIP-392).
 
 use crate::client_ids::{act, world_with};
-use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 
@@ -14,10 +14,10 @@ fn zones(settings: &str) -> World {
 
 const RACK_AWARE: &str = "replica.selector.class=RackAwareReplicaSelector client.rack=own";
 
-fn at(world: &mut World, second: u64, measure: &str) -> u64 {
+fn at(world: &mut World, second: u64, metric: &str) -> u64 {
     world.run_until(second * 1_000_000);
-    let partition = (measure == "read_replica").then_some(0);
-    Readings::new(world.first()).value(Measure::named(measure).unwrap(), partition)
+    let partition = (metric == "read_replica").then_some(0);
+    Readings::new(world.first()).value(Metric::named(metric).unwrap(), partition)
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
 use partitura_engine::client::consumer::Protocol;
-use partitura_engine::observe::{GroupView, Measure};
+use partitura_engine::observe::{GroupView, Metric};
 use partitura_engine::setup::{Setting, Setup, check_command, parse_action, write_action};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, MemberActivity, PositionWhy};
@@ -313,7 +313,7 @@ fn a_rebalance_is_recorded_with_its_reason_and_cost() {
     };
     assert_eq!(reason.fact, removed);
     assert_eq!((last.members, last.moved), (1, 2));
-    let unowned = Measure::named("unowned_ms").unwrap().read(world.first(), None, None);
+    let unowned = Metric::named("unowned_ms").unwrap().read(world.first(), None, None);
     assert!(
         (1_400..2_600).contains(&unowned),
         "from the crash to the new owner: {unowned}"

@@ -1,7 +1,7 @@
 //! Keys of records, the costs of the remedies for a hot key, and the guarantee that no remedy loses records.
 
 use partitura_engine::base::{KeyId, Micros, NodeId};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, validate};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::Fact;
@@ -25,7 +25,7 @@ fn live(name: &str, value: &str) -> Command {
 }
 
 fn observe(world: &World, name: &str, key: Option<&str>) -> u64 {
-    Measure::named(name).unwrap().read(world.first(), None, key)
+    Metric::named(name).unwrap().read(world.first(), None, key)
 }
 
 /// Stops the traffic, and waits until all records are processed.

@@ -1,7 +1,7 @@
 //! Topics without producers of their own.
 
 use crate::played::{committed, metric, play, refusal};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 
 #[test]
 fn a_topic_without_producers_ignores_the_rate_of_the_others() {
@@ -20,7 +20,7 @@ fn a_run_without_any_producer_has_all_metrics_and_reports_what_it_cannot_send() 
     let reasons: Vec<&str> = world.not_done().iter().map(|not_done| &*not_done.why).collect();
     assert_eq!(reasons, ["the topic has no producers"; 2]);
     assert_eq!((metric(&world, "sent"), world.first().rate()), (0, 0));
-    let metrics = Measure::all().map(|measure| measure.read(world.first(), None, None));
+    let metrics = Metric::all().map(|metric| metric.read(world.first(), None, None));
     assert!(metrics.filter(|metric| *metric == 0).count() > 50);
 }
 

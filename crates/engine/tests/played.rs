@@ -1,7 +1,7 @@
 //! A small run from settings and actions as text: one partition that broker 1 leads, and one producer.
 
 use partitura_engine::log::Timestamp;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{ScopedSetting, Setup, apply_all, parse_action, validate};
 use partitura_engine::sim::{Focus, World};
 
@@ -82,5 +82,5 @@ pub(crate) struct Stored {
 
 /// A metric of the first topic and group.
 pub(crate) fn metric(world: &World, name: &str) -> u64 {
-    Measure::named(name).unwrap().read(world.first(), None, None)
+    Metric::named(name).unwrap().read(world.first(), None, None)
 }

@@ -2,7 +2,7 @@
 //! spring-kafka 4.2.1 on Kafka 4.4.0.
 
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
@@ -41,7 +41,7 @@ fn run(settings: &str, until_s: Micros) -> World {
 }
 
 fn metrics<const N: usize>(world: &World, names: [&str; N]) -> [u64; N] {
-    names.map(|name| Measure::named(name).unwrap().read(world.first(), None, None))
+    names.map(|name| Metric::named(name).unwrap().read(world.first(), None, None))
 }
 
 /// The time and the number of each failed attempt.

@@ -2,7 +2,7 @@
 //! and the outcome of each record.
 
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, ShareStep};
@@ -32,7 +32,7 @@ fn world(settings: &[(&str, &str)]) -> World {
 }
 
 fn observe(world: &World, name: &str) -> u64 {
-    Measure::named(name).unwrap().read(world.first(), None, None)
+    Metric::named(name).unwrap().read(world.first(), None, None)
 }
 
 fn act(world: &mut World, action: &str) {
@@ -312,7 +312,7 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
 }
 
 #[test]
-fn aborted_records_are_counted_in_the_balance_and_as_a_measure() {
+fn aborted_records_are_counted_in_the_balance_and_as_a_metric() {
     let mut world = world(&[
         ("transactional.id", "writer"),
         ("transaction.abort.percent", "50"),
@@ -357,12 +357,12 @@ const OVERTAKEN: [(&str, &str); 8] = [
 
 #[test]
 fn a_rejected_record_that_has_left_the_log_is_still_accounted_for() {
-    for (dlq, measure) in [("dlq.orders", "share_dead_lettered"), ("", "share_skipped")] {
+    for (dlq, metric) in [("dlq.orders", "share_dead_lettered"), ("", "share_skipped")] {
         let mut world = world(&[&OVERTAKEN[..], &[("errors.deadletterqueue.topic.name", dlq)]].concat());
         world.run_until(30 * SECOND);
         finish(&mut world);
         assert!(observe(&world, "share_rejected") > 20);
-        assert_eq!(observe(&world, measure), observe(&world, "share_rejected"));
+        assert_eq!(observe(&world, metric), observe(&world, "share_rejected"));
     }
 }
 

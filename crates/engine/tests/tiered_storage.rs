@@ -3,7 +3,7 @@
 use crate::played::{play, refusal};
 use partitura_engine::base::BrokerId;
 use partitura_engine::log::Log;
-use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::sim::World;
 
 /// Segments of five records. The disks keep two seconds.
@@ -23,7 +23,7 @@ fn tiered(settings: &[(&str, &str)], actions: &[(u64, &str)], until_ms: u64) -> 
 
 fn metric(world: &World, name: &str) -> u64 {
     let partition = ["log_start", "local_start", "log_end", "leader"].contains(&name);
-    Readings::new(world.first()).value(Measure::named(name).unwrap(), partition.then_some(0))
+    Readings::new(world.first()).value(Metric::named(name).unwrap(), partition.then_some(0))
 }
 
 fn log_at(world: &World, broker: u8) -> &Log {

@@ -9,7 +9,7 @@ use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{Scenario, ScenarioErrors, Solution};
 use partitura_run::export::{Export, ExportFormat};
 use partitura_run::link::{Link, Origin};
-use partitura_run::measure_change::MeasureChange;
+use partitura_run::metric_change::MetricChange;
 use partitura_run::{Plan, Run};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -56,7 +56,7 @@ pub enum JobReply {
     /// The correct answer to a lesson's numeric question.
     Number(u64),
     /// The metrics that change during a lesson step, the most notable first.
-    Changes(Vec<MeasureChange>),
+    Changes(Vec<MetricChange>),
     /// The next lines of an exported file, which may be none.
     Piece {
         /// The exported text, always in whole lines.
@@ -232,10 +232,10 @@ fn parse_clip(file: &str) -> Result<Scenario, String> {
     Scenario::parse(file).map_err(messages)
 }
 
-fn find_changes(file: &str) -> Result<Vec<MeasureChange>, String> {
+fn find_changes(file: &str) -> Result<Vec<MetricChange>, String> {
     let scenario = parse_clip(file)?;
     let step = scenario.steps.first().ok_or("The lesson has no step.")?;
-    Ok(MeasureChange::in_step(&scenario.setup, step))
+    Ok(MetricChange::in_step(&scenario.setup, step))
 }
 
 fn answer_question(file: &str) -> Result<u64, String> {
@@ -248,7 +248,7 @@ fn answer_question(file: &str) -> Result<u64, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_lesson::{BUILT_IN, Draft, DraftMistake, ObservedMeasure};
+    use partitura_lesson::{BUILT_IN, Draft, DraftMistake, ObservedMetric};
 
     fn file_of(id: &str) -> &'static str {
         BUILT_IN.iter().find(|(known, _)| *known == id).unwrap().1
@@ -363,10 +363,10 @@ mod tests {
     #[test]
     fn the_number_of_a_question_comes_from_the_clip_of_its_step() {
         let draft = Draft::open(file_of("broker-dies")).unwrap();
-        let answer = |step, counted: &ObservedMeasure| answer_question(&draft.file_asking_for(step, counted));
-        let brokers = ObservedMeasure::default().with_measure("live_brokers");
+        let answer = |step, counted: &ObservedMetric| answer_question(&draft.file_asking_for(step, counted));
+        let brokers = ObservedMetric::default().with_metric("live_brokers");
         assert_eq!((answer(0, &brokers), answer(3, &brokers)), (Ok(3), Ok(2)));
-        let mut sent = brokers.with_measure("sent");
+        let mut sent = brokers.with_metric("sent");
         let in_all = answer(3, &sent).unwrap();
         sent.since = "4".to_owned();
         assert!((1..in_all / 2).contains(&answer(3, &sent).unwrap()));

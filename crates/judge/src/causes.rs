@@ -9,7 +9,7 @@ use super::playing::RunningTest;
 use partitura_engine::apps::application::{Emit, FailurePolicy, Restore, StreamOperation, WorkerOrder};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
 use partitura_lesson::challenge::{DatabaseNeed, ViolationKind};
@@ -87,23 +87,23 @@ fn of_repeats(way: &DeliveryPath) -> Cause {
         let is_blind = group.group().consumer.isolation == IsolationLevel::ReadUncommitted;
         let mut writers = setup.writers_of(group.topic);
         let has_transactions = writers.any(|writer| setup.groups[writer].application.has_transactions());
-        is_blind && has_transactions && read(**group, Measure::TRANSACTIONS_ABORTED) > 0
+        is_blind && has_transactions && read(**group, Metric::TRANSACTIONS_ABORTED) > 0
     };
     // Work that a stream step repeats after an abort is visible only to readers of aborted records. But no transaction
     // covers a database.
     let repeats_work = |focus: &&Focus| {
         let is_undone =
             focus.group().application.has_transactions() && focus.group().downstream.name != way.database.name;
-        !is_undone && read(**focus, Measure::REDELIVERED) > 0
+        !is_undone && read(**focus, Metric::REDELIVERED) > 0
     };
-    let at_source = |measure| way.topics.first().map_or(0, |source| read(*source, measure));
+    let at_source = |metric| way.topics.first().map_or(0, |source| read(*source, metric));
     let has_two_ways = way.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
     let repeat = if has_two_ways {
         hint = Hint::OneWay;
         "they come on several ways".to_owned()
-    } else if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Measure::EVENTS_REPEATED) > 0 {
+    } else if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Metric::EVENTS_REPEATED) > 0 {
         "Connect publishes events again after a crash".to_owned()
-    } else if at_source(Measure::DUPLICATED) > 0 {
+    } else if at_source(Metric::DUPLICATED) > 0 {
         hint = Hint::Idempotence;
         "producers without idempotence have sent them again".to_owned()
     } else if let Some(group) = groups.iter().rfind(repeats_work) {
@@ -126,7 +126,7 @@ fn of_repeats(way: &DeliveryPath) -> Cause {
 fn counts_again(step: &Focus) -> bool {
     let application = &step.group().application;
     let has_changelog = matches!(application.stream.restore, Restore::Changelog | Restore::Internal);
-    has_changelog && !application.has_transactions() && read(*step, Measure::MISCOUNTED) > 0
+    has_changelog && !application.has_transactions() && read(*step, Metric::MISCOUNTED) > 0
 }
 
 fn of_disorder(way: &DeliveryPath) -> Cause {
@@ -135,14 +135,14 @@ fn of_disorder(way: &DeliveryPath) -> Cause {
     let overtakes = |group: &&Focus| {
         let application = &group.group().application;
         let moves_aside = application.policy == FailurePolicy::RetryTopics && !application.keep_order;
-        moves_aside && read(**group, Measure::FAILED_ATTEMPTS) > 0
+        moves_aside && read(**group, Metric::FAILED_ATTEMPTS) > 0
     };
     let has_unordered_workers = |group: &&Focus| {
         let application = &group.group().application;
         application.workers > 1 && application.worker_order == WorkerOrder::None
     };
-    let resends = |topic: &Focus| !topic.topic().producer.is_idempotent() && read(*topic, Measure::RETRIED) > 0;
-    if let Some(topic) = way.topics.iter().find(|topic| read(**topic, Measure::KEYS_SPREAD) > 0) {
+    let resends = |topic: &Focus| !topic.topic().producer.is_idempotent() && read(*topic, Metric::RETRIED) > 0;
+    if let Some(topic) = way.topics.iter().find(|topic| read(**topic, Metric::KEYS_SPREAD) > 0) {
         let why = match way.design.setup.topics[way.design.source()].workload.key {
             KeyRule::None => "without a key".to_owned(),
             KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => "with a salt".to_owned(),

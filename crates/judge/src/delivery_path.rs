@@ -1,7 +1,7 @@
 //! The topics and groups between the source and one database, at one moment of a run.
 
 use super::Design;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::OutcomeCounts;
 use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase, ViolationKind};
@@ -80,8 +80,8 @@ impl<'a> DeliveryPath<'a> {
 }
 
 /// Reads a metric for the whole run, rather than for one partition or key.
-pub(super) fn read(focus: Focus, measure: &Measure) -> u64 {
-    measure.read(focus, None, None)
+pub(super) fn read(focus: Focus, metric: &Metric) -> u64 {
+    metric.read(focus, None, None)
 }
 
 /// Whether the run has had a poison pill.

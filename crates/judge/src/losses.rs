@@ -9,7 +9,7 @@ use super::retry_backoff::retry_waits;
 use partitura_board::{PartId, PartKind};
 use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Restore, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
 use partitura_format::{counted, time_exact};
@@ -81,7 +81,7 @@ fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
             "each {subject} has several keys, and no step merges their counts"
         )))
     } else {
-        let step = the_group(*counts().find(|step| read(**step, Measure::KEYS_SPREAD) > 0)?);
+        let step = the_group(*counts().find(|step| read(**step, Metric::KEYS_SPREAD) > 0)?);
         Some(Hint::Merge.because(format!(
             "{step} counts one {subject} in several partitions, and no step merges these counts"
         )))
@@ -90,8 +90,8 @@ fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
 
 fn of_service(source: Focus) -> Option<Cause> {
     let is_direct = source.service().is_some() && source.connect().is_none();
-    let is_available = read(source, Measure::OFFLINE) + read(source, Measure::UNDER_MIN_ISR) == 0;
-    (is_direct && is_available && read(source, Measure::ONLY_IN_DATABASE) > read(source, Measure::LOST))
+    let is_available = read(source, Metric::OFFLINE) + read(source, Metric::UNDER_MIN_ISR) == 0;
+    (is_direct && is_available && read(source, Metric::ONLY_IN_DATABASE) > read(source, Metric::LOST))
         .then(|| Hint::Outbox.because("the service has written the row, and the event has never followed"))
 }
 
@@ -103,7 +103,7 @@ fn of_replication(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
     let offline = view.partitions.iter().find(|row| row.offline);
     let min_insync = way.design.min_replicas(focus.topic);
     let acks = way.design.acks(focus.topic);
-    let has_lost = read(focus, Measure::LOST) > 0;
+    let has_lost = read(focus, Metric::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
         Some(Hint::MoreReplicas.because(format!("{topic} has one replica, and its broker is gone")))
     } else if let Some(row) = offline.filter(|row| !row.replicas.iter().any(|id| focus.is_running((*id).into()))) {
@@ -128,7 +128,7 @@ fn of_replication(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
 }
 
 fn of_refusals(focus: Focus) -> Option<Cause> {
-    let refused = read(focus, Measure::REFUSED);
+    let refused = read(focus, Metric::REFUSED);
     let setup = focus.topic();
     let is_keyless = setup.log.cleanup.compact && setup.workload.key == KeyRule::None;
     (refused > 0).then(|| match is_keyless {
@@ -157,7 +157,7 @@ fn of_failures(focus: Focus) -> Option<Cause> {
     let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
     if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
         Some(
-            match read(focus, Measure::PROCESSED) + read(focus, Measure::FAILED_ATTEMPTS) {
+            match read(focus, Metric::PROCESSED) + read(focus, Metric::FAILED_ATTEMPTS) {
                 0 => Hint::FromEarliest.because(format!("{group} ends with an error before it has read anything")),
                 _ if broken > 0 => {
                     Hint::StepDeadLetters.because(format!("{group} ends at a record that it cannot process"))
@@ -165,9 +165,9 @@ fn of_failures(focus: Focus) -> Option<Cause> {
                 _ => Hint::PlainWriter.because(format!("{group} ends with an error")),
             },
         )
-    } else if read(focus, Measure::DEAD_LETTERS) > broken {
+    } else if read(focus, Metric::DEAD_LETTERS) > broken {
         Some(hint.because(format!("{gives_up}, and they end in the DLQ")))
-    } else if read(focus, Measure::SKIPPED) <= broken {
+    } else if read(focus, Metric::SKIPPED) <= broken {
         None
     } else if waits_us > 0 {
         Some(hint.because(format!("{gives_up}, and skips them")))
@@ -182,7 +182,7 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
     let topic = the_topic(focus);
     let setup = focus.group();
     let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
-    if read(focus, Measure::DELETED_UNREAD) + read(focus, Measure::SKIPPED_BY_RESET) > 0 {
+    if read(focus, Metric::DELETED_UNREAD) + read(focus, Metric::SKIPPED_BY_RESET) > 0 {
         let has_deleted = (0..focus.topic().partitions).any(|index| {
             let leader = focus.leader_of(index);
             leader.is_some_and(|leader| leader.log().start() > 0)
@@ -201,7 +201,7 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
             )),
         })
     } else if is_compacted
-        && read(focus, Measure::STORED) < read(focus, Measure::SENT) + read(focus, Measure::WRITTEN_BY_APPLICATIONS)
+        && read(focus, Metric::STORED) < read(focus, Metric::SENT) + read(focus, Metric::WRITTEN_BY_APPLICATIONS)
     {
         let challenge = &way.design.challenge;
         let record = &challenge.record;
@@ -216,7 +216,7 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
             "with enable.auto.commit, {group} has committed what its workers had not finished, and has crashed"
         )))
     } else {
-        (read(focus, Measure::LOST_BY_GROUP) > 0)
+        (read(focus, Metric::LOST_BY_GROUP) > 0)
             .then(|| Hint::CommitAfter.because(format!("{group} has committed past records that it had not processed")))
     }
 }
@@ -228,14 +228,14 @@ fn of_counts(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
     let workload = &way.design.setup.topics[way.design.source()].workload;
     let late = time_exact(workload.late_us);
     let grace = time_exact(stream.grace_us);
-    let has_no_late = read(focus, Measure::LATE_RECORDS) == 0;
+    let has_no_late = read(focus, Metric::LATE_RECORDS) == 0;
     if has_no_late && stream.emit == Emit::OnWindowClose && stream.cache_bytes == 0 {
         Some(Hint::Suppress.because(format!(
             "without a cache, {group} forgets some windows before it sees them closed"
         )))
     } else if has_no_late {
         // If a step restores its state, its counts are only late, not wrong.
-        let is_wrong = stream.has_counts() && stream.restore == Restore::None && read(focus, Measure::MISCOUNTED) > 0;
+        let is_wrong = stream.has_counts() && stream.restore == Restore::None && read(focus, Metric::MISCOUNTED) > 0;
         is_wrong.then(|| Hint::Restore.because(format!("{group} has not got its counts back after a rebalance")))
     } else if workload.late_percent > 0 && workload.late_us > stream.grace_us {
         Some(Hint::LongerGrace.because(format!(

@@ -7,7 +7,7 @@ use super::delivery_path::{members_and_consumers, read};
 use super::fault_targets::FaultTargets;
 use partitura_engine::base::{GroupIndex, Micros, NodeId};
 use partitura_engine::command::ProcessFault;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Scope, check_nodes};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_lesson::challenge::{FaultAction, FaultScenario, FaultStep, ViolationKind};
@@ -152,7 +152,7 @@ impl RunningTest {
         self.restarts.is_empty()
             && groups.all(|focus| {
                 let (members, consumers) = members_and_consumers(focus);
-                members == consumers && read(focus, Measure::GROUP_STABLE) > 0
+                members == consumers && read(focus, Metric::GROUP_STABLE) > 0
             })
     }
 

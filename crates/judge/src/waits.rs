@@ -8,7 +8,7 @@ use super::retry_backoff::{retry_waits, retry_waits_text};
 use partitura_engine::apps::application::{Emit, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, time_exact};
@@ -81,7 +81,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
     }
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
     let is_lingering = of_linger(focus).is_some();
-    (has_dead_broker && !is_lingering && read(focus, Measure::WAITING) > u64::from(focus.rate()) / 2 + 1).then(|| {
+    (has_dead_broker && !is_lingering && read(focus, Metric::WAITING) > u64::from(focus.rate()) / 2 + 1).then(|| {
         let timeout = time_exact(focus.topic().producer.request_timeout_us);
         Hint::SilentBroker.because(format!(
             "the producers wait {timeout} for a broker that is silent (request.timeout.ms)"
@@ -94,7 +94,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
 fn of_commits(focus: Focus) -> Option<Cause> {
     let group = the_group(focus);
     let broker = &focus.setup().broker;
-    let left = read(focus, Measure::LIVE_BROKERS);
+    let left = read(focus, Metric::LIVE_BROKERS);
     let transactions = broker.groups.transactions.min_insync_replicas;
     let offsets = broker.min_insync_replicas.min(focus.setup().brokers);
     let (what, min_brokers) = match focus.group().application.has_transactions() {
@@ -115,12 +115,12 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     let consumer = &focus.group().consumer;
     let (members, consumers) = members_and_consumers(focus);
     let poll_us = focus.group().record_us() * u64::from(consumer.max_poll_records);
-    let is_stable = read(focus, Measure::GROUP_STABLE) > 0;
-    if read(focus, Measure::UNPROCESSED) == 0 {
+    let is_stable = read(focus, Metric::GROUP_STABLE) > 0;
+    if read(focus, Metric::UNPROCESSED) == 0 {
         None
     } else if poll_us > consumer.max_poll_interval_us
         && focus.group().application.workers == 1
-        && (members < consumers || !has_crashed && read(focus, Measure::REDELIVERED) > 0)
+        && (members < consumers || !has_crashed && read(focus, Metric::REDELIVERED) > 0)
     {
         let interval = time_exact(consumer.max_poll_interval_us);
         Some(Hint::SmallerPolls.because(format!(
@@ -158,7 +158,7 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
     let application = &focus.group().application;
     let waits = retry_waits(application);
     let waits_text = retry_waits_text(application);
-    let failures = read(focus, Measure::FAILED_ATTEMPTS);
+    let failures = read(focus, Metric::FAILED_ATTEMPTS);
     let all_us = waits.iter().sum::<Micros>();
     let behind = format!("the {} behind it wait", path.records());
     let is_broken = has_broken_record(focus.world());
@@ -176,7 +176,7 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
                 format!("they follow the broken {record} of their {subject} through the retry topics of {group}");
             Some((all_us, hint.because(cause)))
         }
-        FailurePolicy::RetryTopics => (read(focus, Measure::IN_RETRY) > 0 && !is_broken).then(|| {
+        FailurePolicy::RetryTopics => (read(focus, Metric::IN_RETRY) > 0 && !is_broken).then(|| {
             (
                 all_us,
                 hint.because(format!("they wait in the retry topics of {group}, for {waits_text}")),
@@ -252,7 +252,7 @@ fn of_linger(source: Focus) -> Option<ConfiguredDelay> {
 
 fn of_transactions(focus: Focus) -> Option<Cause> {
     // Most of the unprocessed records are beyond the last stable offset.
-    (2 * read(focus, Measure::UNSTABLE) > read(focus, Measure::UNPROCESSED)).then(|| {
+    (2 * read(focus, Metric::UNSTABLE) > read(focus, Metric::UNPROCESSED)).then(|| {
         Hint::CommitOften.because(format!(
             "{} waits for a transaction that is still open",
             the_group(focus)

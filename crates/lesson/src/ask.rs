@@ -58,7 +58,7 @@ pub struct Choice {
 /// A question whose answer is a number.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Number {
-    /// The measure whose value at the end of the clip is the right answer.
+    /// The metric whose value at the end of the clip is the right answer.
     pub observe: Checkpoint,
     /// Unit of the number, such as `records`.
     pub unit: String,
@@ -146,7 +146,7 @@ impl Ask {
             }
             (None, Some(number)) => {
                 let mut measured = errors.take(number.table("what is counted"))?;
-                let observe = Checkpoint::read_measure(&mut measured, step + 1, known, errors);
+                let observe = Checkpoint::read_metric(&mut measured, step + 1, known, errors);
                 let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, errors));
                 let unit = table.read("unit", errors, |unit| unit.line().map(str::to_owned));
                 let within = table.read_if_there("within", errors, |within| within.integer(0..=u64::MAX));
@@ -196,7 +196,7 @@ impl Ask {
         index.filter(|_| self.has_actions())
     }
 
-    /// Returns the current values of all measures that the answers depend on. The values at the start of the clip are
+    /// Returns the current values of all metrics that the answers depend on. The values at the start of the clip are
     /// the baseline for `since`.
     #[must_use]
     pub fn counts(&self, world: &World) -> Vec<u64> {

@@ -5,7 +5,7 @@ use crate::file::error::Missing;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::target::ReferenceScope;
-use partitura_engine::observe::{Measure, MeasureScope, Readings, Unit};
+use partitura_engine::observe::{Metric, MetricScope, Readings, Unit};
 use partitura_engine::sim::{Selection, World};
 use std::fmt;
 
@@ -15,11 +15,11 @@ const NEEDS_BOUNDS: &str = "a checkpoint has either equals, or at_least, at_most
 /// A condition on the run at one moment. Scenario files contain them, and a test checks them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Checkpoint {
-    /// The measure that is compared.
-    pub observe: &'static Measure,
+    /// The metric that is compared.
+    pub observe: &'static Metric,
     /// The topic and the group to measure: those that the checkpoint names, or else those of its step.
     pub selection: Selection,
-    /// Partition to measure, if the measure is per partition.
+    /// Partition to measure, if the metric is per partition.
     pub partition: Option<u16>,
     /// Key to measure, or whose partition to measure.
     pub key: Option<String>,
@@ -35,7 +35,7 @@ pub struct Checkpoint {
 
 impl Checkpoint {
     const BOUNDS: [&str; 3] = ["equals", "at_least", "at_most"];
-    const MEASURE: [&str; 6] = ["observe", "topic", "group", "partition", "key", "since"];
+    const METRIC: [&str; 6] = ["observe", "topic", "group", "partition", "key", "since"];
 
     /// Reads a checkpoint. `step` is the number of its step, from 1.
     pub(crate) fn read(
@@ -44,9 +44,9 @@ impl Checkpoint {
         known: &ReferenceScope,
         errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
-        let fields: Vec<&'static str> = Self::MEASURE.into_iter().chain(Self::BOUNDS).collect();
+        let fields: Vec<&'static str> = Self::METRIC.into_iter().chain(Self::BOUNDS).collect();
         table.only(&fields, errors);
-        let measure = Self::read_fields(table, step, known, errors);
+        let metric = Self::read_fields(table, step, known, errors);
         let location = table
             .get("observe")
             .map_or_else(|| table.position(), |name| name.position());
@@ -54,18 +54,18 @@ impl Checkpoint {
         Ok(Self {
             at_least,
             at_most,
-            ..measure?
+            ..metric?
         })
     }
 
-    /// Reads the measure of a checkpoint without bounds.
-    pub(crate) fn read_measure(
+    /// Reads the metric of a checkpoint without bounds.
+    pub(crate) fn read_metric(
         table: &mut Table,
         step: usize,
         known: &ReferenceScope,
         errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
-        table.only(&Self::MEASURE, errors);
+        table.only(&Self::METRIC, errors);
         Self::read_fields(table, step, known, errors)
     }
 
@@ -80,7 +80,7 @@ impl Checkpoint {
             .map_or_else(|| table.position(), |name| name.position());
         let known = known.within(table, errors);
         let observe = table.read("observe", errors, |name| {
-            Measure::named(name.text()?).map_err(|message| name.error(message))
+            Metric::named(name.text()?).map_err(|message| name.error(message))
         });
         let partition = table.read_if_there("partition", errors, |value| {
             let index = value.integer(0..=known.last_partition().into())? as u16;
@@ -139,14 +139,14 @@ impl Checkpoint {
         Ok((at_least.or(equals), at_most.or(equals)))
     }
 
-    /// Current value of the measure, over the whole run.
+    /// Current value of the metric, over the whole run.
     #[must_use]
     pub fn observe(&self, world: &World) -> u64 {
         self.observe
             .read(world.focus(&self.selection), self.partition, self.key.as_deref())
     }
 
-    /// Returns whether the measure identifies a broker or a consumer, and there is currently none. Its value is then 0,
+    /// Returns whether the metric identifies a broker or a consumer, and there is currently none. Its value is then 0,
     /// which could also be a broker id.
     #[must_use]
     pub fn is_vacant(&self, world: &World) -> bool {
@@ -164,14 +164,14 @@ impl Checkpoint {
     }
 }
 
-fn of_what(of: MeasureScope) -> &'static str {
+fn of_what(of: MetricScope) -> &'static str {
     match of {
-        MeasureScope::Run => "of the run as a whole: without partition and key",
-        MeasureScope::Partition => "of one partition: with partition, or with a key that goes there",
-        MeasureScope::Key => "of one key: with key",
-        MeasureScope::RunOrPartition => "of the run, of a partition, or of the partition of a key",
-        MeasureScope::RunOrKey => "of the run or of a key",
-        MeasureScope::Any => "of the run, of a partition or of a key",
+        MetricScope::Run => "of the run as a whole: without partition and key",
+        MetricScope::Partition => "of one partition: with partition, or with a key that goes there",
+        MetricScope::Key => "of one key: with key",
+        MetricScope::RunOrPartition => "of the run, of a partition, or of the partition of a key",
+        MetricScope::RunOrKey => "of the run or of a key",
+        MetricScope::Any => "of the run, of a partition or of a key",
     }
 }
 

@@ -43,12 +43,12 @@ pub use clip::MIN_VIEWING_US;
 pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlOutcome, ControlValue};
 pub use detail::{Detail, Details};
 pub use draft::{
-    ControlExample, Draft, DraftHighlight, DraftMistake, DraftStorage, DraftStore, FieldPath, ObservedMeasure,
+    ControlExample, Draft, DraftHighlight, DraftMistake, DraftStorage, DraftStore, FieldPath, ObservedMetric,
     ScriptEntry, StepRecording, StoredDraft,
 };
 pub use file::error::{FilePosition, ScenarioError, ScenarioErrors};
 pub use glossary::Glossary;
-pub use metric::Metric;
+pub use metric::StepMetric;
 pub use moved::{MOVED, MovedLesson};
 pub use recorded::{RecordedLesson, RecordedResult};
 pub use scenario::Scenario;

@@ -7,18 +7,18 @@ use crate::file::reader::Table;
 use crate::target::ReferenceScope;
 use partitura_engine::sim::World;
 
-/// The main number of a lesson step: a measure with a display name.
+/// The main number of a lesson step: a [`Metric`](partitura_engine::observe::Metric) with a display name.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Metric {
+pub struct StepMetric {
     /// Name of the metric, such as `Processed twice`.
     pub name: String,
-    /// The measure whose value is shown.
+    /// The metric whose value is shown.
     pub observe: Checkpoint,
     /// How an attempt names a value, with `{}` for the number: `{} lost`.
     pub words: Option<String>,
 }
 
-impl Metric {
+impl StepMetric {
     /// Maximum length of a name, in characters.
     pub const LONGEST_NAME: usize = 32;
 

@@ -1,7 +1,7 @@
 //! The steps of a lesson.
 
 use crate::{
-    Ask, Checkpoint, Control, Details, IntendedSymptoms, ListedLesson, Metric, ShownEvent, Speed, Tap, Target, Text,
+    Ask, Checkpoint, Control, Details, IntendedSymptoms, ListedLesson, ShownEvent, Speed, StepMetric, Tap, Target, Text,
 };
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -52,7 +52,7 @@ pub struct Step {
     /// Events that the step explains.
     pub shows: Vec<ShownEvent>,
     /// The main number of the step.
-    pub metric: Option<Metric>,
+    pub metric: Option<StepMetric>,
     /// The interactive control that the step offers the reader, if any.
     pub control: Option<Control>,
     /// Parts of the page that are highlighted.

@@ -5,7 +5,7 @@ use crate::file::error::FieldResult;
 use crate::file::reader::Value;
 use partitura_engine::base::Micros;
 use partitura_engine::command::{CommandFact, ProcessFault};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{decimal, did_you_mean};
 use partitura_engine::trace::{Fact, FenceWhy};
 use std::fmt;
@@ -46,38 +46,31 @@ impl IntendedSymptom {
         Self::Stopped,
     ];
 
-    /// The symptom's name in files, and the measures that count it.
-    fn entry(self) -> (&'static str, &'static [&'static Measure]) {
+    /// The symptom's name in files, and the metrics that count it.
+    fn entry(self) -> (&'static str, &'static [&'static Metric]) {
         match self {
             Self::Skipped => (
                 "skipped",
                 &[
-                    Measure::LOST_BY_GROUP,
-                    Measure::LOST_IN_RETRY,
-                    Measure::SKIPPED_BY_RESET,
-                    Measure::DELETED_UNREAD,
-                    Measure::SHARE_NEVER_READ,
+                    Metric::LOST_BY_GROUP,
+                    Metric::LOST_IN_RETRY,
+                    Metric::SKIPPED_BY_RESET,
+                    Metric::DELETED_UNREAD,
+                    Metric::SHARE_NEVER_READ,
                 ],
             ),
             Self::Repeated => (
                 "repeated",
-                &[
-                    Measure::REDELIVERED,
-                    Measure::EFFECTS_REPEATED,
-                    Measure::PROCESSED_IN_BOTH,
-                ],
+                &[Metric::REDELIVERED, Metric::EFFECTS_REPEATED, Metric::PROCESSED_IN_BOTH],
             ),
-            Self::Dropped => ("dropped", &[Measure::DROPPED_RECORDS, Measure::UNJOINED]),
-            Self::Lag => ("lag", &[Measure::LAG, Measure::UNPROCESSED]),
+            Self::Dropped => ("dropped", &[Metric::DROPPED_RECORDS, Metric::UNJOINED]),
+            Self::Lag => ("lag", &[Metric::LAG, Metric::UNPROCESSED]),
             Self::Backpressure => (
                 "backpressure",
-                &[Measure::BACKLOG, Measure::BLOCKED_MS, Measure::THROTTLED_MS],
+                &[Metric::BACKLOG, Metric::BLOCKED_MS, Metric::THROTTLED_MS],
             ),
             Self::Aborted => ("aborted", &[]),
-            Self::Refused => (
-                "refused",
-                &[Measure::REFUSED, Measure::FAILED, Measure::REFUSED_REQUESTS],
-            ),
+            Self::Refused => ("refused", &[Metric::REFUSED, Metric::FAILED, Metric::REFUSED_REQUESTS]),
             Self::Stopped => ("stopped", &[]),
         }
     }
@@ -88,12 +81,12 @@ impl IntendedSymptom {
         self.entry().0
     }
 
-    /// The symptom that the measure counts, if any.
+    /// The symptom that the metric counts, if any.
     #[must_use]
-    pub fn of_measure(measure: &Measure) -> Option<Self> {
+    pub fn of_metric(metric: &Metric) -> Option<Self> {
         Self::ALL
             .into_iter()
-            .find(|symptom| symptom.entry().1.contains(&measure))
+            .find(|symptom| symptom.entry().1.contains(&metric))
     }
 
     /// Returns the symptom that the fact indicates, if any.

@@ -6,7 +6,7 @@ use crate::played::Played;
 fn records_that_retention_has_deleted_are_not_lost() {
     let run = Played::new("retention", &[], &[]).until(50);
     assert_eq!(
-        ["acknowledged", "stored", "lost"].map(|measure| run.read("reports", measure)),
+        ["acknowledged", "stored", "lost"].map(|metric| run.read("reports", metric)),
         [28, 0, 0]
     );
 }
@@ -80,7 +80,7 @@ fn a_share_group_continues_after_its_next_records_are_deleted() {
         ("processing.ms", "0"),
     ];
     let run = Played::new("retention", &settings, &[(5_500, "stop:s1"), (26_000, "start:s1")]).until(40);
-    let metrics = ["share_processed", "share_lag"].map(|measure| run.read("reports", measure));
+    let metrics = ["share_processed", "share_lag"].map(|metric| run.read("reports", metric));
     // Three records before the stop, and those from offset 12 on.
     assert_eq!(metrics, [3 + 16, 0]);
 }

@@ -134,7 +134,7 @@ fn a_frozen_consumer_keeps_its_messages_until_its_heartbeats_are_missed() {
         (183, [false; 2]),
     ] {
         run = run.until(seconds);
-        let waits = ["rabbitmq_waiting", "pulsar_waiting"].map(|measure| run.read("workers", measure) > 0);
+        let waits = ["rabbitmq_waiting", "pulsar_waiting"].map(|metric| run.read("workers", metric) > 0);
         assert_eq!(waits, has_them, "at {seconds} s");
     }
 }
@@ -201,7 +201,7 @@ fn a_dead_broker_of_pulsar_closes_the_ledger_and_costs_51_seconds() {
         let run = pulsar("shared", &[("pulsar.retention", retention)], &rewinds).until(63);
         let times = processed(&run, System::Pulsar).into_iter().map(|(ms, ..)| ms);
         assert_eq!(times.filter(|ms| *ms > 7_000).min(), Some(58_200));
-        ["pulsar_repeated", "pulsar_processed"].map(|measure| run.read("workers", measure))
+        ["pulsar_repeated", "pulsar_processed"].map(|metric| run.read("workers", metric))
     };
     let [kept, all] = repeated("on");
     let [left, _] = repeated("off");

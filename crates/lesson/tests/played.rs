@@ -1,6 +1,6 @@
 //! Plays a built-in scenario, or one of `runs/`, with other settings and actions.
 
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{ScopedSetting, Setup, parse_action, validate};
 use partitura_engine::sim::{Selection, World};
 use partitura_lesson::Scenario;
@@ -55,13 +55,13 @@ impl Played {
         self
     }
 
-    /// A measure of a group, on the topic that it reads.
-    pub(crate) fn read(&self, group: &str, measure: &str) -> u64 {
+    /// A metric of a group, on the topic that it reads.
+    pub(crate) fn read(&self, group: &str, metric: &str) -> u64 {
         let selection = Selection {
             topic: None,
             group: Some(group.to_owned()),
         };
-        Measure::named(measure)
+        Metric::named(metric)
             .unwrap()
             .read(self.0.focus(&selection), None, None)
     }

@@ -13,8 +13,8 @@ fn play(actions: &[(u64, &str)], seconds: u64) -> Played {
     Played::new("empty-cluster", &[("rate", "30"), ("processing.ms", "8")], actions).until(seconds)
 }
 
-fn read<const N: usize>(played: &Played, measures: [&str; N]) -> [u64; N] {
-    measures.map(|measure| played.read("app", measure))
+fn read<const N: usize>(played: &Played, metrics: [&str; N]) -> [u64; N] {
+    metrics.map(|metric| played.read("app", metric))
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 use partitura_lesson::{
-    Answers, Ask, BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, EMPTY, Metric, STORY, Scenario, Text,
+    Answers, Ask, BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, EMPTY, STORY, Scenario, StepMetric, Text,
 };
 use rayon::prelude::*;
 use std::collections::BTreeMap;
@@ -81,7 +81,7 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
                 ));
             }
             // After a guess, the lesson shows the number that decides the question.
-            let decides = |ask: &Ask, metric: &Metric| match &ask.answers {
+            let decides = |ask: &Ask, metric: &StepMetric| match &ask.answers {
                 Answers::Number(number) => number.observe.observe == metric.observe.observe,
                 Answers::Choices(choices) => {
                     let mut looked_at = choices.iter().flat_map(|choice| &choice.when);

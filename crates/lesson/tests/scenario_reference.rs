@@ -2,31 +2,31 @@
 
 use partitura_engine::client::producer::clients::Client;
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
-use partitura_engine::observe::{Measure, MeasureScope, Unit};
+use partitura_engine::observe::{Metric, MetricScope, Unit};
 use partitura_engine::setup::{ActionForm, Scope, Setting};
 use partitura_engine::trace::EventKind;
 use std::fmt::Write as _;
 use std::fs;
 
-fn measures() -> String {
+fn metrics() -> String {
     let mut table = "\n| Observable | Of | What it counts |\n| --- | --- | --- |\n".to_owned();
-    for measure in Measure::all() {
-        let of = match measure.of {
-            MeasureScope::Run => "run",
-            MeasureScope::Partition => "partition",
-            MeasureScope::Key => "key",
-            MeasureScope::RunOrPartition => "run, partition",
-            MeasureScope::RunOrKey => "run, key",
-            MeasureScope::Any => "run, partition, key",
+    for metric in Metric::all() {
+        let of = match metric.of {
+            MetricScope::Run => "run",
+            MetricScope::Partition => "partition",
+            MetricScope::Key => "key",
+            MetricScope::RunOrPartition => "run, partition",
+            MetricScope::RunOrKey => "run, key",
+            MetricScope::Any => "run, partition, key",
         };
-        let unit = match measure.unit {
+        let unit = match metric.unit {
             Unit::Us => " (in microseconds)",
             Unit::Ms => " (in milliseconds)",
             Unit::Permille => " (in thousandths)",
             Unit::Hundredths => " (in hundredths)",
             Unit::Count | Unit::Bytes | Unit::Broker | Unit::Consumer => "",
         };
-        let _ = writeln!(table, "| `{}` | {of} | {}{unit} |", measure.name, measure.about);
+        let _ = writeln!(table, "| `{}` | {of} | {}{unit} |", metric.name, metric.about);
     }
     table
 }
@@ -117,13 +117,13 @@ fn with_table(text: &str, name: &str, table: &str) -> String {
 }
 
 #[test]
-fn the_readme_lists_every_action_event_measure_setting_and_partitioner() {
+fn the_readme_lists_every_action_event_metric_setting_and_partitioner() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/scenarios.md");
     let on_file = fs::read_to_string(path).unwrap();
     let tables = [
         ("actions", actions()),
         ("events", events()),
-        ("observables", measures()),
+        ("observables", metrics()),
         ("settings", settings()),
         ("partitioners", partitioners()),
     ];

@@ -13,15 +13,15 @@ fn setup(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
     Played::changed(Setup::new(7, "events"), &[&common, settings].concat(), actions)
 }
 
-/// Sends a click, a video that takes 5 s, and another click. Returns a measure after 4 s and after 6 s.
-fn before_and_after(measure: &str, settings: &[(&str, &str)]) -> [u64; 2] {
+/// Sends a click, a video that takes 5 s, and another click. Returns a metric after 4 s and after 6 s.
+fn before_and_after(metric: &str, settings: &[(&str, &str)]) -> [u64; 2] {
     let actions = [
         (10_000, "send:click:1"),
         (10_000, "send:video:2"),
         (10_000, "send:click:3"),
     ];
     let setup = setup(&[&[("slow.records", "key:video:5000")], settings].concat(), &actions);
-    [14, 16].map(|second| Played::start(&setup).until(second).read("readers", measure))
+    [14, 16].map(|second| Played::start(&setup).until(second).read("readers", metric))
 }
 
 #[test]

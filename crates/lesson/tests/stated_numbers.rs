@@ -1,7 +1,7 @@
 //! Each number in a step's title, text or question must be a setting of its lesson, or have a line in `stated_numbers.txt`
 //! that ties it to the run.
 
-use partitura_engine::observe::{Measure, Unit};
+use partitura_engine::observe::{Metric, Unit};
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::setup::{Setting, write_action};
 use partitura_engine::sim::{Selection, World};
@@ -91,10 +91,10 @@ fn inputs_of(lesson: &Scenario) -> Vec<f64> {
     numbers.flat_map(|number| [number, number / 1_000.0]).collect()
 }
 
-/// Reads `MEASURE [FILTER…] TIME`, where the time is a moment, or a span whose increase counts.
-fn measure(lesson: &Scenario, words: &[&str]) -> f64 {
+/// Reads `METRIC [FILTER…] TIME`, where the time is a moment, or a span whose increase counts.
+fn metric(lesson: &Scenario, words: &[&str]) -> f64 {
     if let Some(minus) = words.iter().position(|word| *word == "minus") {
-        return measure(lesson, &words[..minus]) - measure(lesson, &words[minus + 1..]);
+        return metric(lesson, &words[..minus]) - metric(lesson, &words[minus + 1..]);
     }
     match words {
         ["wait", condition @ .., from] => return wait_ms(lesson, condition, from),
@@ -111,13 +111,13 @@ fn measure(lesson: &Scenario, words: &[&str]) -> f64 {
         group: filter("group=").map(str::to_owned),
     };
     let partition = filter("partition=").map(|index| index.parse().unwrap());
-    let measure = Measure::named(name).unwrap();
+    let metric = Metric::named(name).unwrap();
 
     let mut world = World::new(&lesson.setup);
     let mut read_at = |seconds: &str| {
         world.run_until(parse_seconds(seconds).unwrap());
-        let value = measure.read(world.focus(&selection), partition, filter("key=")) as f64;
-        if measure.unit == Unit::Ms {
+        let value = metric.read(world.focus(&selection), partition, filter("key=")) as f64;
+        if metric.unit == Unit::Ms {
             value / 1_000.0
         } else {
             value
@@ -150,14 +150,14 @@ fn between_actions(lesson: &Scenario, span: &str) -> f64 {
     (until_us - from_us) as f64 / 1_000_000.0
 }
 
-/// Reads `wait MEASURE VALUE TIME`: the milliseconds from that time until the measure reaches the value.
+/// Reads `wait METRIC VALUE TIME`: the milliseconds from that time until the metric reaches the value.
 fn wait_ms(lesson: &Scenario, condition: &[&str], from: &str) -> f64 {
-    let measure = Measure::named(condition[0]).unwrap();
+    let metric = Metric::named(condition[0]).unwrap();
     let target: u64 = condition[1].parse().unwrap();
     let from_us = parse_seconds(from).unwrap();
     let mut world = World::new(&lesson.setup);
     world.run_until(from_us);
-    while measure.read(world.first(), None, None) < target && world.now() < lesson.until_us {
+    while metric.read(world.first(), None, None) < target && world.now() < lesson.until_us {
         world.step();
     }
     (world.now() - from_us) as f64 / 1_000.0
@@ -176,7 +176,7 @@ fn problems_of(id: &str, table: &str) -> Vec<String> {
             problems.push(format!("{line}: no text has this number"));
         }
         if words[2] != "given:" {
-            let actual = measure(&lesson, &words[2..]);
+            let actual = metric(&lesson, &words[2..]);
             let allowed = if words[1].starts_with('~') {
                 number * ROUNDING
             } else {

@@ -6,8 +6,8 @@ use partitura_engine::setup::validate;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::Fact;
 
-fn metrics<const N: usize>(run: &Played, group: &str, measures: [&str; N]) -> [u64; N] {
-    measures.map(|measure| run.read(group, measure))
+fn metrics<const N: usize>(run: &Played, group: &str, names: [&str; N]) -> [u64; N] {
+    names.map(|metric| run.read(group, metric))
 }
 
 #[test]
@@ -38,8 +38,8 @@ fn a_request_ends_in_the_way_in_which_it_has_begun() {
         (12_500, "service.rate:0"),
     ];
     let run = Played::new("dual-write", &[], &actions).until(15);
-    let measures = ["rows", "only_in_database", "only_in_kafka", "events_repeated"];
-    assert_eq!(metrics(&run, "shipping", measures), [8, 0, 0, 0]);
+    let names = ["rows", "only_in_database", "only_in_kafka", "events_repeated"];
+    assert_eq!(metrics(&run, "shipping", names), [8, 0, 0, 0]);
     assert_eq!(run.0.database().unwrap().outbox().len(), 4);
 }
 
@@ -53,8 +53,8 @@ fn a_change_of_the_writes_starts_the_systems_that_it_needs_and_leaves_them_runni
         (9_500, "service.rate:0"),
     ];
     let run = Played::new("dual-write", &[("service.writes", "kafka-only")], &actions).until(12);
-    let measures = ["requests", "rows", "only_in_database", "effects"];
-    assert_eq!(metrics(&run, "shipping", measures), [5, 2, 0, 5]);
+    let names = ["requests", "rows", "only_in_database", "effects"];
+    assert_eq!(metrics(&run, "shipping", names), [5, 2, 0, 5]);
 }
 
 #[test]

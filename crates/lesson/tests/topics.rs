@@ -1,6 +1,6 @@
 //! Runs with several topics and groups.
 
-use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, apply_all, parse_action, validate, write_action};
 use partitura_engine::sim::{Focus, Selection, World};
 use partitura_lesson::Scenario;
@@ -165,7 +165,7 @@ fn each_group_has_its_own_failures_and_dead_letters() {
     assert_all_is_read(readers);
     let poisoned = billing.writes().about(world.dictionary().find_key("a").unwrap()).sent;
     assert_eq!((readers.retries().dead, billing.retries().dead), (0, poisoned));
-    assert_eq!(Readings::new(billing).value(Measure::LAG_ELSEWHERE, None), 0);
+    assert_eq!(Readings::new(billing).value(Metric::LAG_ELSEWHERE, None), 0);
     assert_eq!(billing.retries().tiers[0].topic, "orders-billing-retry-1");
     assert_eq!(on(&world, "payments", "payments-readers").reads().processed, 0);
 }
@@ -191,7 +191,7 @@ fn share_groups_and_other_brokers_read_their_own_topic() {
     let payments = world.beside_other_brokers();
     assert_eq!(payments.topic().name, "payments");
     assert_eq!(
-        Readings::new(payments).value(Measure::SQS_PROCESSED, None),
+        Readings::new(payments).value(Metric::SQS_PROCESSED, None),
         payments.writes().sent
     );
 }

@@ -62,7 +62,7 @@ fn without_transactions_a_kill_after_the_write_repeats_the_result() {
     for guarantee in ["at_least_once", "outbox"] {
         for (call, repeated) in [("poll", 0), ("send", 1)] {
             let run = killed(guarantee, call);
-            let effects = ["effects", "effects_repeated"].map(|measure| run.read("mail", measure));
+            let effects = ["effects", "effects_repeated"].map(|metric| run.read("mail", metric));
             assert_eq!(effects, [3, repeated], "{guarantee}, killed after {call}");
         }
     }
@@ -90,7 +90,7 @@ fn a_send_that_has_waited_for_a_call_still_times_out() {
     let settings = [("transaction.interval.ms", "100"), ("max.block.ms", "2000")];
     let run = bank(&settings, &[(1, "send-to:4:anna:too early")]).until(20);
     assert_eq!(
-        ["failed", "backlog", "processed"].map(|measure| run.read("accounts", measure)),
+        ["failed", "backlog", "processed"].map(|metric| run.read("accounts", metric)),
         [1, 0, 3]
     );
 }
@@ -108,7 +108,7 @@ fn a_commit_survives_the_crash_of_its_coordinator_at_any_moment() {
         let crash = format!("crash:b{}", coordinator.0);
         let run = bank(&settings, &[script[0], script[1], (ms, &crash)]).until(45);
         assert_eq!(
-            ["effects", "unstable"].map(|measure| run.read("accounts", measure)),
+            ["effects", "unstable"].map(|metric| run.read("accounts", metric)),
             [3, 0],
             "at {ms} ms"
         );
@@ -124,7 +124,7 @@ fn a_result_that_its_topic_refuses_ends_the_application() {
             ("key", "none"),
         ];
         let run = Played::new("topic-to-topic", &settings, &[]).until(40);
-        let metrics = ["processed", "consumers", "lag"].map(|measure| run.read("billing", measure));
+        let metrics = ["processed", "consumers", "lag"].map(|metric| run.read("billing", metric));
         assert_eq!(metrics, [1, 0, 3], "{guarantee}");
         assert!(run.read("billing", "calls_threw") > 0, "{guarantee}");
     }

@@ -2,7 +2,7 @@
 //! records. This test plays all 20.
 
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
 use partitura_lesson::Scenario;
@@ -18,10 +18,10 @@ fn loses(scenario: &Scenario, acks: &str, crash_us: Micros) -> bool {
     let mut world = World::new(&setup);
     world.run_until(20_000_000);
     assert_eq!(
-        Measure::named("live_brokers").unwrap().read(world.first(), None, None),
+        Metric::named("live_brokers").unwrap().read(world.first(), None, None),
         2
     );
-    Measure::named("lost").unwrap().read(world.first(), None, None) > 0
+    Metric::named("lost").unwrap().read(world.first(), None, None) > 0
 }
 
 #[test]

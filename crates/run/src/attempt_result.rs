@@ -1,9 +1,9 @@
 //! How the attempt of an action has ended, in a few words: `lag 277, growing`.
 
 use crate::units::natural_text;
-use partitura_engine::observe::{DrainTime, Measure};
+use partitura_engine::observe::{DrainTime, Metric};
 use partitura_engine::sim::World;
-use partitura_lesson::{Checkpoint, Metric, PartitionRef};
+use partitura_lesson::{Checkpoint, PartitionRef, StepMetric};
 
 /// A lag that changes by less than this many records a second is stable.
 const STABLE_PER_S: f64 = 0.5;
@@ -18,10 +18,10 @@ pub struct AttemptResult {
 }
 
 /// Describes the current value of `metric`. `before` is its value at the start of the clip.
-pub(crate) fn describe(metric: &Metric, before: Option<u64>, world: &World) -> Option<String> {
-    let measure = metric.observe.observe;
-    let value = natural_text(metric.value(before, world)?, measure.unit);
-    if [Measure::UNPROCESSED, Measure::LAG].contains(&measure) {
+pub(crate) fn describe(metric: &StepMetric, before: Option<u64>, world: &World) -> Option<String> {
+    let observed = metric.observe.observe;
+    let value = natural_text(metric.value(before, world)?, observed.unit);
+    if [Metric::UNPROCESSED, Metric::LAG].contains(&observed) {
         let words = metric.words.as_deref().unwrap_or("lag {}");
         return Some(format!(
             "{}, {}",

@@ -55,7 +55,7 @@ mod tests {
     use crate::Run;
     use crate::link::LinkedPage;
     use crate::symptom::Symptoms;
-    use partitura_engine::observe::{Measure, Readings};
+    use partitura_engine::observe::{Metric, Readings};
     use partitura_engine::sim::Selection;
 
     fn open(fragment: &str, may_play: bool) -> Playback {
@@ -80,8 +80,8 @@ mod tests {
         assert!(playback.is_playing() && playback.speed() == Speed::Permille(1_000));
         assert!(Symptoms::from_run(playback.run()).is_empty());
         let mut readings = Readings::new(playback.run().focus());
-        assert_eq!(readings.value(Measure::CONSUMERS_WITH_WORK, None), 3);
-        assert!((0..3).all(|index| readings.value(Measure::PROCESSED, Some(index)) > 0));
+        assert_eq!(readings.value(Metric::CONSUMERS_WITH_WORK, None), 3);
+        assert!((0..3).all(|index| readings.value(Metric::PROCESSED, Some(index)) > 0));
         assert!(!open(FREE_MODE, false).is_playing());
         let at_a_moment = open(&format!("{FREE_MODE};at=1"), true);
         assert_eq!((at_a_moment.is_playing(), at_a_moment.moment()), (false, 1_000_000));

@@ -35,7 +35,7 @@ pub mod link;
 pub mod live;
 pub mod live_change;
 pub mod lookahead;
-pub mod measure_change;
+pub mod metric_change;
 pub mod outlook;
 pub mod pair;
 pub mod plan;

@@ -81,7 +81,7 @@ mod tests {
     use super::*;
     use crate::Run;
     use crate::link::Link;
-    use partitura_engine::observe::Measure;
+    use partitura_engine::observe::Metric;
     use partitura_lesson::{BUILT_IN, Span, Text};
     use std::rc::Rc;
 
@@ -94,7 +94,7 @@ mod tests {
     fn metrics(plan: Plan) -> Vec<(&'static str, u64)> {
         let mut run = Run::open(plan).unwrap();
         run.advance_to(30_000_000, || true);
-        let mut metrics = Measure::of_run(run.focus());
+        let mut metrics = Metric::of_run(run.focus());
         // To hold the script is an event.
         metrics.retain(|(name, _)| *name != "events");
         metrics

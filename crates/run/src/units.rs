@@ -15,7 +15,7 @@ pub fn with_unit(reading: u64, unit: Unit) -> String {
     }
 }
 
-/// A value of a measure in its unit, as a person says it: `1 050`, `8.6 s`, `34 %`, `broker 2`.
+/// A value of a metric in its unit, as a person says it: `1 050`, `8.6 s`, `34 %`, `broker 2`.
 #[must_use]
 pub fn natural_text(value: u64, unit: Unit) -> String {
     match unit {

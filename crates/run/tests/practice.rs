@@ -2,7 +2,7 @@
 //! sheet have the same links. `docs/guide/practice.md` describes the files.
 
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{Measure, MeasureScope};
+use partitura_engine::observe::{Metric, MetricScope};
 use partitura_engine::sim::Selection;
 use partitura_lesson::practice::{InterviewQuestion, Level, ProofCheckpoint, QuestionBank, QuestionSubject};
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
@@ -16,8 +16,8 @@ fn bank() -> QuestionBank {
     QuestionBank::parse(&QuestionBank::paths().map(read).collect::<Vec<_>>()).unwrap()
 }
 
-/// The value of the measure that a checkpoint is about.
-fn measure(checkpoint: &ProofCheckpoint, sides: &[Run], shown: &Selection) -> Result<u64, String> {
+/// The value of the metric that a checkpoint is about.
+fn metric(checkpoint: &ProofCheckpoint, sides: &[Run], shown: &Selection) -> Result<u64, String> {
     let ProofCheckpoint {
         observe,
         partition,
@@ -27,14 +27,14 @@ fn measure(checkpoint: &ProofCheckpoint, sides: &[Run], shown: &Selection) -> Re
     let run = sides
         .get(usize::from(checkpoint.right))
         .ok_or("there is no right run")?;
-    let measure = Measure::named(observe)?;
-    if matches!(measure.of, MeasureScope::Partition | MeasureScope::Key) && partition.is_none() && key.is_none() {
+    let metric = Metric::named(observe)?;
+    if matches!(metric.of, MetricScope::Partition | MetricScope::Key) && partition.is_none() && key.is_none() {
         return Err(format!("{observe} needs a partition or a key"));
     }
     let mut selection = shown.clone();
     selection.topic = checkpoint.topic.clone().or(selection.topic);
     selection.group = checkpoint.group.clone().or(selection.group);
-    Ok(measure.read(run.world().focus(&selection), *partition, key.as_deref()))
+    Ok(metric.read(run.world().focus(&selection), *partition, key.as_deref()))
 }
 
 /// Plays a link as far as the page does: to its moment, or to the end of its step's clip. Returns what is wrong there.
@@ -55,7 +55,7 @@ fn prove(link: &str, expect: &[ProofCheckpoint]) -> Result<(), String> {
         for side in &mut sides {
             assert!(side.advance_to(at_us, || true));
         }
-        expect.iter().map(|one| measure(one, &sides, &link.selection)).collect()
+        expect.iter().map(|one| metric(one, &sides, &link.selection)).collect()
     };
     let at_start = values_at(0)?;
     let before = values_at(from)?;

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 const STRINGS_ALLOWED: [&str; 3] = ["crates/engine/", "crates/invariants/", "crates/serve/src/api/"];
 
 /// The calls that look up a literal name at run time. Lookups are only meant for names parsed from text.
-const LOOKUPS: [&str; 3] = ["Setting::find(\"", "Setting::named(\"", "Measure::named(\""];
+const LOOKUPS: [&str; 3] = ["Setting::find(\"", "Setting::named(\"", "Metric::named(\""];
 
 /// Returns the setting names declared in attributes such as `#[setting(620, linger.ms, …)]`. Single-word names are
 /// skipped, because they are also common words.
@@ -19,7 +19,7 @@ fn declared(source: &Source) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn no_setting_or_measure_is_named_by_a_string() {
+fn no_setting_or_metric_is_named_by_a_string() {
     let sources = source::all().unwrap();
     let of_engine = sources.iter().filter(|one| one.path.starts_with("crates/engine/"));
     let names: BTreeSet<&str> = of_engine.flat_map(declared).collect();
@@ -34,5 +34,5 @@ fn no_setting_or_measure_is_named_by_a_string() {
         let lookups = LOOKUPS.into_iter().filter(|call| code.contains(call));
         found.extend(strings.chain(lookups).map(|text| format!("{}: {text}", source.path)));
     }
-    assert_eq!(found, Vec::<String>::new(), "write Setting::LINGER_MS or Measure::LAG");
+    assert_eq!(found, Vec::<String>::new(), "write Setting::LINGER_MS or Metric::LAG");
 }

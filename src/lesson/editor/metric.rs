@@ -7,8 +7,8 @@ use super::state::EditorState;
 use crate::components::button::button;
 use crate::components::form::{TextField, note, warning};
 use crate::worker;
-use partitura_lesson::{FieldPath, Metric};
-use partitura_run::measure_change::MeasureChange;
+use partitura_lesson::{FieldPath, StepMetric};
+use partitura_run::metric_change::MetricChange;
 use yew::prelude::*;
 
 /// The state of the search for metrics that change during the step being edited.
@@ -18,7 +18,7 @@ pub(super) enum StepChanges {
     #[default]
     Unknown,
     Playing,
-    Found(Vec<MeasureChange>),
+    Found(Vec<MetricChange>),
     Failed(String),
 }
 
@@ -51,7 +51,7 @@ pub(super) fn use_step_changes(editor: &EditorHandle, state: &EditorState) {
 impl StepChanges {
     /// Renders a button for each metric that changes. `chosen` is the name of the selected one.
     pub(super) fn view(&self, chosen: &str, on_choose: &Callback<String>) -> Html {
-        let choice = |change: &MeasureChange| {
+        let choice = |change: &MetricChange| {
             let name = change.name.clone();
             let text = html! { <><span>{ name.replace('_', " ") }</span>{ " " }<small>{ change.text() }</small></> };
             let choice = button("quiet", "").pressed(name == chosen);
@@ -87,14 +87,14 @@ impl Fields<'_> {
         let content = if self.draft.has(&metric) {
             html! {
                 <>
-                    <TextField max_length={Metric::LONGEST_NAME} ..name />
-                    { self.measure_form("The number above the picture", step, vec![metric.clone()]) }
+                    <TextField max_length={StepMetric::LONGEST_NAME} ..name />
+                    { self.observed_metric_form("The number above the picture", step, vec![metric.clone()]) }
                     { self.remover("Remove the metric", "The metric", &metric) }
                 </>
             }
         } else {
-            let add = self.editor.callback(move |editor, measure: String| {
-                editor.on_add(move |draft| draft.add_metric(step, &measure)).emit(());
+            let add = self.editor.callback(move |editor, metric: String| {
+                editor.on_add(move |draft| draft.add_metric(step, &metric)).emit(());
             });
             let other = button("quiet", "").on(add.reform(|_| "lag".to_owned()));
             html! {

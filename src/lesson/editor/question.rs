@@ -6,8 +6,8 @@ use super::metric::StepChanges;
 use crate::components::button::button;
 use crate::components::form::{NumberField, SelectField, TextField, checkbox, note};
 use crate::worker;
-use partitura_engine::observe::Measure;
-use partitura_lesson::{Draft, FieldPath, ObservedMeasure};
+use partitura_engine::observe::Metric;
+use partitura_lesson::{Draft, FieldPath, ObservedMetric};
 use tiny_sort::stable::sort;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -42,7 +42,7 @@ impl Fields<'_> {
                 if self.draft.has(&ask.key("choices")) {
                     { self.choices_form(step) }
                 } else {
-                    { self.measure_form(DECIDES, step, vec![ask.key("number")]) }
+                    { self.observed_metric_form(DECIDES, step, vec![ask.key("number")]) }
                     <div class="stack-row">
                         { self.line("Unit", &ask.key("unit")) }
                         { self.number("May be off by", &ask.key("within")) }
@@ -59,7 +59,7 @@ impl Fields<'_> {
         let condition_form = |condition: FieldPath| {
             html! {
                 <>
-                    if !is_shared { { self.measure_form(DECIDES, step, vec![condition.clone()]) } }
+                    if !is_shared { { self.observed_metric_form(DECIDES, step, vec![condition.clone()]) } }
                     <div class="stack-row">
                         { self.bound_field("Right if at least", &condition, "at_least") }
                         { self.bound_field("and at most", &condition, "at_most") }
@@ -90,7 +90,7 @@ impl Fields<'_> {
         let add = self.editor.on_add(move |draft| draft.add_choice(step).key("answer"));
         html! {
             <>
-                if is_shared { { self.measure_form(DECIDES, step, self.draft.conditions(step)) } }
+                if is_shared { { self.observed_metric_form(DECIDES, step, self.draft.conditions(step)) } }
                 { choices }
                 if self.draft.can_add_choice(step) {
                     <div class="stack-row">{ button("quiet", "").on(add).text("Add a choice") }</div>
@@ -109,34 +109,34 @@ impl Fields<'_> {
         html! { <NumberField {value} {on_input} ..field /> }
     }
 
-    pub(super) fn measure_form(&self, label: &'static str, step: usize, checkpoints: Vec<FieldPath>) -> Html {
+    pub(super) fn observed_metric_form(&self, label: &'static str, step: usize, checkpoints: Vec<FieldPath>) -> Html {
         let counted = checkpoints
             .first()
             .map(|first| self.draft.counted(first))
             .unwrap_or_default();
         let editor = self.editor.clone();
         let changes = self.changes_in(step);
-        html! { <MeasureForm {editor} {label} {step} {checkpoints} {counted} {changes} /> }
+        html! { <ObservedMetricForm {editor} {label} {step} {checkpoints} {counted} {changes} /> }
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct MeasureFormProps {
+struct ObservedMetricFormProps {
     editor: EditorHandle,
     step: usize,
     checkpoints: Vec<FieldPath>,
-    counted: ObservedMeasure,
+    counted: ObservedMetric,
     label: &'static str,
     changes: StepChanges,
 }
 
 /// The form that chooses the metric for all the given checkpoints, and can show its value in the run.
 #[partitura_component::component]
-fn MeasureForm(props: &MeasureFormProps) -> Html {
+fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
     let step = props.step;
     let counted = &props.counted;
     // The result is shown only while the step and the metric are those that it was computed for.
-    let result = use_state(|| (step, ObservedMeasure::default(), String::new()));
+    let result = use_state(|| (step, ObservedMetric::default(), String::new()));
     let shown = if (result.0, &result.1) == (step, counted) {
         result.2.as_str()
     } else {
@@ -159,7 +159,7 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
             });
         }
     });
-    let on_field = |set: fn(&mut ObservedMeasure, String)| {
+    let on_field = |set: fn(&mut ObservedMetric, String)| {
         let checkpoints = props.checkpoints.clone();
         let counted = counted.clone();
         props.editor.on_edit(move |draft, text| {
@@ -171,7 +171,7 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
     let on_since = on_field(|counted, since| counted.since = since);
     let on_since = on_since.reform(move |is_on| if is_on { (step + 1).to_string() } else { String::new() });
 
-    let mut options: Vec<_> = Measure::all()
+    let mut options: Vec<_> = Metric::all()
         .map(|m| (m.name.to_owned(), m.name.replace('_', " ")))
         .collect();
     sort(&mut options);
@@ -183,10 +183,10 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
     };
     let placeholder = counted.allows_whole_run().then_some("all");
     let about = counted
-        .measure()
-        .map(|measure| measure.about)
+        .metric()
+        .map(|metric| metric.about)
         .filter(|about| !about.is_empty());
-    let on_choose = on_field(|counted, name| *counted = counted.with_measure(&name));
+    let on_choose = on_field(|counted, name| *counted = counted.with_metric(&name));
     html! {
         <div class="stack">
             { props.changes.view(&counted.observe, &on_choose) }

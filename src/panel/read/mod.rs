@@ -2,7 +2,7 @@
 
 mod lag;
 
-use crate::components::metric::Metric;
+use crate::components::metric::MetricDisplay;
 use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, use_run};
 use lag::lag_table;
@@ -85,8 +85,8 @@ fn view(shown: &ReadPanelModel) -> Html {
         <div class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">
             <p class="panel-lead">{ "The records that the consumers have read, newest last." }</p>
             <dl class="totals">
-                <Metric name="Read" value={shown.processed} mono=true value_id="read-count" />
-                <Metric name="Out of order" value={shown.late} mono=true warns={shown.late > 0} value_id="late-count" />
+                <MetricDisplay name="Read" value={shown.processed} mono=true value_id="read-count" />
+                <MetricDisplay name="Out of order" value={shown.late} mono=true warns={shown.late > 0} value_id="late-count" />
             </dl>
             { lag_table(&shown.drains) }
             { key_filter(shown) }

@@ -8,7 +8,7 @@ use crate::components::icon::{Icon, icon_svg};
 use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
 use partitura_format::{clock_ms, counted, grouped};
@@ -210,7 +210,7 @@ fn head(props: &ResultPanelModel) -> Vec<TableCell> {
 }
 
 fn row(props: &ResultPanelModel, index: usize, line: &'static ResultLine, now: u64) -> TableRow {
-    let id = format!("ledger-{}", line.measure.name);
+    let id = format!("ledger-{}", line.metric.name);
     let count = match line.column {
         Some(column) => {
             let is_open = props.open == Some(column);
@@ -230,13 +230,13 @@ fn row(props: &ResultPanelModel, index: usize, line: &'static ResultLine, now: u
         }
         None => metric(line, now).class("plain").test_id(id),
     };
-    let is_fault = line.is_fault(now, props.intended) || line.measure == Measure::UNPROCESSED && props.has_growing_lag;
+    let is_fault = line.is_fault(now, props.intended) || line.metric == Metric::UNPROCESSED && props.has_growing_lag;
     let count = count.class(is_fault.then_some("bad"));
     let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
     let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.metrics[index]) else {
         return TableRow::new([name, count]);
     };
-    let first = metric(line, before).test_id(format!("ledger-first-{}", line.measure.name));
+    let first = metric(line, before).test_id(format!("ledger-first-{}", line.metric.name));
     TableRow::new([
         name,
         first,

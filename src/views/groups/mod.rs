@@ -6,7 +6,7 @@ use crate::browser::under;
 use crate::components::button::{button, choice};
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::{Icon, icon_svg};
-use crate::components::metric::Metric;
+use crate::components::metric::MetricDisplay;
 use crate::components::size::use_size;
 use crate::components::symptom_badge::symptom_badge;
 use crate::context::{MenuKind, Pace, RunContext, use_run};
@@ -132,7 +132,7 @@ fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
 fn metrics(metrics: &[GroupMetric]) -> Html {
     let one = |metric: &GroupMetric| {
         html! {
-            <Metric
+            <MetricDisplay
                 name={metric.name}
                 value={metric.value.clone()}
                 note={metric.note.clone()}

@@ -5,7 +5,7 @@ use super::symptom::RunSymptom;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::{Icon, icon_svg};
-use crate::components::metric::Metric;
+use crate::components::metric::MetricDisplay;
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
@@ -198,7 +198,7 @@ impl Explorer {
         html! {
             <>
                 <dl class="totals keys-totals">
-                    <Metric name="Max ÷ mean" value={metrics.skew.clone()} mono=true {warns} value_id="keys-skew" />
+                    <MetricDisplay name="Max ÷ mean" value={metrics.skew.clone()} mono=true {warns} value_id="keys-skew" />
                 </dl>
                 if let Some(busiest) = &metrics.busiest {
                     <p class="keys-said">{ busiest }{ " A fair share is " }{ &metrics.fair }{ "." }</p>
@@ -266,14 +266,14 @@ impl Explorer {
                     { stepper("to", "keys-m", m, 2 * MAX_PARTITIONS, &set) }
                 </header>
                 <dl class="totals keys-totals">
-                    <Metric
+                    <MetricDisplay
                         name="Keys that move"
                         value={change.keys_part.clone()}
                         note={change.keys.clone()}
                         value_id="keys-moved"
                     />
-                    <Metric name="Load that moves" value={change.load_part.clone()} />
-                    <Metric name="Your key" value={way} value_id="keys-yours" />
+                    <MetricDisplay name="Load that moves" value={change.load_part.clone()} />
+                    <MetricDisplay name="Your key" value={way} value_id="keys-yours" />
                 </dl>
                 <p>{ &change.breaks }</p>
                 if let Some(why) = &change.why { <p class="keys-why">{ why }</p> }

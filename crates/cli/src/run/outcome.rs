@@ -6,7 +6,7 @@ use super::ordering::Reordered;
 use super::waits::Waits;
 use partitura_engine::apps::application::{ConsumerRole, Destination, NeverRead};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
-use partitura_engine::observe::{Balance, GroupReads, Measure, OverdueRetries, Readings};
+use partitura_engine::observe::{Balance, GroupReads, Metric, OverdueRetries, Readings};
 use partitura_engine::setup::{Scope, Setting, write_action_for};
 use partitura_engine::sim::{Command, FailedCommand, Focus, Selection, World};
 use partitura_engine::trace::OutcomeCounts;
@@ -247,7 +247,7 @@ impl Outcome {
     pub(crate) fn of(focus: Focus) -> Self {
         let origin = focus.origin();
         let mut readings = Readings::new(origin);
-        let mut read = |measure| readings.value(measure, None);
+        let mut read = |metric| readings.value(metric, None);
         // The share groups come last.
         let mut consumer_groups = focus.groups();
         let shared: Vec<_> = (0..focus.topic().share_groups.len())
@@ -330,11 +330,11 @@ impl Outcome {
             all_refused_requests: refused(&mut not_done()) + if is_first { unlisted } else { 0 },
             refused_requests: not_done().filter_map(|one| Request::of(one, ids)).collect(),
             actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
-            dropped_before_send: read(Measure::DROPPED),
+            dropped_before_send: read(Metric::DROPPED),
             abandoned: origin.writes().abandoned,
             without_producer_id: origin.without_producer_id(),
             send_blocked_us: origin.blocked_us(),
-            given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
+            given_up_by_share_groups: read(Metric::SHARE_REJECTED) + read(Metric::SHARE_ARCHIVED),
             skipped: focus.groups().map(|group| group.reads().retries.skipped).sum::<u64>()
                 + focus.skipped_by_share_groups(),
             skipped_but_processed: focus.groups().map(Focus::skipped_but_processed).sum(),
@@ -362,7 +362,7 @@ impl Outcome {
             late_records: streams().map(|stream| stream.late).sum(),
             incomplete_records: streams().map(|stream| stream.incomplete).sum(),
             unjoined: streams().map(|stream| stream.unjoined).sum(),
-            missing_events: if has_service { read(Measure::MISSING_EVENTS) } else { 0 },
+            missing_events: if has_service { read(Metric::MISSING_EVENTS) } else { 0 },
             topic_deleted: origin.is_deleted(),
             record_limit_reached: focus.is_record_limit_reached(),
             groups,

@@ -5,7 +5,7 @@ use super::outcome::{Outcome, Unwritable};
 use super::played::Run;
 use super::questions::Question;
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::notes_with_actions;
 use partitura_engine::sim::{Focus, World};
 use serde::Serialize;
@@ -55,7 +55,7 @@ pub(crate) struct Topic {
     /// Records between the committed offsets and the high watermarks.
     pub(super) lag: u64,
     /// The number of records that applications have written to the topic. Like `stored`, it is not serialized, because
-    /// the JSON has a measure of the same name.
+    /// the JSON has a metric of the same name.
     #[serde(skip)]
     pub(super) written_by_applications: u64,
     #[serde(skip)]
@@ -67,7 +67,7 @@ pub(crate) struct Topic {
 
     #[serde(flatten)]
     pub(super) outcome: Outcome,
-    /// All measures that a checkpoint can use, with the names from `docs/reference/scenarios.md`.
+    /// All metrics that a checkpoint can use, with the names from `docs/reference/scenarios.md`.
     pub(super) observables: BTreeMap<&'static str, u64>,
 }
 
@@ -124,47 +124,47 @@ impl Topic {
         let mut readings = Readings::new(origin);
         let partitions = origin.view().partitions.into_iter().map(|row| {
             let has_offsets = readings.has_leader(row.index);
-            let mut read = |measure| readings.value(measure, Some(row.index));
+            let mut read = |metric| readings.value(metric, Some(row.index));
             Partition {
                 partition: row.index,
                 leader: row.leader.map(|broker| focus.setup().broker_ids.of(broker)),
-                records: read(Measure::SENT) + read(Measure::WRITTEN_BY_APPLICATIONS),
-                share_permille: read(Measure::SHARE),
+                records: read(Metric::SENT) + read(Metric::WRITTEN_BY_APPLICATIONS),
+                share_permille: read(Metric::SHARE),
                 has_offsets,
-                log_end: read(Measure::LOG_END),
-                high_watermark: read(Measure::HIGH_WATERMARK),
-                consumed: read(Measure::PROCESSED),
-                lag: read(Measure::LAG),
-                lost: read(Measure::LOST),
-                stored_twice: read(Measure::DUPLICATED),
-                refused: read(Measure::REFUSED),
+                log_end: read(Metric::LOG_END),
+                high_watermark: read(Metric::HIGH_WATERMARK),
+                consumed: read(Metric::PROCESSED),
+                lag: read(Metric::LAG),
+                lost: read(Metric::LOST),
+                stored_twice: read(Metric::DUPLICATED),
+                refused: read(Metric::REFUSED),
                 longest_unwritable: Unwritable::of(origin, row.index),
             }
         });
         let mut partitions: Vec<Partition> = partitions.collect();
         if origin.writes().relayed > 0 {
-            // The measure `share` counts only the records of producers, not those that applications write.
+            // The metric `share` counts only the records of producers, not those that applications write.
             let all: u64 = partitions.iter().map(|partition| partition.records).sum();
             for partition in &mut partitions {
                 partition.share_permille = (partition.records * 1_000 + all / 2) / all.max(1);
             }
         }
-        let observables: BTreeMap<&str, u64> = Measure::of_run(focus).into_iter().collect();
+        let observables: BTreeMap<&str, u64> = Metric::of_run(focus).into_iter().collect();
         // Counting the stored records reads all logs, so it is done only once if it can be.
         let is_own_origin = std::ptr::eq(origin.world(), focus.world());
-        let stored = observables.get(Measure::STORED.name).filter(|_| is_own_origin);
-        let mut read = |measure| readings.value(measure, None);
+        let stored = observables.get(Metric::STORED.name).filter(|_| is_own_origin);
+        let mut read = |metric| readings.value(metric, None);
         Self {
             topic: focus.topic().name.clone(),
-            produced: read(Measure::SENT),
-            acknowledged: read(Measure::ACKNOWLEDGED),
-            failed: read(Measure::FAILED),
-            retried: read(Measure::RETRIED),
-            consumed: read(Measure::PROCESSED),
-            out_of_order: read(Measure::OUT_OF_ORDER),
-            lag: read(Measure::LAG),
-            written_by_applications: read(Measure::WRITTEN_BY_APPLICATIONS),
-            stored: stored.copied().unwrap_or_else(|| read(Measure::STORED)),
+            produced: read(Metric::SENT),
+            acknowledged: read(Metric::ACKNOWLEDGED),
+            failed: read(Metric::FAILED),
+            retried: read(Metric::RETRIED),
+            consumed: read(Metric::PROCESSED),
+            out_of_order: read(Metric::OUT_OF_ORDER),
+            lag: read(Metric::LAG),
+            written_by_applications: read(Metric::WRITTEN_BY_APPLICATIONS),
+            stored: stored.copied().unwrap_or_else(|| read(Metric::STORED)),
             is_first_group_unused: origin.is_unused_group(),
             partitions,
 

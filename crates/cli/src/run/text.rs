@@ -3,7 +3,7 @@
 use super::answers::{answers, listed};
 use super::summary::{Summary, Topic};
 use crate::table;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_format::{percent_exact, time_exact};
 
@@ -54,8 +54,8 @@ fn metrics(summary: &Summary) -> String {
     for note in &summary.notes {
         text.push_str(&format!("note: {note}\n"));
     }
-    let ended = [Measure::TRANSACTIONS_COMMITTED, Measure::TRANSACTIONS_ABORTED]
-        .map(|measure| summary.first.observables.get(measure.name).copied().unwrap_or(0));
+    let ended = [Metric::TRANSACTIONS_COMMITTED, Metric::TRANSACTIONS_ABORTED]
+        .map(|metric| summary.first.observables.get(metric.name).copied().unwrap_or(0));
     let transactions = [
         ("transactions", (ended[0] + ended[1]).to_string()),
         ("of them aborted", ended[1].to_string()),

@@ -3,7 +3,7 @@
 use super::load;
 use super::recordings::known_differences;
 use crate::experiment::{Experiment, SECOND};
-use crate::metric::{Metric, Quantity, metrics_of};
+use crate::metric::{ComparedMetric, Quantity, metrics_of};
 use crate::plan::Plan;
 use crate::recording::Recording;
 use crate::simulated::SimulatedRun;
@@ -81,8 +81,8 @@ fn summarize(experiment: &Experiment, recording: &Recording) -> RecordedLesson {
             .max()?;
         let label = match metrics[index] {
             _ if candidates.len() == 1 => label.to_owned(),
-            Metric { group: Some(group), .. } => format!("{label} ({})", world.setup().groups[group].name()),
-            Metric { topic, .. } => format!("{label} ({})", world.setup().topics[topic].name),
+            ComparedMetric { group: Some(group), .. } => format!("{label} ({})", world.setup().groups[group].name()),
+            ComparedMetric { topic, .. } => format!("{label} ({})", world.setup().topics[topic].name),
         };
         Some(RecordedResult {
             label,

@@ -5,7 +5,7 @@ use std::mem::discriminant;
 
 /// What a number of a shape measures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Measure {
+pub(super) enum Dimension {
     X,
     Y,
     Width,
@@ -15,18 +15,18 @@ pub(super) enum Measure {
 }
 
 /// Calls `visit` with each number of `shape`. The first two are the x and the y of a point on it.
-pub(super) fn for_each_number(shape: &mut Shape, visit: &mut dyn FnMut(Measure, &mut f64)) {
-    type Visit<'v> = &'v mut dyn FnMut(Measure, &mut f64);
+pub(super) fn for_each_number(shape: &mut Shape, visit: &mut dyn FnMut(Dimension, &mut f64)) {
+    type Visit<'v> = &'v mut dyn FnMut(Dimension, &mut f64);
     fn point(point: &mut Point, visit: Visit) {
-        visit(Measure::X, &mut point.x);
-        visit(Measure::Y, &mut point.y);
+        visit(Dimension::X, &mut point.x);
+        visit(Dimension::Y, &mut point.y);
     }
     fn rect(rect: &mut Rect, corner: &mut f64, visit: Visit) {
-        visit(Measure::X, &mut rect.x);
-        visit(Measure::Y, &mut rect.y);
-        visit(Measure::Width, &mut rect.w);
-        visit(Measure::Height, &mut rect.h);
-        visit(Measure::Other, corner);
+        visit(Dimension::X, &mut rect.x);
+        visit(Dimension::Y, &mut rect.y);
+        visit(Dimension::Width, &mut rect.w);
+        visit(Dimension::Height, &mut rect.h);
+        visit(Dimension::Other, corner);
     }
     fn segment(segment: &mut Segment, visit: Visit) {
         match segment {
@@ -36,7 +36,7 @@ pub(super) fn for_each_number(shape: &mut Shape, visit: &mut dyn FnMut(Measure, 
             Segment::Arc(arc) => {
                 point(&mut arc.centre, visit);
                 for number in [&mut arc.radius_x, &mut arc.radius_y, &mut arc.start, &mut arc.sweep] {
-                    visit(Measure::Other, number);
+                    visit(Dimension::Other, number);
                 }
             }
             Segment::Box(bounds, corner) => rect(bounds, corner, visit),
@@ -50,18 +50,18 @@ pub(super) fn for_each_number(shape: &mut Shape, visit: &mut dyn FnMut(Measure, 
                 Outline::Rect(bounds, corner) => rect(bounds, corner, visit),
                 Outline::Circle(centre, radius) => {
                     point(centre, visit);
-                    visit(Measure::Other, radius);
+                    visit(Dimension::Other, radius);
                 }
                 Outline::Path(path) => path.0.iter_mut().for_each(|one| segment(one, visit)),
             }
-            visit(Measure::Other, &mut paint.opacity);
+            visit(Dimension::Other, &mut paint.opacity);
             if let Some((_, width)) = &mut paint.stroke {
-                visit(Measure::Other, width);
+                visit(Dimension::Other, width);
             }
         }
         Shape::Text(label) => {
             point(&mut label.at, visit);
-            visit(Measure::Other, &mut label.size);
+            visit(Dimension::Other, &mut label.size);
         }
         Shape::Group(_) => {}
     }

@@ -1,7 +1,7 @@
 //! One shape in each of the recent drawings, and its blend.
 
 use super::FrameShape;
-use super::numbers::{Measure, for_each_number};
+use super::numbers::{Dimension, for_each_number};
 use crate::{Point, Rect, Scale, Shape, Transit};
 use std::ops::Range;
 use std::rc::Rc;
@@ -105,13 +105,13 @@ impl Scale {
 }
 
 /// Returns what `number` of a shape in the scale `from` is in the scale `to`.
-fn rescaled(number: f64, measure: Measure, from: &Scale, to: &Scale) -> f64 {
-    match measure {
-        Measure::X => to.origin + (number - from.origin) * to.pitch / from.pitch,
-        Measure::Y => to.clip.y + (number - from.clip.y) * to.clip.h / from.clip.h,
-        Measure::Width => number * to.pitch / from.pitch,
-        Measure::Height => number * to.clip.h / from.clip.h,
-        Measure::Other => number,
+fn rescaled(number: f64, dimension: Dimension, from: &Scale, to: &Scale) -> f64 {
+    match dimension {
+        Dimension::X => to.origin + (number - from.origin) * to.pitch / from.pitch,
+        Dimension::Y => to.clip.y + (number - from.clip.y) * to.clip.h / from.clip.h,
+        Dimension::Width => number * to.pitch / from.pitch,
+        Dimension::Height => number * to.clip.h / from.clip.h,
+        Dimension::Other => number,
     }
 }
 
@@ -195,16 +195,16 @@ impl Track {
         let is_in_scale = main.scale.zip(scale).is_none_or(|(own, scale)| own.is_like(&scale));
         if !shares.iter().all(is_same) || !is_in_scale || shift != Point::default() {
             let mut index = 0;
-            for_each_number(Rc::make_mut(&mut shape), &mut |measure, number| {
-                *number = match measure {
-                    Measure::X => shift.x,
-                    Measure::Y => shift.y,
+            for_each_number(Rc::make_mut(&mut shape), &mut |dimension, number| {
+                *number = match dimension {
+                    Dimension::X => shift.x,
+                    Dimension::Y => shift.y,
                     _ => 0.0,
                 };
                 for share in &shares {
                     let own = share.version.numbers[index];
                     let scales = share.scale.zip(scale.as_ref());
-                    *number += share.weight * scales.map_or(own, |(from, to)| rescaled(own, measure, from, to));
+                    *number += share.weight * scales.map_or(own, |(from, to)| rescaled(own, dimension, from, to));
                 }
                 index += 1;
             });

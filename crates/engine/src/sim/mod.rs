@@ -19,7 +19,7 @@ mod lookup;
 mod settings_history;
 mod start;
 
-pub use apps::monitor::{Alert, Metric};
+pub use apps::monitor::{Alert, AlertMetric};
 pub use apps::operator::BrokerRestartState;
 pub use apps::regions::MirroringCounts;
 pub use control::not_done::FailedCommand;

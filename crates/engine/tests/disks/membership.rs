@@ -1,6 +1,6 @@
 //! Brokers that are added and removed.
 
-use super::{SECOND, measure, play, refusal};
+use super::{SECOND, metric, play, refusal};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::{ProcessState, World};
 
@@ -27,13 +27,13 @@ fn a_new_broker_gets_only_new_topics_until_a_reassignment() {
         (vec![4, 4, 4, 0], vec![3; 4])
     );
     assert_eq!(
-        (measure(&world, "live_brokers"), measure(&world, "empty_brokers")),
+        (metric(&world, "live_brokers"), metric(&world, "empty_brokers")),
         (4, 1)
     );
     world.run_until(30 * SECOND);
     assert_eq!(replica_counts(&world, "orders"), [3; 4]);
     assert_eq!(
-        ["lost", "reassigning", "under_replicated"].map(|name| measure(&world, name)),
+        ["lost", "reassigning", "under_replicated"].map(|name| metric(&world, name)),
         [0; 3]
     );
 }
@@ -56,7 +56,7 @@ fn a_broker_leaves_only_without_replicas_and_a_rolling_restart_leaves_it_out() {
     assert!(!world.metadata().brokers.contains_key(&BrokerId(1)));
     assert!(world.rolling().unwrap().is_done);
     assert_eq!(
-        ["lost", "failed", "restarted_brokers"].map(|name| measure(&world, name)),
+        ["lost", "failed", "restarted_brokers"].map(|name| metric(&world, name)),
         [0, 0, 3]
     );
 }

@@ -3,7 +3,7 @@
 mod membership;
 mod power;
 
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 use partitura_engine::sim::World;
 
@@ -36,8 +36,8 @@ fn play(settings: &str, actions: &[(u64, &str)], until_s: u64) -> World {
     world
 }
 
-fn measure(world: &World, name: &str) -> u64 {
-    Measure::named(name).unwrap().read(world.first(), None, None)
+fn metric(world: &World, name: &str) -> u64 {
+    Metric::named(name).unwrap().read(world.first(), None, None)
 }
 
 fn refusal(settings: &str, actions: &[(u64, &str)]) -> String {
@@ -51,9 +51,9 @@ fn a_deleted_topic_keeps_its_space_for_a_minute() {
         &[(11, "delete-topic:orders")],
         70,
     );
-    assert_eq!(measure(&world, "disk_percent"), 10);
+    assert_eq!(metric(&world, "disk_percent"), 10);
     world.run_until(72 * SECOND);
-    assert_eq!(measure(&world, "disk_percent"), 0);
+    assert_eq!(metric(&world, "disk_percent"), 0);
 }
 
 #[test]

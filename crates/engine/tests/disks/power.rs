@@ -1,6 +1,6 @@
 //! Power cuts, and the flushes that protect against them.
 
-use super::{SECOND, measure, play, refusal};
+use super::{SECOND, metric, play, refusal};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::{ProcessState, World};
 use partitura_engine::trace::Fact;
@@ -75,7 +75,7 @@ fn a_clean_shutdown_flushes_and_a_kill_leaves_that_to_the_operating_system() {
 
 #[test]
 fn a_flush_for_each_write_costs_the_time_of_the_leader_and_of_the_followers() {
-    let delay = |settings| measure(&play(settings, &[], 10), "latency_us");
+    let delay = |settings| metric(&play(settings, &[], 10), "latency_us");
     let cost = delay("flush.messages=1 disk.flush.ms=10") - delay("disk.flush.ms=10");
     assert!((19_000..25_000).contains(&cost), "{cost}");
 }
@@ -111,7 +111,7 @@ fn committed_offsets_are_lost_too_but_not_the_metadata() {
             &actions,
             60,
         );
-        assert_eq!((measure(&world, "in_sync"), measure(&world, "lost")), (3, 0));
+        assert_eq!((metric(&world, "in_sync"), metric(&world, "lost")), (3, 0));
         world.first().view().partitions[0].committed
     };
     assert_eq!(committed("flush.messages=1"), None);

@@ -1,7 +1,7 @@
 //! A simulated cluster that repeats the steps of a recorded one.
 
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
-use partitura_engine::observe::{ClusterView, Measure, PartitionView};
+use partitura_engine::observe::{ClusterView, Metric, PartitionView};
 use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
@@ -118,10 +118,10 @@ impl Cluster {
         self.view().group.coordinator
     }
 
-    /// A measure of the run, by its name in checkpoints.
+    /// A metric of the run, by its name in checkpoints.
     pub(crate) fn count(&self, name: &str) -> u64 {
-        let measure = Measure::named(name).expect("the story's reader must know its figures");
-        measure.read(self.world.first(), None, None)
+        let metric = Metric::named(name).expect("the story's reader must know its figures");
+        metric.read(self.world.first(), None, None)
     }
 
     /// The events from a moment on.

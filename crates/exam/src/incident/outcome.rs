@@ -3,7 +3,7 @@
 use super::readings::RECENT_S;
 use super::run::{FIX_S, Sample};
 use super::{Fix, INSPECTION_S, IncidentRun, LagCause};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_format::{counted, grouped, table};
 
 /// A fix is judged by the lowest lag in the last seconds, and in as many seconds a while before. Commits and rebalances
@@ -100,16 +100,16 @@ impl IncidentRun {
 
     /// Returns the harm that the fix has done, if any, in sentences.
     fn harm_of(&self, fix: Fix) -> Option<String> {
-        let read = |measure: &Measure| measure.read(self.world().first(), None, None);
+        let read = |metric: &Metric| metric.read(self.world().first(), None, None);
         let mut harms = Vec::new();
         if self.incident.needs_ordering && fix.gives_up_ordering() {
-            harms.push(match read(Measure::OUT_OF_ORDER) {
+            harms.push(match read(Metric::OUT_OF_ORDER) {
                 0 => "The records of one key can now overtake each other.".to_owned(),
                 late => format!("It broke the ordering of {}.", counted(late, "record")),
             });
         }
         let poison_pills = u64::from(self.incident.cause == LagCause::PoisonPill);
-        let good = read(Measure::DEAD_LETTERS).saturating_sub(poison_pills);
+        let good = read(Metric::DEAD_LETTERS).saturating_sub(poison_pills);
         if good > 0 {
             harms.push(format!(
                 "It retried {}, and moved them to the DLQ.",

@@ -4,7 +4,7 @@ use super::readings::Readings;
 use super::{ALERT_S, Fix, INSPECTION_S, Incident};
 use partitura_console::Terminal;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
-use partitura_engine::observe::{self, Measure};
+use partitura_engine::observe::{self, Metric};
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact, GroupStateName};
@@ -160,15 +160,15 @@ impl IncidentRun {
         let focus = self.world.first();
         let mut readings = observe::Readings::new(focus);
         let indexes = 0..focus.partition_count();
-        let mut each = |measure| Vec::from_iter(indexes.clone().map(|index| readings.value(measure, Some(index))));
+        let mut each = |metric| Vec::from_iter(indexes.clone().map(|index| readings.value(metric, Some(index))));
         let has_leader = |index| {
             let partition = focus.topic_id().map(|topic| topic.partition_at(index));
             partition.is_some_and(|id| self.world.authoritative_image().leader(id).is_some())
         };
         let mut sample = Sample {
-            lag: each(Measure::LAG),
-            written: each(Measure::ACKNOWLEDGED),
-            processed: each(Measure::PROCESSED),
+            lag: each(Metric::LAG),
+            written: each(Metric::ACKNOWLEDGED),
+            processed: each(Metric::PROCESSED),
             has_leader: Vec::from_iter(indexes.map(has_leader)),
             ..Sample::default()
         };

@@ -1,5 +1,5 @@
 use super::*;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 
 fn played(mut run: IncidentRun) -> IncidentRun {
     while !run.is_over() {
@@ -84,25 +84,25 @@ fn fault_of_mark(before: &IncidentRun, fix: Fix) -> Option<String> {
     let FixOutcome {
         mark, heading, text, ..
     } = run.outcome().unwrap();
-    let read = |run: &IncidentRun, measure: &Measure| measure.read(run.world().first(), None, None);
-    let has_grown = |measure| read(&run, measure) > read(before, measure);
+    let read = |run: &IncidentRun, metric: &Metric| metric.read(run.world().first(), None, None);
+    let has_grown = |metric| read(&run, metric) > read(before, metric);
     let incident = &run.incident;
     let poison_pills = u64::from(incident.cause == LagCause::PoisonPill);
     // A rebalance loop reorders records by itself, until the fix has replaced the last old consumer.
     let is_loop = incident.cause == LagCause::RebalanceLoop;
     let ordered_from = if is_loop { &halfway } else { before };
-    let reorders = read(&run, Measure::OUT_OF_ORDER) > read(ordered_from, Measure::OUT_OF_ORDER);
+    let reorders = read(&run, Metric::OUT_OF_ORDER) > read(ordered_from, Metric::OUT_OF_ORDER);
     let fault = if fix == incident.fix && mark != FixMark::Right {
         "the best fix is not right"
     } else if !mark.is_accepted() {
         return None;
     } else if incident.needs_ordering && reorders {
         "it breaks the ordering"
-    } else if has_grown(Measure::PARTITIONS) && incident.cause != LagCause::TooFewPartitions {
+    } else if has_grown(Metric::PARTITIONS) && incident.cause != LagCause::TooFewPartitions {
         "it adds needless partitions"
-    } else if read(&run, Measure::DEAD_LETTERS) > poison_pills || has_grown(Measure::LOST_BY_GROUP) {
+    } else if read(&run, Metric::DEAD_LETTERS) > poison_pills || has_grown(Metric::LOST_BY_GROUP) {
         "good records are not processed"
-    } else if read(&run, Measure::LAG) >= read(before, Measure::LAG) {
+    } else if read(&run, Metric::LAG) >= read(before, Metric::LAG) {
         "the lag has not fallen"
     } else {
         return None;
@@ -159,7 +159,7 @@ fn a_group_that_catches_up_may_get_consumers_but_no_partitions() {
 #[test]
 fn smaller_polls_end_the_reordering_of_a_rebalance_loop() {
     let run = at_inspection(6_800);
-    assert!(run.incident.needs_ordering && Measure::OUT_OF_ORDER.read(run.world().first(), None, None) > 0);
+    assert!(run.incident.needs_ordering && Metric::OUT_OF_ORDER.read(run.world().first(), None, None) > 0);
     assert_eq!(fault_of_mark(&run, Fix::PollFewer), None);
 }
 

@@ -3,7 +3,7 @@
 use crate::Checker;
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::{DeadLetterHeaders, Record};
-use partitura_engine::observe::{Balance, Measure, ShareGroupView};
+use partitura_engine::observe::{Balance, Metric, ShareGroupView};
 use partitura_engine::server::share::AcknowledgementMode;
 use partitura_engine::sim::{Focus, World};
 use std::collections::BTreeSet;
@@ -30,7 +30,7 @@ fn compare_never_read(focus: Focus, groups: &[ShareGroupView]) -> Result<(), Str
     }
     let partitions = outcomes.iter().flat_map(|outcome| &outcome.never_read);
     let in_report: u64 = partitions.map(|missed| missed.records).sum();
-    let on_page = Measure::SHARE_NEVER_READ.read(focus, None, None);
+    let on_page = Metric::SHARE_NEVER_READ.read(focus, None, None);
     expect("never read, on the page", on_page, in_report as usize)
 }
 
@@ -60,7 +60,7 @@ fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Check
     // not say which records still wait in a group whose members have all ended.
     let topic = focus.topic();
     let is_complete =
-        checker.history().topic_loss(&topic.name).is_none() && Measure::REMOVED.read(focus, None, None) == 0;
+        checker.history().topic_loss(&topic.name).is_none() && Metric::REMOVED.read(focus, None, None) == 0;
     if !is_complete || group.members.iter().all(|member| member.closed) {
         return Ok(());
     }
@@ -72,7 +72,7 @@ fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Check
     if topic.share_groups.len() == 1 {
         expect(
             "lost, on the page",
-            Measure::SHARE_DEAD_LETTERS_LOST.read(focus, None, None),
+            Metric::SHARE_DEAD_LETTERS_LOST.read(focus, None, None),
             lost,
         )?;
     }

@@ -4,7 +4,7 @@
 use super::change::Change;
 use super::parts::Topic;
 use super::settings::Settings;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_run::trial::{Reading, Script};
 
@@ -79,19 +79,19 @@ pub(super) struct Harm {
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Criterion {
     /// The metric grows during the failure scenario.
-    Grows(&'static Measure),
+    Grows(&'static Metric),
     /// The metric ends above this value.
-    Above(&'static Measure, u64),
+    Above(&'static Metric, u64),
     /// The first metric ends above the second.
-    Exceeds(&'static Measure, &'static Measure),
+    Exceeds(&'static Metric, &'static Metric),
     /// A partition cannot be written for more than this many seconds.
     Stops(u64),
 }
 
 impl Harm {
-    pub(super) const LOST: Self = Self::loss("lost acknowledged records", Measure::LOST);
-    pub(super) const FAILED: Self = Self::new("failed to send records", Criterion::Grows(Measure::FAILED));
-    pub(super) const EXPELLED: Self = Self::new("threw it out of its group", Criterion::Grows(Measure::REBALANCES));
+    pub(super) const LOST: Self = Self::loss("lost acknowledged records", Metric::LOST);
+    pub(super) const FAILED: Self = Self::new("failed to send records", Criterion::Grows(Metric::FAILED));
+    pub(super) const EXPELLED: Self = Self::new("threw it out of its group", Criterion::Grows(Metric::REBALANCES));
     pub(super) const STOPPED: Self = Self::new("stopped writes for more than 3 s", Criterion::Stops(3));
 
     pub(super) const fn new(phrase: &'static str, criterion: Criterion) -> Self {
@@ -102,19 +102,19 @@ impl Harm {
         }
     }
 
-    pub(super) const fn loss(phrase: &'static str, measure: &'static Measure) -> Self {
+    pub(super) const fn loss(phrase: &'static str, metric: &'static Metric) -> Self {
         Self {
             phrase,
             loses_records: true,
-            criterion: Criterion::Grows(measure),
+            criterion: Criterion::Grows(metric),
         }
     }
 
     /// Whether the harm occurred, judged by the measurements at the start and end of the failure scenario.
     pub(super) fn has_occurred(&self, start: &Reading, end: &Reading) -> bool {
         match self.criterion {
-            Criterion::Grows(measure) => end.metric(measure) > start.metric(measure),
-            Criterion::Above(measure, limit) => end.metric(measure) > limit,
+            Criterion::Grows(metric) => end.metric(metric) > start.metric(metric),
+            Criterion::Above(metric, limit) => end.metric(metric) > limit,
             Criterion::Exceeds(one, other) => end.metric(one) > end.metric(other),
             Criterion::Stops(seconds) => end.stopped_us() > seconds * 1_000_000,
         }

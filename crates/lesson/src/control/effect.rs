@@ -2,7 +2,7 @@
 
 use crate::target::ReferenceScope;
 use partitura_engine::base::BrokerId;
-use partitura_engine::observe::{Measure, Readings, Unit};
+use partitura_engine::observe::{Metric, Readings, Unit};
 use partitura_engine::setup::{ScopedSetting, Setup, check_command, check_nodes, decimal, parse_action_for, validate};
 use partitura_engine::sim::{Command, Focus};
 
@@ -30,7 +30,7 @@ pub enum ControlEffect {
 pub struct MeasuredChange {
     /// The texts before and after the braces.
     around: [String; 2],
-    measure: &'static Measure,
+    metric: &'static Metric,
     partition: Option<u16>,
     key: Option<String>,
     plus: i64,
@@ -87,7 +87,7 @@ impl ControlEffect {
         };
         let (inside, after) = rest.split_once('}').ok_or("this { has no closing }")?;
         let measured = MeasuredChange::read(inside, [before, after], known)?;
-        let example = match measured.measure.unit {
+        let example = match measured.metric.unit {
             Unit::Broker => setup.broker_ids.of(BrokerId(1)).into(),
             _ => 1,
         };
@@ -105,15 +105,15 @@ impl ControlEffect {
             Self::Fixed(change) => return Ok(change.clone()),
             Self::Measured(measured) => measured,
         };
-        let number = Readings::new(focus).get(measured.measure, measured.partition, measured.key.as_deref());
-        let number = number.ok_or_else(|| format!("There is no {} now.", measured.measure.name.replace('_', " ")))?;
+        let number = Readings::new(focus).get(measured.metric, measured.partition, measured.key.as_deref());
+        let number = number.ok_or_else(|| format!("There is no {} now.", measured.metric.name.replace('_', " ")))?;
         let text = measured.text(number.saturating_add_signed(measured.plus));
         ControlChange::parse(&text, focus.setup()).map_err(|message| format!("That is not possible now: {message}."))
     }
 }
 
 impl MeasuredChange {
-    /// Reads what is inside the braces: a measure, then perhaps `of` and a partition or a key, then perhaps `+ 1`.
+    /// Reads what is inside the braces: a metric, then perhaps `of` and a partition or a key, then perhaps `+ 1`.
     fn read(inside: &str, around: [&str; 2], known: &ReferenceScope) -> Result<Self, String> {
         let words: Vec<&str> = inside.split_whitespace().collect();
         let (words, plus) = match words[..] {
@@ -129,12 +129,12 @@ impl MeasuredChange {
                 return Err(format!("write {{{}}} like {examples}", decimal::shorten(inside)));
             }
         };
-        let measure = Measure::named(name)?;
+        let metric = Metric::named(name)?;
         let partition = of.and_then(|of| of.parse().ok());
         let key = of.filter(|_| partition.is_none());
         partition.map_or(Ok(()), |index| known.check_partition(index))?;
         key.map_or(Ok(()), |key| known.check_key(key))?;
-        if !measure.allows(partition.is_some(), key.is_some()) {
+        if !metric.allows(partition.is_some(), key.is_some()) {
             return Err(match of {
                 Some(of) => format!("there is no {name} of {of}"),
                 None => format!("{name} needs a partition or a key: {{{name} of 0}}"),
@@ -142,7 +142,7 @@ impl MeasuredChange {
         }
         Ok(Self {
             around: around.map(str::to_owned),
-            measure,
+            metric,
             partition,
             key: key.map(str::to_owned),
             plus,

@@ -6,7 +6,7 @@ mod read;
 pub use effect::{ControlChange, ControlEffect};
 pub(crate) use read::read_commands;
 
-use crate::{Checkpoint, Metric, Speed, Text};
+use crate::{Checkpoint, Speed, StepMetric, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
@@ -27,7 +27,7 @@ pub struct Control {
     /// change is applied at the moment of use.
     pub from_us: Option<Micros>,
     /// The metric to show after a use, instead of the step's metric.
-    pub metric: Option<Metric>,
+    pub metric: Option<StepMetric>,
     /// The possible results of a use. The page shows the one whose conditions hold.
     pub outcomes: Vec<ControlOutcome>,
     /// How long a change needs to show its outcome, in virtual time.
@@ -85,7 +85,7 @@ impl Control {
         }
     }
 
-    /// Returns the current values of all measures that the control's metric and outcomes depend on.
+    /// Returns the current values of all metrics that the control's metric and outcomes depend on.
     #[must_use]
     pub fn counts(&self, world: &World) -> ControlCounts {
         let of_outcome = |outcome: &ControlOutcome| outcome.when.iter().map(|when| when.observe(world)).collect();

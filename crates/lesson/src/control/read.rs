@@ -7,7 +7,7 @@ use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::{Table, Value};
 use crate::glossary::Glossary;
 use crate::target::ReferenceScope;
-use crate::{Metric, Speed};
+use crate::{Speed, StepMetric};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::check_key;
 use partitura_engine::sim::Command;
@@ -62,7 +62,7 @@ impl Control {
         });
         let metric = table.get("figure").map(|value| {
             let mut metric = errors.take(value.table("a figure"))?;
-            Metric::read(&mut metric, step, known, errors)
+            StepMetric::read(&mut metric, step, known, errors)
         });
         let outcomes = table.get("outcomes").map(|value| {
             let tables = errors.take(value.tables("an outcome"))?;

@@ -1,12 +1,16 @@
 //! The metric of a step in a draft.
 
-use super::{Draft, FieldPath, ObservedMeasure};
-use crate::Metric;
+use super::{Draft, FieldPath, ObservedMetric};
+use crate::StepMetric;
 use toml_edit::InlineTable;
 
-/// Returns the default display name for a measure: `under_replicated` gives `Under replicated`.
-fn usual_name(measure: &str) -> String {
-    let mut name: String = measure.replace('_', " ").chars().take(Metric::LONGEST_NAME).collect();
+/// Returns the default display name for a metric: `under_replicated` gives `Under replicated`.
+fn usual_name(metric: &str) -> String {
+    let mut name: String = metric
+        .replace('_', " ")
+        .chars()
+        .take(StepMetric::LONGEST_NAME)
+        .collect();
     if let Some(first) = name.get_mut(..1) {
         first.make_ascii_uppercase();
     }
@@ -14,18 +18,18 @@ fn usual_name(measure: &str) -> String {
 }
 
 impl Draft {
-    /// Sets the metric of a step to `measure`, taken over the whole run, replacing any other metric. Returns the path
+    /// Sets the metric of a step to `metric`, taken over the whole run, replacing any other metric. Returns the path
     /// of its name field.
-    pub fn add_metric(&mut self, step: usize, measure: &str) -> FieldPath {
-        let metric = FieldPath::step(step).key("figure");
-        let fields = [("name", usual_name(measure)), ("observe", measure.to_owned())];
-        self.set(&metric, InlineTable::from_iter(fields).into());
-        metric.key("name")
+    pub fn add_metric(&mut self, step: usize, metric: &str) -> FieldPath {
+        let path = FieldPath::step(step).key("figure");
+        let fields = [("name", usual_name(metric)), ("observe", metric.to_owned())];
+        self.set(&path, InlineTable::from_iter(fields).into());
+        path.key("name")
     }
 
     /// Updates the name of a step's metric to match `counted`, unless the author has chosen the name. Call it before
     /// changing what the checkpoint counts.
-    pub(super) fn rename_metric(&mut self, checkpoint: &FieldPath, counted: &ObservedMeasure) {
+    pub(super) fn rename_metric(&mut self, checkpoint: &FieldPath, counted: &ObservedMetric) {
         let name = checkpoint.key("name");
         if checkpoint.ends_with("figure") && self.text(&name) == usual_name(&self.counted(checkpoint).observe) {
             self.set_text(&name, &usual_name(&counted.observe));
@@ -39,13 +43,13 @@ mod tests {
     use crate::{EMPTY, Scenario};
 
     #[test]
-    fn the_name_of_a_metric_follows_its_measure_until_the_author_changes_it() {
+    fn the_name_of_a_metric_follows_what_it_observes_until_the_author_changes_it() {
         let mut draft = Draft::open(&Scenario::built_in(EMPTY).unwrap().to_toml()).unwrap();
         draft.push_step(5_000_000, "A", "A.");
         let name = draft.add_metric(0, "lag");
         let path = FieldPath::step(0).key("figure");
-        let choose = |draft: &mut Draft, measure| {
-            draft.set_counted(&path, &draft.counted(&path).with_measure(measure));
+        let choose = |draft: &mut Draft, metric| {
+            draft.set_counted(&path, &draft.counted(&path).with_metric(metric));
             let metric = Scenario::parse(&draft.file()).unwrap().steps.remove(0).metric.unwrap();
             (metric.name, metric.observe.observe.name)
         };

@@ -23,7 +23,7 @@ pub use control::ControlExample;
 pub use marks::DraftHighlight;
 pub use mistake::DraftMistake;
 pub use path::FieldPath;
-pub use question::ObservedMeasure;
+pub use question::ObservedMetric;
 pub use run::ScriptEntry;
 pub use steps::StepRecording;
 pub use store::{DraftStorage, DraftStore, StoredDraft};

@@ -2,17 +2,17 @@
 
 use super::{Draft, FieldPath};
 use crate::ask::MAX_CHOICES;
-use partitura_engine::observe::{Measure, MeasureScope};
+use partitura_engine::observe::{Metric, MetricScope};
 use toml_edit::{Array, InlineTable, Item, Table};
 
 const MIN_CHOICES: usize = 2;
 const BOUNDS: [&str; 2] = ["at_least", "at_most"];
 
-/// The measure that a checkpoint (an assertion about a run) observes, and its scope. Each field is the text from the
+/// The metric that a checkpoint (an assertion about a run) observes, and its scope. Each field is the text from the
 /// file, or empty if absent.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct ObservedMeasure {
-    /// The name of the measure.
+pub struct ObservedMetric {
+    /// The name of the metric.
     pub observe: String,
     /// The name of the topic.
     pub topic: String,
@@ -26,17 +26,17 @@ pub struct ObservedMeasure {
     pub since: String,
 }
 
-impl ObservedMeasure {
-    /// Looks up the measure. Returns `None` if `observe` names no known measure.
+impl ObservedMetric {
+    /// Looks up the metric. Returns `None` if `observe` names no known metric.
     #[must_use]
-    pub fn measure(&self) -> Option<&'static Measure> {
-        Measure::named(&self.observe).ok()
+    pub fn metric(&self) -> Option<&'static Metric> {
+        Metric::named(&self.observe).ok()
     }
 
-    /// Returns a clone that observes the measure `name`: over the whole run if possible, otherwise for partition 0.
+    /// Returns a clone that observes the metric `name`: over the whole run if possible, otherwise for partition 0.
     #[must_use]
-    pub fn with_measure(&self, name: &str) -> Self {
-        let needs_partition = Measure::named(name).is_ok_and(|measure| measure.of == MeasureScope::Partition);
+    pub fn with_metric(&self, name: &str) -> Self {
+        let needs_partition = Metric::named(name).is_ok_and(|metric| metric.of == MetricScope::Partition);
         Self {
             observe: name.to_owned(),
             partition: if needs_partition { "0" } else { "" }.to_owned(),
@@ -45,29 +45,25 @@ impl ObservedMeasure {
         }
     }
 
-    /// Whether the measure can be observed without naming a partition or a key.
+    /// Whether the metric can be observed without naming a partition or a key.
     #[must_use]
     pub fn allows_whole_run(&self) -> bool {
-        self.measure().is_some_and(|measure| measure.allows(false, false))
+        self.metric().is_some_and(|metric| metric.allows(false, false))
     }
 
     /// Whether the editor's form has a field for the partition.
     #[must_use]
     pub fn offers_partition(&self) -> bool {
-        self.measure().is_some_and(|measure| measure.allows(true, false))
+        self.metric().is_some_and(|metric| metric.allows(true, false))
     }
 
-    /// Whether the editor's form has a field for the record key: the measure can be observed per key, or the file
+    /// Whether the editor's form has a field for the record key: the metric can be observed per key, or the file
     /// already names a key.
     #[must_use]
     pub fn offers_key(&self) -> bool {
-        let is_by_key = |measure: &Measure| {
-            matches!(
-                measure.of,
-                MeasureScope::Key | MeasureScope::RunOrKey | MeasureScope::Any
-            )
-        };
-        !self.key.is_empty() || self.measure().is_some_and(is_by_key)
+        let is_by_key =
+            |metric: &Metric| matches!(metric.of, MetricScope::Key | MetricScope::RunOrKey | MetricScope::Any);
+        !self.key.is_empty() || self.metric().is_some_and(is_by_key)
     }
 }
 
@@ -110,7 +106,7 @@ impl Draft {
         self.choices(step).len() > MIN_CHOICES
     }
 
-    /// Adds an empty choice to a step's question, observing the same measure as the first choice. Returns its path.
+    /// Adds an empty choice to a step's question, observing the same metric as the first choice. Returns its path.
     pub fn add_choice(&mut self, step: usize) -> FieldPath {
         let counted = self.conditions(step).first().map(|first| self.counted(first));
         let mut choice = InlineTable::from_iter([("answer", ""), ("why", "")]);
@@ -132,21 +128,21 @@ impl Draft {
         choices.flat_map(|choice| self.entries(&choice.key("when"))).collect()
     }
 
-    /// Whether all choices of a step's question observe the same measure and scope. In a hand-written file they may
+    /// Whether all choices of a step's question observe the same metric and scope. In a hand-written file they may
     /// differ.
     #[must_use]
     pub fn choices_count_the_same(&self, step: usize) -> bool {
-        let counted: Vec<ObservedMeasure> = self.conditions(step).iter().map(|path| self.counted(path)).collect();
+        let counted: Vec<ObservedMetric> = self.conditions(step).iter().map(|path| self.counted(path)).collect();
         counted
             .first()
             .is_some_and(|first| counted.iter().all(|other| other == first))
     }
 
-    /// Returns the measure and scope that the checkpoint at this path observes.
+    /// Returns the metric and scope that the checkpoint at this path observes.
     #[must_use]
-    pub fn counted(&self, checkpoint: &FieldPath) -> ObservedMeasure {
+    pub fn counted(&self, checkpoint: &FieldPath) -> ObservedMetric {
         let text = |name| self.text(&checkpoint.key(name));
-        ObservedMeasure {
+        ObservedMetric {
             observe: text("observe"),
             topic: text("topic"),
             group: text("group"),
@@ -156,8 +152,8 @@ impl Draft {
         }
     }
 
-    /// Sets the measure and scope that a checkpoint observes. Its bounds are kept.
-    pub fn set_counted(&mut self, checkpoint: &FieldPath, counted: &ObservedMeasure) {
+    /// Sets the metric and scope that a checkpoint observes. Its bounds are kept.
+    pub fn set_counted(&mut self, checkpoint: &FieldPath, counted: &ObservedMetric) {
         self.rename_metric(checkpoint, counted);
         self.set_text(&checkpoint.key("observe"), &counted.observe);
         self.set_text(&checkpoint.key("topic"), &counted.topic);
@@ -213,13 +209,13 @@ impl Draft {
     /// Returns a lesson file whose only step plays the clip of `step`, with a question whose answer is the value of
     /// `counted`.
     #[must_use]
-    pub fn file_asking_for(&self, step: usize, counted: &ObservedMeasure) -> String {
+    pub fn file_asking_for(&self, step: usize, counted: &ObservedMetric) -> String {
         let mut draft = self.only_clip(step);
         draft.ask_for_number(0);
         let ask = FieldPath::step(0).key("ask");
         draft.set_text(&ask.key("question"), "?");
         draft.set_text(&ask.key("why"), "?");
-        let counted = ObservedMeasure {
+        let counted = ObservedMetric {
             since: if counted.since.is_empty() { "" } else { "1" }.to_owned(),
             ..counted.clone()
         };

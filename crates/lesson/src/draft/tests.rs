@@ -293,7 +293,7 @@ fn choices_are_added_changed_and_removed() {
         "{}",
         draft.file()
     );
-    draft.set_counted(&condition, &draft.counted(&condition).with_measure("leader"));
+    draft.set_counted(&condition, &draft.counted(&condition).with_metric("leader"));
     assert_eq!(draft.counted(&condition).partition, "0");
     assert!(!draft.choices_count_the_same(1));
     assert_eq!(messages(&draft), [""; 0]);

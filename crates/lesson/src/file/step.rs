@@ -6,7 +6,7 @@ use super::parse::Context;
 use super::reader::{Table, Value};
 use crate::ask::Ask;
 use crate::checkpoint::Checkpoint;
-use crate::metric::Metric;
+use crate::metric::StepMetric;
 use crate::shown_event::ShownEvent;
 use crate::target::{ReferenceScope, Target};
 use crate::{Control, Details, IntendedSymptoms, ListedLesson, Pointer, Situation, Step, Tap, clip, view};
@@ -144,7 +144,7 @@ fn read_step(
         .map(|value| ShownEvent::read_all(&value, &during, errors));
     let metric = table.get("figure").map(|value| {
         let mut metric = errors.take(value.table("a figure"))?;
-        Metric::read(&mut metric, number, &during, errors)
+        StepMetric::read(&mut metric, number, &during, errors)
     });
     let highlight = read_highlight(table, &during, &clip, errors);
     let ask = table.get("ask").map(|value| {

@@ -70,10 +70,10 @@ impl InterviewQuestion {
         points
     }
 
-    /// Returns the measures that the comparison table shows at first, because they prove the answer. `None` if the
+    /// Returns the metrics that the comparison table shows at first, because they prove the answer. `None` if the
     /// question does not compare two runs.
     #[must_use]
-    pub fn compared_measures(&self) -> Option<Vec<String>> {
+    pub fn compared_metrics(&self) -> Option<Vec<String>> {
         let compares = self.expect.iter().any(|checkpoint| checkpoint.right);
         compares.then(|| self.expect.iter().map(|one| one.observe.clone()).collect())
     }
@@ -126,15 +126,15 @@ impl Level {
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ProofCheckpoint {
-    /// The name of a measure.
+    /// The name of a metric.
     pub observe: String,
     /// The topic, if it is not the one that the link shows.
     pub topic: Option<String>,
     /// The group, if it is not the one that the link shows.
     pub group: Option<String>,
-    /// The partition, for a measure of one partition.
+    /// The partition, for a metric of one partition.
     pub partition: Option<u16>,
-    /// The key, for a measure of one key.
+    /// The key, for a metric of one key.
     pub key: Option<String>,
     /// Whether the assertion applies to the right-hand run of two compared runs.
     #[serde(default)]
@@ -203,8 +203,8 @@ mod tests {
     #[test]
     fn only_a_question_with_two_runs_chooses_metrics() {
         let mut question = sample::bank().find("a1").unwrap().clone();
-        assert_eq!(question.compared_measures(), None);
+        assert_eq!(question.compared_metrics(), None);
         question.expect[0].right = true;
-        assert_eq!(question.compared_measures().unwrap(), ["lost"]);
+        assert_eq!(question.compared_metrics().unwrap(), ["lost"]);
     }
 }

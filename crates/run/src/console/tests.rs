@@ -1,7 +1,7 @@
 use super::*;
 use partitura_console::{Stream, Terminal};
 use partitura_engine::base::Random;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::sim::Selection;
 use partitura_lesson::{BUILT_IN, Scenario};
 use rand::seq::IndexedRandom;
@@ -319,7 +319,7 @@ fn a_topic_that_is_created_again_starts_from_nothing() {
     assert_eq!(typist.out("kafka-topics $B --list --exclude-internal"), "\n");
     typist.out("kafka-topics $B --create --topic events --partitions 3 --replication-factor 3\nsleep 20");
     let metric = |name| {
-        Measure::named(name)
+        Metric::named(name)
             .unwrap()
             .read(typist.run.world().first(), None, None)
     };
@@ -402,7 +402,7 @@ fn random_commands_break_nothing() {
                 .flat_map(partitura_engine::sim::Focus::groups)
             {
                 assert!(focus.view().partitions.len() <= 128);
-                Measure::all().for_each(|measure| _ = measure.read(focus, None, None));
+                Metric::all().for_each(|metric| _ = metric.read(focus, None, None));
             }
         }
         typist.assert_that_the_link_replays();

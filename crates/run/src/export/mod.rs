@@ -1,5 +1,5 @@
 //! A whole run as a file: its events as JSON Lines, or its metrics as CSV. The columns of the CSV are the
-//! engine's [`Measure`]s.
+//! engine's [`Metric`]s.
 //!
 //! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in
 //! pieces.
@@ -8,7 +8,7 @@ mod event_json;
 use crate::Plan;
 pub use event_json::event_json;
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::observe::{Measure, MeasureScope};
+use partitura_engine::observe::{Metric, MetricScope};
 use partitura_engine::sim::{Selection, World};
 use serde::{Deserialize, Serialize};
 
@@ -129,12 +129,12 @@ impl Export {
 
     /// Returns the CSV row for the current time, preceded by the header at time 0.
     fn metrics(&self) -> String {
-        let measures: Vec<&Measure> = Measure::all()
-            .filter(|measure| !matches!(measure.of, MeasureScope::Partition | MeasureScope::Key))
+        let metrics: Vec<&Metric> = Metric::all()
+            .filter(|metric| !matches!(metric.of, MetricScope::Partition | MetricScope::Key))
             .collect();
-        let line = Measure::csv_line(&measures, self.world.focus(&self.selection));
+        let line = Metric::csv_line(&metrics, self.world.focus(&self.selection));
         match self.world.now() {
-            0 => Measure::csv_head(&measures) + &line,
+            0 => Metric::csv_head(&metrics) + &line,
             _ => line,
         }
     }
@@ -178,7 +178,7 @@ mod tests {
         let lines: Vec<Vec<u64>> = reader.deserialize().map(Result::unwrap).collect();
         assert_eq!((lines.len(), lines[8][0], lines[56][0]), (57, 7_250_000, 55_000_000));
         let named = reader.headers().unwrap().iter().zip(lines[8].iter().copied());
-        assert_eq!(named.skip(1).collect::<Vec<_>>(), Measure::of_run(run.focus()));
+        assert_eq!(named.skip(1).collect::<Vec<_>>(), Metric::of_run(run.focus()));
     }
 
     mod sweep {

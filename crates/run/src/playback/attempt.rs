@@ -145,7 +145,7 @@ mod tests {
     use crate::Run;
     use crate::intent::{Intent, UndoDirection};
     use crate::link::Link;
-    use partitura_engine::observe::Measure;
+    use partitura_engine::observe::Metric;
     use partitura_lesson::{BUILT_IN, Scenario};
 
     fn open(link: &str) -> Playback {
@@ -171,22 +171,22 @@ mod tests {
         assert!(!playback.awaits_verdict() && !playback.has_left_lesson());
     }
 
-    fn read(playback: &Playback, measure: &Measure) -> u64 {
-        measure.read(playback.run().focus(), None, None)
+    fn read(playback: &Playback, metric: &Metric) -> u64 {
+        metric.read(playback.run().focus(), None, None)
     }
 
     #[test]
     fn a_wrong_answer_runs_and_the_lesson_goes_on_from_the_right_one() {
         let mut playback = open("v1;scenario=salting;step=2");
         answer(&mut playback, GivenAnswer::Choice(0));
-        let lamp = Measure::PARTITIONS_OF_KEY.read(playback.run().focus(), None, Some("lamp"));
+        let lamp = Metric::PARTITIONS_OF_KEY.read(playback.run().focus(), None, Some("lamp"));
         assert!(lamp > 1);
-        assert!(read(&playback, Measure::UNPROCESSED) > 100);
+        assert!(read(&playback, Metric::UNPROCESSED) > 100);
         assert_eq!((playback.title_of(1), playback.caption()), (None, None));
 
         answer(&mut playback, GivenAnswer::Pass);
         assert_eq!((playback.attempt(), playback.next_attempt()), (Some(2), None));
-        assert!(read(&playback, Measure::UNPROCESSED) < 20 && playback.title_of(1).is_some());
+        assert!(read(&playback, Metric::UNPROCESSED) < 20 && playback.title_of(1).is_some());
         let (guess, ask) = playback.guesses().next().unwrap();
         assert_eq!(
             guess.verdict(ask).unwrap().right,
@@ -222,14 +222,11 @@ mod tests {
         let mut playback = open("v1;scenario=hot-partition;step=4");
         answer(&mut playback, GivenAnswer::Choice(0));
         let tried = &playback.guess().unwrap().result_of(0).unwrap().text;
-        assert_eq!(
-            *tried,
-            format!("lag {}, growing", read(&playback, Measure::UNPROCESSED))
-        );
+        assert_eq!(*tried, format!("lag {}, growing", read(&playback, Metric::UNPROCESSED)));
 
         let mut untouched = partitura_engine::sim::World::new(&playback.run().scenario().setup);
         untouched.run_until(playback.step().unwrap().until_us());
-        let lag = Measure::UNPROCESSED.read(untouched.first(), None, None);
+        let lag = Metric::UNPROCESSED.read(untouched.first(), None, None);
         assert_eq!(playback.guess().unwrap().baseline, Some(format!("lag {lag}, growing")));
 
         let mut salted = open("v1;scenario=salting;step=2");

@@ -8,10 +8,10 @@ use crate::outlook::Outlook;
 use crate::units::natural_text;
 use crate::{Run, TargetSides};
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::sim::Command;
 use partitura_format::counted;
-use partitura_lesson::{Ask, IntendedSymptoms, Metric, Speed, Step, ViewId};
+use partitura_lesson::{Ask, IntendedSymptoms, Speed, Step, StepMetric, ViewId};
 use std::ops::Range;
 
 /// A wait that the playback skips, and announces as `8 seconds later`.
@@ -226,7 +226,7 @@ impl Playback {
         Some((&metric.name, natural_text(value, metric.observe.observe.unit)))
     }
 
-    fn metric_value(&self) -> Option<(&Metric, u64)> {
+    fn metric_value(&self) -> Option<(&StepMetric, u64)> {
         let is_told = self.is_lesson() && !self.is_asking() && !self.has_left_lesson();
         let step = self.step().filter(|_| is_told)?;
         let of_control = step.control.as_ref().and_then(|control| control.metric.as_ref());
@@ -242,7 +242,7 @@ impl Playback {
         let Some((metric, 0)) = self.metric_value() else {
             return false;
         };
-        metric.observe.since.is_some() && [Measure::LOST, Measure::LOST_BY_GROUP].contains(&metric.observe.observe)
+        metric.observe.since.is_some() && [Metric::LOST, Metric::LOST_BY_GROUP].contains(&metric.observe.observe)
     }
 
     /// Whether the summary of the lesson is shown in place of its last step.

@@ -8,7 +8,7 @@ use crate::landmark::Landmark;
 use crate::link::{Link, LinkedPage};
 use crate::{Plan, Run, Side};
 use partitura_engine::base::{Micros, Random};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::{Event, Fact};
@@ -71,7 +71,7 @@ fn straight(plan: &Plan, until: Micros) -> Run {
 
 fn state(run: &Run) -> (Micros, u64, Vec<(&'static str, u64)>) {
     let digest = run.world().trace().digest();
-    (run.now(), digest, Measure::of_run(run.focus()))
+    (run.now(), digest, Metric::of_run(run.focus()))
 }
 
 #[track_caller]

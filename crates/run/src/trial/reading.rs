@@ -1,14 +1,14 @@
 //! The metrics and partition states that a trial reads from its world.
 
 use partitura_engine::base::{BrokerId, Micros};
-use partitura_engine::observe::{ClusterView, Measure, PartitionView};
+use partitura_engine::observe::{ClusterView, Metric, PartitionView};
 use partitura_engine::sim::World;
 use std::collections::BTreeMap;
 
 /// The state of a trial's first topic and its group at one point in time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reading {
-    /// Each [`Measure`] of the run by its name, in its unit.
+    /// Each [`Metric`] of the run by its name, in its unit.
     pub metrics: BTreeMap<String, u64>,
     /// The partitions, by their index.
     pub partitions: Vec<PartitionReading>,
@@ -66,10 +66,10 @@ impl Reading {
                     Some(_) => WriteAvailability::Accepted,
                 },
                 stopped_us: sampled_us.max(longest.map_or(0, |outage| outage.lasted_us)),
-                lost: Measure::LOST.read(focus, Some(partition.index), None),
+                lost: Metric::LOST.read(focus, Some(partition.index), None),
             }
         };
-        let metrics = Measure::of_run(focus).into_iter();
+        let metrics = Metric::of_run(focus).into_iter();
         Self {
             metrics: metrics.map(|(name, value)| (name.to_owned(), value)).collect(),
             partitions: view
@@ -81,9 +81,9 @@ impl Reading {
         }
     }
 
-    /// Returns the value of a measure, or 0 if the measure exists only per partition or per key.
-    pub fn metric(&self, measure: &Measure) -> u64 {
-        self.metrics.get(measure.name).copied().unwrap_or(0)
+    /// Returns the value of a metric, or 0 if the metric exists only per partition or per key.
+    pub fn metric(&self, metric: &Metric) -> u64 {
+        self.metrics.get(metric.name).copied().unwrap_or(0)
     }
 
     /// Returns the longest write outage of any partition since the previous reading.

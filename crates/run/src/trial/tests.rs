@@ -1,6 +1,6 @@
 use super::*;
 use crate::link::{Link, Task};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 
 fn script() -> Script {
     let mut script = Script::default();
@@ -38,7 +38,7 @@ fn a_stop_counts_only_between_its_two_readings() {
     // The broker registers once its old session has expired, 9 s after the stop.
     assert!((7_000_000..12_000_000).contains(&readings[2].stopped_us()));
     assert_eq!(
-        (readings[3].stopped_us(), readings[3].metric(Measure::LIVE_BROKERS)),
+        (readings[3].stopped_us(), readings[3].metric(Metric::LIVE_BROKERS)),
         (0, 3)
     );
 }

@@ -2,7 +2,7 @@
 
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
-use partitura_engine::sim::{Alert, Focus, Metric};
+use partitura_engine::sim::{Alert, AlertMetric, Focus};
 use partitura_format::grouped;
 use partitura_run::symptom::Severity;
 
@@ -10,7 +10,7 @@ use partitura_run::symptom::Severity;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Lamp {
     /// The metric that the alert watches.
-    pub(crate) metric: Metric,
+    pub(crate) metric: AlertMetric,
     /// The alert while it fires, and otherwise `None`.
     pub(crate) alert: Option<Alert>,
     /// The partitions of the shown topic that the metric currently counts. Empty unless the alert fires.
@@ -24,26 +24,27 @@ impl Lamp {
     /// The alerts of a run; none if it has no monitoring.
     pub(crate) fn all(focus: Focus, view: &ClusterView) -> Vec<Self> {
         let setup = focus.setup();
-        let is_watched =
-            |metric: &Metric| setup.systems.has_alerts && (*metric != Metric::Disk || setup.broker.disk_bytes > 0);
-        let watched = Metric::ALL.into_iter().filter(is_watched);
+        let is_watched = |metric: &AlertMetric| {
+            setup.systems.has_alerts && (*metric != AlertMetric::Disk || setup.broker.disk_bytes > 0)
+        };
+        let watched = AlertMetric::ALL.into_iter().filter(is_watched);
         watched.map(|metric| Self::new(metric, focus, view)).collect()
     }
 
-    fn new(metric: Metric, focus: Focus, view: &ClusterView) -> Self {
+    fn new(metric: AlertMetric, focus: Focus, view: &ClusterView) -> Self {
         let alert = focus.alerts().iter().find(|alert| alert.metric == metric).copied();
         let is_counted = |row: &&PartitionView| match metric {
-            Metric::UnderReplicated => row.under_replicated && !row.offline,
-            Metric::AtMinIsr => row.at_min_isr && !row.offline,
-            Metric::UnderMinIsr => row.under_min_isr && !row.offline,
-            Metric::Offline => row.offline,
-            Metric::Lag => row.lag >= focus.setup().systems.alert_lag,
-            Metric::Disk => false,
+            AlertMetric::UnderReplicated => row.under_replicated && !row.offline,
+            AlertMetric::AtMinIsr => row.at_min_isr && !row.offline,
+            AlertMetric::UnderMinIsr => row.under_min_isr && !row.offline,
+            AlertMetric::Offline => row.offline,
+            AlertMetric::Lag => row.lag >= focus.setup().systems.alert_lag,
+            AlertMetric::Disk => false,
         };
         let rows = view.partitions.iter().filter(is_counted).filter(|_| alert.is_some());
         let is_meant = |id: &BrokerId| match metric {
-            Metric::Disk => alert.is_some() && focus.disk_percent(*id) >= Some(Metric::DISK_LIMIT_PERCENT),
-            Metric::Lag => false,
+            AlertMetric::Disk => alert.is_some() && focus.disk_percent(*id) >= Some(AlertMetric::DISK_LIMIT_PERCENT),
+            AlertMetric::Lag => false,
             _ => rows
                 .clone()
                 .any(|row| row.replicas.contains(id) && (row.offline || !row.isr.contains(id))),
@@ -59,7 +60,7 @@ impl Lamp {
     /// Returns the alert's severity: a fault if clients fail while it fires, and otherwise a warning.
     pub(crate) fn severity(&self) -> Severity {
         match self.metric {
-            Metric::UnderMinIsr | Metric::Offline => Severity::Fault,
+            AlertMetric::UnderMinIsr | AlertMetric::Offline => Severity::Fault,
             _ => Severity::Warning,
         }
     }
@@ -67,12 +68,12 @@ impl Lamp {
     /// Returns three names of the alert's metric, from long to short.
     pub(super) fn names(&self) -> [&'static str; 3] {
         let [medium, short] = match self.metric {
-            Metric::UnderReplicated => ["UnderReplicated", "URP"],
-            Metric::AtMinIsr => ["AtMinIsr", "=min"],
-            Metric::UnderMinIsr => ["UnderMinIsr", "<min"],
-            Metric::Offline => ["Offline", "Off"],
-            Metric::Lag => ["Lag", "Lag"],
-            Metric::Disk => ["Disk", "Disk"],
+            AlertMetric::UnderReplicated => ["UnderReplicated", "URP"],
+            AlertMetric::AtMinIsr => ["AtMinIsr", "=min"],
+            AlertMetric::UnderMinIsr => ["UnderMinIsr", "<min"],
+            AlertMetric::Offline => ["Offline", "Off"],
+            AlertMetric::Lag => ["Lag", "Lag"],
+            AlertMetric::Disk => ["Disk", "Disk"],
         };
         [self.metric.name(), medium, short]
     }
@@ -80,12 +81,12 @@ impl Lamp {
     /// Describes the alert's state, such as `3 without a leader` or `quiet`.
     pub(super) fn state(&self) -> String {
         let meaning = match self.metric {
-            Metric::UnderReplicated => "lack a replica",
-            Metric::AtMinIsr => "at the minimum",
-            Metric::UnderMinIsr => "without writes",
-            Metric::Offline => "without a leader",
-            Metric::Lag => "records behind",
-            Metric::Disk => "% is used",
+            AlertMetric::UnderReplicated => "lack a replica",
+            AlertMetric::AtMinIsr => "at the minimum",
+            AlertMetric::UnderMinIsr => "without writes",
+            AlertMetric::Offline => "without a leader",
+            AlertMetric::Lag => "records behind",
+            AlertMetric::Disk => "% is used",
         };
         let said = |alert: Alert| format!("{} {meaning}", grouped(alert.value));
         self.alert.map_or_else(|| "quiet".to_owned(), said)

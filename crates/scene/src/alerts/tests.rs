@@ -5,7 +5,7 @@ use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, go_to, open, open_step};
 use crate::shown::ShownRun;
 use partitura_engine::base::BrokerId;
-use partitura_engine::sim::Metric;
+use partitura_engine::sim::AlertMetric;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
@@ -25,8 +25,8 @@ fn lit(playback: &Playback) -> Vec<Lamp> {
 fn a_lamp_is_about_the_partitions_that_its_metric_counts() {
     let mut playback = open("alerts", 5 * SECOND);
     assert_eq!(lit(&playback), []);
-    let warnings = [Metric::UnderReplicated, Metric::AtMinIsr];
-    for (seconds, metrics, brokers) in [(10, &warnings[..], &[1][..]), (52, &[Metric::Offline], &[1, 2, 3])] {
+    let warnings = [AlertMetric::UnderReplicated, AlertMetric::AtMinIsr];
+    for (seconds, metrics, brokers) in [(10, &warnings[..], &[1][..]), (52, &[AlertMetric::Offline], &[1, 2, 3])] {
         go_to(&mut playback, seconds * SECOND);
         let lamps = lit(&playback);
         assert_eq!(Vec::from_iter(lamps.iter().map(|lamp| lamp.metric)), metrics);

@@ -1,8 +1,8 @@
-//! The comparison table: one row per measure with both values, and the better side where that is clear.
+//! The comparison table: one row per metric with both values, and the better side where that is clear.
 
 use super::moved::{Moved, moved};
 use partitura_engine::base::KeyId;
-use partitura_engine::observe::{Better, Measure, Readings, Unit};
+use partitura_engine::observe::{Better, Metric, Readings, Unit};
 use partitura_format::{capitalised, grouped};
 use partitura_run::units::with_unit;
 use partitura_run::{Run, Side};
@@ -25,14 +25,14 @@ pub struct ComparedSection {
     pub rows: Vec<ComparedRow>,
 }
 
-/// One compared measure.
+/// One compared metric.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs)] // Plain data.
 pub struct ComparedRow {
     pub id: &'static str,
     /// The label of the row.
     pub name: &'static str,
-    /// An explanation of the measure and how it is counted.
+    /// An explanation of the metric and how it is counted.
     pub about: String,
     /// The value on the left.
     pub left: ComparedValue,
@@ -52,7 +52,7 @@ impl ComparedRow {
 /// The value of one side.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct ComparedValue {
-    /// The number. `None` if the measure has no value in this run.
+    /// The number. `None` if the metric has no value in this run.
     pub value: Option<u64>,
     /// The formatted number.
     pub text: String,
@@ -75,12 +75,12 @@ impl Comparison {
         let worlds = [left.focus(), right.focus()];
         let mut readings = worlds.map(Readings::new);
         let mut groups: Vec<ComparedSection> = Vec::new();
-        for (measure, compared) in Measure::all().filter_map(|measure| Some((measure, measure.compared?))) {
+        for (metric, compared) in Metric::all().filter_map(|metric| Some((metric, metric.compared?))) {
             let cells = readings
                 .each_mut()
-                .map(|side| cell(side.get(measure, None, None), measure.unit));
-            let about = capitalised(measure.about) + ".";
-            let row = row(measure.name, compared.label, &about, compared.better, cells);
+                .map(|side| cell(side.get(metric, None, None), metric.unit));
+            let about = capitalised(metric.about) + ".";
+            let row = row(metric.name, compared.label, &about, compared.better, cells);
             match groups.last_mut().filter(|group| group.title == compared.section) {
                 Some(group) => group.rows.push(row),
                 None => groups.push(ComparedSection {
@@ -143,7 +143,7 @@ fn reads(worlds: [Focus; 2]) -> ComparedRow {
     let key = busiest.map(|(key, _)| &**worlds[0].dictionary().key_text(key));
     let cells = worlds.map(|world| {
         let known = key.filter(|key| world.dictionary().find_key(key).is_some());
-        let partitions = known.map(|key| Measure::PARTITIONS_OF_KEY.read(world, None, Some(key)));
+        let partitions = known.map(|key| Metric::PARTITIONS_OF_KEY.read(world, None, Some(key)));
         cell(partitions, Unit::Count)
     });
     let about = key.map_or_else(|| ABOUT.to_owned(), |key| format!("{ABOUT} The key is {key}."));
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_of_chosen_measures_has_no_empty_section() {
+    fn a_table_of_chosen_metrics_has_no_empty_section() {
         let mut table = Comparison::from_runs(&run(&[]), &run(&[]));
         table.keep_only(|row| row.id == "lost");
         let ids = |section: &ComparedSection| section.rows.iter().map(|row| row.id).collect::<Vec<_>>();

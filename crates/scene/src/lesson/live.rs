@@ -2,7 +2,7 @@
 
 use crate::status_line::StatusLine;
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_lesson::{Scenario, Speed};
 use partitura_run::Run;
@@ -92,7 +92,7 @@ pub fn size((width, height): (f64, f64)) -> (f64, f64) {
 
 /// The line below the picture.
 pub fn caption(run: &Run) -> StatusLine {
-    let has_backlog = Measure::UNPROCESSED.read(run.focus(), None, None) >= BACKLOG;
+    let has_backlog = Metric::UNPROCESSED.read(run.focus(), None, None) >= BACKLOG;
     let (tone, text) = match next_button(run) {
         Preset::Salt if has_backlog => (HeadlineTone::Bad, "anna is hot: one consumer falls behind"),
         Preset::Salt => (HeadlineTone::Plain, "Most records now have the key anna"),

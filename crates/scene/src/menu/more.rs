@@ -27,7 +27,7 @@ partitura_format::table! {
         Svg = ["Picture as SVG", ""],
         /// Downloads the open view as pixels.
         Png = ["Picture as PNG", ""],
-        /// Plays the whole run again, and downloads its measures.
+        /// Plays the whole run again, and downloads its metrics.
         Metrics = ["Metrics as CSV", "One line for each second of the run."],
         /// Plays the whole run again, and downloads its events.
         Trace = ["Trace as JSON Lines", "Every event of the run, with its cause."],

@@ -3,7 +3,7 @@
 use crate::palette::Palette;
 use partitura_draw::KeyMark;
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::observe::{Measure, MergedSubject, Readings};
+use partitura_engine::observe::{MergedSubject, Metric, Readings};
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::DeliveryOutcome::{InDeadLetters, Lost, ProcessedTwice, Refused, StoredTwice};
@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// A line of the ledger in the panel *Result*: a metric with its label and explanation.
 pub struct ResultLine {
     /// The metric that the line shows.
-    pub measure: &'static Measure,
+    pub metric: &'static Metric,
     /// The label of the line.
     pub name: &'static str,
     /// A short explanation of the count.
@@ -30,11 +30,11 @@ pub struct ResultLine {
 }
 
 macro_rules! lines {
-    ($($measure:ident $name:tt $about:tt $column:expr, $is_bad:literal;)*) => {
+    ($($metric:ident $name:tt $about:tt $column:expr, $is_bad:literal;)*) => {
         /// The lines in display order: the outcome of the records, then records that the shown group
         /// processed never or twice, then those of two regions, then rare ones.
         pub const LINES: &[ResultLine] = &[$(ResultLine {
-            measure: Measure::$measure,
+            metric: Metric::$metric,
             name: $name,
             about: $about,
             column: $column,
@@ -91,13 +91,13 @@ impl ResultLine {
     /// Whether `count` is drawn in red, because it shows a problem that the lesson does not intend.
     #[must_use]
     pub fn is_fault(&self, count: u64, intended: IntendedSymptoms) -> bool {
-        self.is_bad && count > 0 && !intended.has(IntendedSymptom::of_measure(self.measure))
+        self.is_bad && count > 0 && !intended.has(IntendedSymptom::of_metric(self.metric))
     }
 
     /// Formats a value of this line's metric, or a difference of two values, as a duration or a count.
     #[must_use]
     pub fn written(&self, metric: u64) -> String {
-        if self.measure == Measure::P99_US {
+        if self.metric == Metric::P99_US {
             time_down(metric)
         } else {
             grouped(metric)
@@ -108,30 +108,30 @@ impl ResultLine {
     #[must_use]
     pub fn needs_application(&self) -> bool {
         [
-            Measure::P99_US,
-            Measure::EFFECTS,
-            Measure::REDELIVERED,
-            Measure::EFFECTS_REPEATED,
-            Measure::LOST_BY_GROUP,
+            Metric::P99_US,
+            Metric::EFFECTS,
+            Metric::REDELIVERED,
+            Metric::EFFECTS_REPEATED,
+            Metric::LOST_BY_GROUP,
         ]
-        .contains(&self.measure)
+        .contains(&self.metric)
     }
 
     /// Whether the line is about the progress of the shown consumer group.
     #[must_use]
     pub fn is_about_group(&self) -> bool {
-        self.measure == Measure::UNPROCESSED || self.needs_application()
+        self.metric == Metric::UNPROCESSED || self.needs_application()
     }
 
     /// Whether the line is shown although its count is 0.
     #[must_use]
     pub fn is_always_shown(&self, has_regions: bool) -> bool {
         if [
-            Measure::PROCESSED_IN_BOTH,
-            Measure::NOT_MIRRORED,
-            Measure::ABORTED_MIRRORED,
+            Metric::PROCESSED_IN_BOTH,
+            Metric::NOT_MIRRORED,
+            Metric::ABORTED_MIRRORED,
         ]
-        .contains(&self.measure)
+        .contains(&self.metric)
         {
             return has_regions;
         }
@@ -149,8 +149,8 @@ pub fn metrics(focus: Focus) -> ResultMetrics {
     let mut of_origin = Readings::new(focus.origin());
     let mut readings = Readings::new(focus);
     std::array::from_fn(|index| match &LINES[index] {
-        line if line.column.is_some() => of_origin.value(line.measure, None),
-        line => readings.value(line.measure, None),
+        line if line.column.is_some() => of_origin.value(line.metric, None),
+        line => readings.value(line.metric, None),
     })
 }
 

@@ -5,7 +5,7 @@ use super::logs::{self, TopicBacklog};
 use crate::run::outcome::Outcome;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::base::{Micros, RecordId};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::Focus;
 use partitura_invariants::Coverage;
@@ -215,30 +215,30 @@ impl Comparison {
 
     fn result(&mut self, moment: &Moment) {
         let values = metrics(moment.focus);
-        let line = |measure| {
+        let line = |metric| {
             LINES
                 .iter()
-                .position(|line| line.measure == measure)
+                .position(|line| line.metric == metric)
                 .map_or(0, |index| values[index])
         };
 
         let in_retry = moment.retry_topics().map(|backlog| backlog.waiting).sum();
-        self.equal("Result: in retry topics", line(Measure::IN_RETRY), in_retry);
+        self.equal("Result: in retry topics", line(Metric::IN_RETRY), in_retry);
         self.equal(
             "Result: in the DLQ",
-            line(Measure::DEAD_LETTERS),
+            line(Metric::DEAD_LETTERS),
             moment.waiting(ConsumerRole::DeadLetter),
         );
         self.equal(
             "Result: skipped",
-            line(Measure::SKIPPED),
+            line(Metric::SKIPPED),
             moment.events.skipped.len() as u64,
         );
 
         // A record that a retry group has passed over is in the line "never processed" instead.
         let (min, max) = moment.gone().into_inner();
-        let min = min.saturating_sub(line(Measure::LOST_BY_GROUP));
-        self.within("Result: lost after a failure", line(Measure::LOST_IN_RETRY), min..=max);
+        let min = min.saturating_sub(line(Metric::LOST_BY_GROUP));
+        self.within("Result: lost after a failure", line(Metric::LOST_IN_RETRY), min..=max);
     }
 
     fn dead_letters(&mut self, moment: &Moment) {

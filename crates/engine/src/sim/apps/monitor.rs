@@ -11,7 +11,7 @@ const SCRAPE_INTERVAL_US: Micros = 1_000_000;
 
 table! {
     /// A metric with an alert, by its name in Kafka if Kafka has it.
-    pub enum Metric {
+    pub enum AlertMetric {
         /// Partitions with a replica that is not in sync.
         UnderReplicated = "UnderReplicatedPartitions",
         /// Partitions with exactly `min.insync.replicas` in sync (KIP-427).
@@ -29,7 +29,7 @@ table! {
     }
 }
 
-impl Metric {
+impl AlertMetric {
     /// The disk usage at which the disk alert fires.
     pub const DISK_LIMIT_PERCENT: u64 = 80;
 }
@@ -38,7 +38,7 @@ impl Metric {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
 pub struct Alert {
-    pub metric: Metric,
+    pub metric: AlertMetric,
     /// The value at the last scrape.
     pub value: u64,
     /// When the alert fired.
@@ -63,10 +63,10 @@ impl World {
 
     /// The present value of a metric, over all topics of the setup.
     #[must_use]
-    pub fn metric(&self, metric: Metric) -> u64 {
+    pub fn metric(&self, metric: AlertMetric) -> u64 {
         match metric {
-            Metric::Lag => self.topics().map(Focus::highest_lag).max().unwrap_or(0),
-            Metric::Disk => (1..=self.setup.brokers)
+            AlertMetric::Lag => self.topics().map(Focus::highest_lag).max().unwrap_or(0),
+            AlertMetric::Disk => (1..=self.setup.brokers)
                 .filter_map(|n| self.disk_percent(BrokerId(n)))
                 .max()
                 .unwrap_or(0),
@@ -87,11 +87,11 @@ impl World {
             .push(self.now + SCRAPE_INTERVAL_US, QueuedEvent::Task(ScheduledTask::Scrape));
         let node = NodeId::System(System::Monitor);
         let causes = self.trace.counters().causes;
-        for metric in Metric::ALL {
+        for metric in AlertMetric::ALL {
             let (limit, cause) = match metric {
-                Metric::Offline => (1, causes.leader_lost),
-                Metric::Lag => (self.setup.systems.alert_lag, causes.slowdown),
-                Metric::Disk => (Metric::DISK_LIMIT_PERCENT, causes.rate),
+                AlertMetric::Offline => (1, causes.leader_lost),
+                AlertMetric::Lag => (self.setup.systems.alert_lag, causes.slowdown),
+                AlertMetric::Disk => (AlertMetric::DISK_LIMIT_PERCENT, causes.rate),
                 _ => (1, causes.isr_changed),
             };
             let value = self.metric(metric);
@@ -140,7 +140,7 @@ impl Focus<'_> {
 
     /// Counts the topic's partitions that a metric includes. Leaders report the three ISR metrics, so a partition
     /// without a leader counts only as offline.
-    fn partitions_with(self, metric: Metric) -> u64 {
+    fn partitions_with(self, metric: AlertMetric) -> u64 {
         let image = self.authoritative_image();
         let default = self.setup.controller.min_insync_replicas;
         let own = self
@@ -151,11 +151,11 @@ impl Focus<'_> {
             let in_sync = state.isr.len();
             let min_isr = state.replicas.len().min(own.unwrap_or(default).into());
             match metric {
-                Metric::Offline => state.leader.is_none(),
+                AlertMetric::Offline => state.leader.is_none(),
                 _ if state.leader.is_none() => false,
                 // Replicas that a reassignment is still adding do not make a partition under-replicated.
-                Metric::UnderReplicated => in_sync + state.adding.len() < state.replicas.len(),
-                Metric::AtMinIsr => in_sync == min_isr,
+                AlertMetric::UnderReplicated => in_sync + state.adding.len() < state.replicas.len(),
+                AlertMetric::AtMinIsr => in_sync == min_isr,
                 _ => in_sync < min_isr,
             }
         });

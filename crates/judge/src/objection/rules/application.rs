@@ -3,7 +3,7 @@
 use crate::objection::change::Change;
 use crate::objection::rule::{Check, Criterion, Harm, Rule};
 use crate::objection::settings::Settings;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup};
 
 /// The length of a typical database outage, such as a failover or a restart.
@@ -16,7 +16,7 @@ pub(super) static RULES: [Rule; 7] = [
         fault_description: "The writer of the topic aborts its transactions.",
         harm: Harm::new(
             "processed their records all the same",
-            Criterion::Grows(Measure::PROCESSED),
+            Criterion::Grows(Metric::PROCESSED),
         ),
         check: Check::Group(|client| {
             // This setting on a consumer means that its topics have a transactional writer.
@@ -36,7 +36,7 @@ pub(super) static RULES: [Rule; 7] = [
         fault_description: "The database has just gone down.",
         harm: Harm::new(
             "used up three attempts in a moment",
-            Criterion::Above(Measure::FAILED_ATTEMPTS, 2),
+            Criterion::Above(Metric::FAILED_ATTEMPTS, 2),
         ),
         check: Check::Group(|client| {
             let setting = Setting::RETRY_DELAYS_MS;
@@ -80,7 +80,7 @@ pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "Workers with enable.auto.commit",
         fault_description: "The workers are slow for a moment, and the timer commits all that was polled. Then the consumer crashes.",
-        harm: Harm::loss("lost records that the group never processes", Measure::LOST_BY_GROUP),
+        harm: Harm::loss("lost records that the group never processes", Metric::LOST_BY_GROUP),
         check: Check::Group(|client| {
             let has_workers = client.number(Setting::WORKERS)? > 1;
             let is_automatic = client.value(Setting::ENABLE_AUTO_COMMIT) == Some("true");
@@ -100,7 +100,7 @@ pub(super) static RULES: [Rule; 7] = [
         fault_description: "Records arrive that the consumer can never process. It retries the first one for ever.",
         harm: Harm::new(
             "blocked the records behind it",
-            Criterion::Above(Measure::UNPROCESSED, 40),
+            Criterion::Above(Metric::UNPROCESSED, 40),
         ),
         check: Check::Group(|client| {
             client.value(Setting::RETRY_POISON)?;
@@ -119,7 +119,7 @@ pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "Retries end within a minute",
         fault_description: "The database needs its records in order, and is down for a minute. A redrive cannot restore that order.",
-        harm: Harm::new("sent good records to the DLQ", Criterion::Grows(Measure::DEAD_LETTERS)),
+        harm: Harm::new("sent good records to the DLQ", Criterion::Grows(Metric::DEAD_LETTERS)),
         check: Check::Group(|client| {
             client.value(Setting::RETRY_KEEP_ORDER)?;
             let gives_up = client.value(Setting::FAILURE_POLICY)? != "stop";
@@ -139,7 +139,7 @@ pub(super) static RULES: [Rule; 7] = [
         title: "A count without transactions",
         fault_description: "The step crashes after it has written its changelog, and before it commits. It restores the counts, and \
                 reads the same records again.",
-        harm: Harm::new("counted records twice", Criterion::Grows(Measure::MISCOUNTED)),
+        harm: Harm::new("counted records twice", Criterion::Grows(Metric::MISCOUNTED)),
         check: Check::Group(|client| {
             let counts = client.value(Setting::STREAM_OPERATION)? == "count";
             let is_at_least_once = client.value(Setting::PROCESSING_GUARANTEE) != Some(EXACTLY_ONCE);

@@ -4,7 +4,7 @@ use crate::objection::MAX_UTILIZATION_PERCENT;
 use crate::objection::change::Change;
 use crate::objection::rule::{Check, Criterion, Harm, Rule};
 use crate::objection::settings::Settings;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 
 /// The consumer utilization that a remedy aims for.
@@ -12,7 +12,7 @@ const REMEDIED_UTILIZATION_PERCENT: u64 = 50;
 /// The processing time per record in the runs of these rules. At 10 ms, the records per second equal the utilization in
 /// percent.
 const PROCESSING_MS: u64 = 10;
-const FALLS_BEHIND: Harm = Harm::new("fell behind", Criterion::Above(Measure::UNPROCESSED, 100));
+const FALLS_BEHIND: Harm = Harm::new("fell behind", Criterion::Above(Metric::UNPROCESSED, 100));
 
 pub(super) static RULES: [Rule; 3] = [
     Rule {
@@ -43,7 +43,7 @@ pub(super) static RULES: [Rule; 3] = [
         fault_description: "The group has more consumers than partitions.",
         harm: Harm::new(
             "left consumers without work",
-            Criterion::Exceeds(Measure::CONSUMERS, Measure::CONSUMERS_WITH_WORK),
+            Criterion::Exceeds(Metric::CONSUMERS, Metric::CONSUMERS_WITH_WORK),
         ),
         check: Check::Group(|client| {
             // One extra consumer is acceptable as a standby.

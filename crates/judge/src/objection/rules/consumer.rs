@@ -3,7 +3,7 @@
 use crate::objection::change::Change;
 use crate::objection::rule::{Check, Criterion, Harm, Rule};
 use crate::objection::settings::Settings;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 
 /// The time that a slow database needs for one record.
@@ -14,7 +14,7 @@ pub(super) static RULES: [Rule; 6] = [
         title: "max.poll.records does not fit into max.poll.interval.ms",
         fault_description: "The consumer has a backlog, and a slow database. It does not finish the records of one poll in time. \
                 Both times are shortened here.",
-        harm: Harm::new("processed records again", Criterion::Grows(Measure::REDELIVERED)),
+        harm: Harm::new("processed records again", Criterion::Grows(Metric::REDELIVERED)),
         check: Check::Group(|client| {
             let (records, fitting) = poll_and_limit(client);
             // The design board offers 10 as a value of `max.poll.records`.
@@ -55,7 +55,7 @@ pub(super) static RULES: [Rule; 6] = [
     Rule {
         title: "auto.offset.reset=latest",
         fault_description: "The topic gets more partitions, and the producers learn of them before the group.",
-        harm: Harm::loss("skipped records that the group never reads", Measure::SKIPPED_BY_RESET),
+        harm: Harm::loss("skipped records that the group never reads", Metric::SKIPPED_BY_RESET),
         check: Check::Group(|client| {
             let is_latest = client.value(Setting::AUTO_OFFSET_RESET)? == "latest";
             is_latest.then(|| Change::of(Setting::AUTO_OFFSET_RESET, "earliest"))
@@ -78,7 +78,7 @@ pub(super) static RULES: [Rule; 6] = [
                 rate, or else at 100 a second.",
         harm: Harm::new(
             "delayed half of the records by more than 100 ms",
-            Criterion::Above(Measure::P50_US, 100_000),
+            Criterion::Above(Metric::P50_US, 100_000),
         ),
         check: Check::Group(|client| {
             let is_large = client.number(Setting::FETCH_MIN_BYTES)? > 1_000;
@@ -96,7 +96,7 @@ pub(super) static RULES: [Rule; 6] = [
         fault_description: "A consumer crashes, and starts again at its last commit.",
         harm: Harm::new(
             "repeated more than 10 s of work",
-            Criterion::Above(Measure::REDELIVERED, 300),
+            Criterion::Above(Metric::REDELIVERED, 300),
         ),
         check: Check::Group(|client| {
             let (setting, interval_ms) = commit_interval(client)?;
@@ -122,7 +122,7 @@ pub(super) static RULES: [Rule; 6] = [
         fault_description: "A consumer crashes, and does not come back.",
         harm: Harm::new(
             "left its partitions unread for a minute",
-            Criterion::Above(Measure::LAG_MS, 50_000),
+            Criterion::Above(Metric::LAG_MS, 50_000),
         ),
         check: Check::Group(|client| {
             let (setting, session_ms) = session(client);

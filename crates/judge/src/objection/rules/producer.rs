@@ -5,7 +5,7 @@ use crate::objection::change::Change;
 use crate::objection::rule::{Check, Criterion, Harm, Rule};
 use crate::objection::settings::Settings;
 use partitura_engine::client::producer::ProducerConfig;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_format::joined;
 
@@ -43,7 +43,7 @@ pub(super) static RULES: [Rule; 5] = [
     Rule {
         title: "The producer is not idempotent",
         fault_description: "The answers of a leader do not reach the producer until its request times out.",
-        harm: Harm::new("stored records twice", Criterion::Grows(Measure::DUPLICATED)),
+        harm: Harm::new("stored records twice", Criterion::Grows(Metric::DUPLICATED)),
         check: Check::Producer(|client| can_duplicate(client).then(|| with_idempotence(Change::default(), client))),
         inject_faults: |context| {
             // A short timeout keeps the run short. It must leave time to send again.
@@ -97,7 +97,7 @@ pub(super) static RULES: [Rule; 5] = [
         fault_description: "Nothing fails. Both write the same keys.",
         harm: Harm::new(
             "put the records of one key into two partitions, where they have no ordering",
-            Criterion::Above(Measure::KEYS_SPREAD, 0),
+            Criterion::Above(Metric::KEYS_SPREAD, 0),
         ),
         check: Check::TwoHashes(|| Change {
             // The setting is librdkafka's, so the simulator does not have it.

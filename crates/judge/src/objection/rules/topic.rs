@@ -3,14 +3,14 @@
 use crate::objection::change::Change;
 use crate::objection::parts::Topic;
 use crate::objection::rule::{Check, FaultContext, Harm, Rule};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 
 /// A retention below this is flagged, because an outage at night is seldom fixed sooner.
 const SHORT_RETENTION_MS: u64 = 6 * 3_600_000;
 /// A `retention.bytes` below this is flagged. A partition that gets 5 KB/s fills it in about `SHORT_RETENTION_MS`.
 const SMALL_RETENTION_BYTES: u64 = 100_000_000;
-const DELETED: Harm = Harm::loss("deleted records before the group read them", Measure::LOST_BY_GROUP);
+const DELETED: Harm = Harm::loss("deleted records before the group read them", Metric::LOST_BY_GROUP);
 
 pub(super) static RULES: [Rule; 6] = [
     Rule {

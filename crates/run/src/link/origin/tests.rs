@@ -1,6 +1,6 @@
 use super::*;
 use crate::Run;
-use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::parse_action;
 use partitura_lesson::BUILT_IN;
 
@@ -78,7 +78,7 @@ fn the_faults_of_a_task_still_happen_after_the_reader_acts() {
     let mut run = Run::open(link.plan(link.lesson())).unwrap();
     run.act(parse_action("rate:10").unwrap()).unwrap();
     run.advance_to(9_000_000, || true);
-    assert_eq!(Readings::new(run.focus()).value(Measure::LIVE_BROKERS, None), 2);
+    assert_eq!(Readings::new(run.focus()).value(Metric::LIVE_BROKERS, None), 2);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::link::Link;
 use crate::playback::IntentOutcome;
 use crate::{Plan, Run};
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::MarkKind;
@@ -259,7 +259,7 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
     scripted.act(Command::HoldScript).unwrap();
     scripted.advance_to(end_us, || true);
     let metrics = |run: &Run| {
-        let all = Measure::of_run(run.focus()).into_iter();
+        let all = Metric::of_run(run.focus()).into_iter();
         all.filter(|(name, _)| *name != "events").collect::<Vec<_>>()
     };
     (!is_of_story && metrics(page.playback.run()) == metrics(&scripted)).then(|| "it changes no figure".to_owned())

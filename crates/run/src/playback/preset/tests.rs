@@ -5,7 +5,7 @@ use crate::free_mode::FREE_MODE;
 use crate::intent::{Intent, UndoDirection};
 use crate::link::Link;
 use crate::symptom::{SymptomKind, Symptoms};
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -43,8 +43,8 @@ impl Page {
         notice
     }
 
-    fn read(&self, measure: &Measure) -> u64 {
-        measure.read(self.playback.run().focus(), None, None)
+    fn read(&self, metric: &Metric) -> u64 {
+        metric.read(self.playback.run().focus(), None, None)
     }
 
     fn digest(&self) -> u64 {
@@ -65,14 +65,14 @@ impl Page {
 fn a_few_presses_show_all_subjects_in_one_run() {
     let mut page = Page::open(FREE_MODE);
     page.press(Preset::HotKey, 5);
-    let backlog = page.read(Measure::UNPROCESSED);
+    let backlog = page.read(Metric::UNPROCESSED);
     assert!(
         Symptoms::from_run(page.playback.run())
             .of_kind(SymptomKind::LagGrows)
             .is_some()
     );
     page.press(Preset::Salt, 5);
-    assert!(page.read(Measure::UNPROCESSED) < backlog / 2);
+    assert!(page.read(Metric::UNPROCESSED) < backlog / 2);
 
     let leader = first_leader(page.playback.run().focus());
     page.press(Preset::CrashLeader, 30);
@@ -84,17 +84,17 @@ fn a_few_presses_show_all_subjects_in_one_run() {
     assert!(symptoms.of_kind(SymptomKind::PartitionBlocked).is_some());
     page.press(Preset::RetryTopics, 15);
     page.press(Preset::FixBug, 1);
-    assert_eq!(page.read(Measure::DEAD_LETTERS), 1);
+    assert_eq!(page.read(Metric::DEAD_LETTERS), 1);
     page.press(Preset::Redrive, 3);
 
-    let measures = [
-        Measure::REDRIVEN,
-        Measure::DEAD_LETTERS,
-        Measure::LOST,
-        Measure::GROUP_MEMBERS,
-        Measure::LIVE_BROKERS,
+    let metrics = [
+        Metric::REDRIVEN,
+        Metric::DEAD_LETTERS,
+        Metric::LOST,
+        Metric::GROUP_MEMBERS,
+        Metric::LIVE_BROKERS,
     ];
-    assert_eq!(measures.map(|measure| page.read(measure)), [1, 0, 0, 4, 2]);
+    assert_eq!(metrics.map(|metric| page.read(metric)), [1, 0, 0, 4, 2]);
     let values = [Setting::KEYS, Setting::KEY].map(|setting| page.playback.run().value(setting));
     assert_eq!(values, ["hot:80", "salt:6:anna"]);
     assert_eq!(page.replayed_digest(page.playback.moment()), page.digest());
@@ -104,14 +104,14 @@ fn a_few_presses_show_all_subjects_in_one_run() {
 fn a_key_gets_hot_in_an_older_link_whose_consumers_take_no_time() {
     let mut page = Page::open("v1;scenario=empty-cluster;rate=20");
     assert!(page.press(Preset::HotKey, 5).ends_with("now need 8 ms per record."));
-    assert!(page.read(Measure::UNPROCESSED) > 150);
+    assert!(page.read(Metric::UNPROCESSED) > 150);
 }
 
 #[test]
 fn a_poison_pill_keeps_the_policy_that_the_user_has_chosen() {
     let mut page = Page::open(&format!("{FREE_MODE};failure.policy=skip"));
     page.press(Preset::PoisonPill, 1);
-    assert_eq!(page.read(Measure::SKIPPED), 1);
+    assert_eq!(page.read(Metric::SKIPPED), 1);
 }
 
 #[test]
@@ -142,14 +142,14 @@ fn a_new_run_says_so() {
         page.playback.execute(Intent::Set(Setting::PARTITIONS, "2".into()))
     ));
     page.watch(5);
-    assert_eq!(page.read(Measure::PARTITIONS), 2);
+    assert_eq!(page.read(Metric::PARTITIONS), 2);
 
     assert!(says_so(page.playback.execute(Intent::CompareAcks)));
     page.watch(150);
     let lost = page
         .playback
         .runs()
-        .map(|run| Measure::LOST.read(run.focus(), None, None));
+        .map(|run| Metric::LOST.read(run.focus(), None, None));
     assert!(lost.left > 0 && lost.right == Some(0));
 }
 
@@ -162,7 +162,7 @@ fn a_crash_at_the_worst_moment_loses_records_only_with_acks_1() {
         let leader = first_leader(page.playback.run().focus()).unwrap();
         page.playback.execute(Intent::CrashAtWorstMoment(leader));
         page.watch(150);
-        assert_eq!(page.read(Measure::LOST) > 0, acks == "1");
+        assert_eq!(page.read(Metric::LOST) > 0, acks == "1");
     }
 }
 

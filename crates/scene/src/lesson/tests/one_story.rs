@@ -5,14 +5,14 @@ use crate::lesson::still::StepPictures;
 use partitura_lesson::{BUILT_IN, CORE_LESSONS, Scenario, Step};
 
 /// The words with which pictures, lines and counters name what they count.
-const MEASURES: [&str; 5] = ["lost", "wait", "twice", "deleted", "never"];
+const METRICS: [&str; 5] = ["lost", "wait", "twice", "deleted", "never"];
 
-/// The numbers that a text gives for a measure: 3 in `3 lost`, and in `3 acknowledged records are lost`.
-fn values_of(measure: &str, text: &str) -> Vec<u64> {
+/// The numbers that a text gives for a metric: 3 in `3 lost`, and in `3 acknowledged records are lost`.
+fn values_of(metric: &str, text: &str) -> Vec<u64> {
     // A thin space groups the digits of a number.
     let plain = text.replace(|letter: char| letter.is_whitespace() && letter != ' ', "");
     let words: Vec<&str> = plain.split(' ').collect();
-    let named = (0..words.len()).filter(|index| words[*index].starts_with(measure));
+    let named = (0..words.len()).filter(|index| words[*index].starts_with(metric));
     let is_count = |index: &usize| *index == 0 || !words[index - 1].eq_ignore_ascii_case("broker");
     let before = |index: usize| (index.saturating_sub(4)..index).rev().filter(is_count);
     named
@@ -21,14 +21,14 @@ fn values_of(measure: &str, text: &str) -> Vec<u64> {
 }
 
 #[test]
-fn the_value_of_a_measure_is_the_number_in_front_of_it() {
+fn the_value_of_a_metric_is_the_number_in_front_of_it() {
     let line = format!("P3 falls behind: {} records wait", partitura_format::grouped(1_786));
     assert_eq!(values_of("wait", &line), [1_786]);
     assert_eq!(values_of("lost", "With acks=1, 3 acknowledged records are lost"), [3]);
     assert_eq!(values_of("lost", "Broker 3 lost its disk"), [0; 0]);
 }
 
-/// The measures for which the line or the title has another value than the counter. With `has_picture`, the picture
+/// The metrics for which the line or the title has another value than the counter. With `has_picture`, the picture
 /// must also have the counter's value among its own.
 fn disagreements(pictures: &StepPictures, has_picture: bool) -> Vec<String> {
     let Some((name, value)) = pictures.playback().metric() else {
@@ -38,20 +38,20 @@ fn disagreements(pictures: &StepPictures, has_picture: bool) -> Vec<String> {
     let name = name.to_lowercase().replace("lag", "wait");
     let line = line(pictures).map(|line| line.text);
     let mut wrong = Vec::new();
-    for measure in MEASURES.into_iter().filter(|measure| name.contains(measure)) {
-        let [counted] = values_of(measure, &format!("{value} {measure}"))[..] else {
+    for metric in METRICS.into_iter().filter(|metric| name.contains(metric)) {
+        let [counted] = values_of(metric, &format!("{value} {metric}"))[..] else {
             continue;
         };
         let mut places = vec![Vec::from_iter(line.clone())];
         // A counter of the whole topic is the sum of what the picture has for each partition.
-        if has_picture && measure != "wait" {
+        if has_picture && metric != "wait" {
             places.push(texts(pictures, SIZES[1]));
         }
         for texts in places {
-            let values: Vec<u64> = texts.iter().flat_map(|text| values_of(measure, text)).collect();
+            let values: Vec<u64> = texts.iter().flat_map(|text| values_of(metric, text)).collect();
             if !values.is_empty() && !values.contains(&counted) && values.iter().sum::<u64>() != counted {
                 wrong.push(format!(
-                    "the counter says {counted} {measure}, and the screen {values:?}"
+                    "the counter says {counted} {metric}, and the screen {values:?}"
                 ));
             }
         }
@@ -86,13 +86,13 @@ fn contradictions(pictures: &mut StepPictures, (index, step): (usize, &Step)) ->
     });
     // The title is about the end of the clip.
     if let Some((name, value)) = pictures.playback().metric() {
-        for measure in MEASURES
+        for metric in METRICS
             .into_iter()
-            .filter(|measure| name.to_lowercase().contains(measure))
+            .filter(|metric| name.to_lowercase().contains(metric))
         {
-            let said = values_of(measure, &step.title);
-            let counted = values_of(measure, &format!("{value} {measure}"));
-            wrong.extend((!said.is_empty() && said != counted).then(|| format!("the title says {said:?} {measure}")));
+            let said = values_of(metric, &step.title);
+            let counted = values_of(metric, &format!("{value} {metric}"));
+            wrong.extend((!said.is_empty() && said != counted).then(|| format!("the title says {said:?} {metric}")));
         }
     }
     let written = step.shows.iter().filter_map(|shown| shown.caption.as_ref());

@@ -6,7 +6,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{no_entry_symbol, striped};
 use partitura_draw::{Course, Ink, Point, Rect, Shape};
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{ClusterView, Measure, PartitionView};
+use partitura_engine::observe::{ClusterView, Metric, PartitionView};
 use partitura_format::{counted, grouped};
 use partitura_run::projections::traffic::Samples;
 use partitura_run::symptom::SymptomKind;
@@ -42,7 +42,7 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
         sheet,
         layout.producer,
         index,
-        is_stuck.then(|| Measure::WAITING.read(sheet.focus, None, None)),
+        is_stuck.then(|| Metric::WAITING.read(sheet.focus, None, None)),
     );
     consumers(sheet, view, layout.consumer, index);
 }

@@ -4,7 +4,7 @@ use super::machine::Machine;
 use crate::alerts::{Lamp, draw_lamps};
 use crate::drawing::Sheet;
 use partitura_draw::{Point, Rect};
-use partitura_engine::sim::Metric;
+use partitura_engine::sim::AlertMetric;
 
 /// Draws the lamps, wired to the machines concerned. A disk alert's wire starts at the disk's threshold line. Other
 /// wires, such as for a missing replica, start on top of the machine.
@@ -12,12 +12,12 @@ pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], boun
     let shown = lamps
         .iter()
         .rev()
-        .filter(|lamp| lamp.metric == Metric::Disk || lamp.alert.is_some());
+        .filter(|lamp| lamp.metric == AlertMetric::Disk || lamp.alert.is_some());
     let wires_of = |lamp: &Lamp| {
         let wire = |machine: &Machine| {
             let frame = machine.layout.frame;
             let limit = machine.level.as_ref().and_then(|level| level.limit);
-            if let Some(y) = limit.filter(|_| lamp.metric == Metric::Disk) {
+            if let Some(y) = limit.filter(|_| lamp.metric == AlertMetric::Disk) {
                 return vec![Point::new(machine.layout.disk.right(), y), Point::new(bounds.x, y)];
             }
             let step = 4.0 * f64::from(lamp.metric as u8);

@@ -4,7 +4,7 @@ use super::machine::{MachineLayout, replica_of};
 use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::PartitionView;
-use partitura_engine::sim::{Command, Focus, Metric};
+use partitura_engine::sim::{AlertMetric, Command, Focus};
 
 /// A kind of data that takes up disk space, drawn as one layer of the fill level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -56,7 +56,7 @@ impl DiskLevel {
         };
         let parts = [(DiskContent::Deleted, deleted), (DiskContent::Log(None), others)];
         let layers = parts.into_iter().chain(own).map(&mut stack).collect();
-        let limit = inner.bottom() - inner.h * Metric::DISK_LIMIT_PERCENT as f64 / 100.0;
+        let limit = inner.bottom() - inner.h * AlertMetric::DISK_LIMIT_PERCENT as f64 / 100.0;
         Some(Self {
             percent,
             deleted_percent: (deleted * 100 / size).min(percent),

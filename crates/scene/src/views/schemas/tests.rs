@@ -2,7 +2,7 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open};
 use partitura_draw::RecordLook;
-use partitura_engine::observe::Measure;
+use partitura_engine::observe::Metric;
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
 
@@ -11,7 +11,7 @@ fn schemas(playback: &Playback) -> Drawing {
 }
 
 fn metric(playback: &Playback, name: &str) -> usize {
-    Measure::named(name).unwrap().read(playback.run().focus(), None, None) as usize
+    Metric::named(name).unwrap().read(playback.run().focus(), None, None) as usize
 }
 
 #[test]

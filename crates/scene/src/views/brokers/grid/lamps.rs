@@ -5,7 +5,7 @@ use super::consumers::ConsumerSlot;
 use crate::alerts::{Lamp, draw_lamps};
 use crate::drawing::Sheet;
 use partitura_draw::Point;
-use partitura_engine::sim::Metric;
+use partitura_engine::sim::AlertMetric;
 
 // Where the wire to a lamp begins.
 const WIRE_GAP: f64 = 3.0;
@@ -43,8 +43,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
         let partitions = lamp.partitions.iter();
         let columns = lamp.brokers.iter();
         match lamp.metric {
-            Metric::Disk => columns.filter_map(|id| cluster.column(*id)).map(over_the_top).collect(),
-            Metric::Lag => partitions
+            AlertMetric::Disk => columns.filter_map(|id| cluster.column(*id)).map(over_the_top).collect(),
+            AlertMetric::Lag => partitions
                 .filter_map(|index| at_consumer(index).or_else(|| at_row(index)))
                 .map(level)
                 .collect(),

@@ -2,7 +2,7 @@
 //! before.
 
 use crate::units::{natural_text, with_unit};
-use partitura_engine::observe::{Measure, Unit};
+use partitura_engine::observe::{Metric, Unit};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
 use partitura_lesson::Step;
@@ -17,43 +17,43 @@ const SMALL: u64 = 12;
 
 /// A metric of the whole run whose value changes during the clip of a lesson step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct MeasureChange {
-    /// The measure's name in files.
+pub struct MetricChange {
+    /// The metric's name in files.
     pub name: String,
-    /// The measure's value at the start of the clip, in its unit.
+    /// The metric's value at the start of the clip, in its unit.
     pub before: u64,
-    /// The measure's value at the end.
+    /// The metric's value at the end.
     pub after: u64,
 }
 
-impl MeasureChange {
+impl MetricChange {
     /// Plays the step, and returns the metrics that change during its clip, the most notable first. Returns none for a
     /// step without a clip.
     pub fn in_step(setup: &Setup, step: &Step) -> Vec<Self> {
-        let measures: Vec<&Measure> = Measure::all().filter(|measure| measure.allows(false, false)).collect();
+        let metrics: Vec<&Metric> = Metric::all().filter(|metric| metric.allows(false, false)).collect();
         let clip_us = step.until_us() - step.at_us;
         let earlier_us = clip_us.min(step.at_us);
         let mut world = World::new(setup);
         let [earlier, before, after] = [step.at_us - earlier_us, step.at_us, step.until_us()].map(|at_us| {
             world.run_until(at_us);
-            let read = |measure: &&Measure| measure.read(world.focus(&step.selection), None, None);
-            measures.iter().map(read).collect::<Vec<u64>>()
+            let read = |metric: &&Metric| metric.read(world.focus(&step.selection), None, None);
+            metrics.iter().map(read).collect::<Vec<u64>>()
         });
         let mut changes: Vec<(f64, Unit, Self)> = Vec::new();
-        for (index, measure) in measures.iter().enumerate() {
-            let name = measure.name.to_owned();
+        for (index, metric) in metrics.iter().enumerate() {
+            let name = metric.name.to_owned();
             let before = before[index];
             let after = after[index];
-            // Several measures count the same records in most runs.
+            // Several metrics count the same records in most runs.
             let is_known =
                 |(.., other): &(f64, Unit, Self)| (other.before, other.after) == (before, after) && after > SMALL;
             if before != after && !changes.iter().any(is_known) {
                 let usual = (before as f64 - earlier[index] as f64) * clip_us as f64 / earlier_us.max(1) as f64;
                 let change = Self { name, before, after };
-                changes.push((change.weight(usual), measure.unit, change));
+                changes.push((change.weight(usual), metric.unit, change));
             }
         }
-        // The table of measures begins with those that most lessons are about. It decides among equal weights.
+        // The table of metrics begins with those that most lessons are about. It decides among equal weights.
         sort_by_key(&mut changes, |(weight, ..)| Reverse((weight * 5.0).round() as u8));
         // Times and sizes change together, so one of each unit is enough.
         let mut units = Vec::new();
@@ -75,7 +75,7 @@ impl MeasureChange {
 
     /// Formats the change, such as `0 → 240`.
     pub fn text(&self) -> String {
-        let format_value = |value| match Measure::named(&self.name).map_or(Unit::Count, |measure| measure.unit) {
+        let format_value = |value| match Metric::named(&self.name).map_or(Unit::Count, |metric| metric.unit) {
             unit @ (Unit::Us | Unit::Bytes) => with_unit(value, unit),
             unit => natural_text(value, unit),
         };
@@ -96,7 +96,7 @@ mod tests {
              [[step]]\nat = 12\nrun = 6\ntitle = 'A'\ntext = 'A.'"
         );
         let lesson = Scenario::parse(&file).unwrap();
-        let changes = MeasureChange::in_step(&lesson.setup, &lesson.steps[0]);
+        let changes = MetricChange::in_step(&lesson.setup, &lesson.steps[0]);
         changes.into_iter().map(|change| change.name).collect()
     }
 

@@ -1,41 +1,41 @@
-//! The table of measures.
+//! The table of metrics.
 //!
 //! An entry is `name (of, unit) "what it counts" [section "label" better] = reading;`. Without a unit, it is `Count`.
 //! Entries with brackets are compared when two runs are side by side, in this order. `s` is the [`Readings`].
-//! The name also makes a constant, by which code names the measure: `Measure::P99_US`.
+//! The name also makes a constant, by which code names the metric: `Metric::P99_US`.
 
 use super::readings::runs;
-use super::{Better, Compared, Measure, MeasureScope, Readings, Unit};
+use super::{Better, Compared, Metric, MetricScope, Readings, Unit};
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics as Metrics, Service};
 use crate::base::{NodeId, System};
 use crate::command::Region;
 use crate::observe::DrainTime;
-use crate::sim::{BrokerRestartState, Metric, World};
+use crate::sim::{AlertMetric, BrokerRestartState, World};
 use crate::trace::DeliveryOutcome::{Lost, ProcessedTwice, Refused, StoredTwice};
 use crate::trace::{GroupHistory, SlowestAck};
 use crate::wire::{Feature, KafkaVersion};
 
-macro_rules! measures {
+macro_rules! metrics {
     (|$s:ident| $(
         $name:ident ($of:ident $(, $unit:ident)?) $about:literal
         $([$section:ident $label:tt $better:ident])? = $read:expr;
     )*) => {
         pastey::paste! {
-            impl Measure {$(
+            impl Metric {$(
                 #[doc = $about]
-                pub const [<$name:upper>]: &'static Measure = {
+                pub const [<$name:upper>]: &'static Metric = {
                     // A static, so that all uses of the constant share one copy.
-                    static MEASURE: Measure = Measure::new(
+                    static METRIC: Metric = Metric::new(
                         stringify!($name),
-                        (MeasureScope::$of, [$(Unit::$unit,)? Unit::Count][0]),
+                        (MetricScope::$of, [$(Unit::$unit,)? Unit::Count][0]),
                         $about,
                         [$(Some(Compared { section: $section, label: $label, better: Better::$better }),)? None][0],
                         |$s: &Readings| Option::<u64>::from($read),
                     );
-                    &MEASURE
+                    &METRIC
                 };
             )*}
-            pub(super) static MEASURES: &[&Measure] = &[$(Measure::[<$name:upper>]),*];
+            pub(super) static METRICS: &[&Metric] = &[$(Metric::[<$name:upper>]),*];
         }
     };
 }
@@ -46,7 +46,7 @@ const RECORDS: &str = "Records";
 const COST: &str = "Cost";
 const GROUP: &str = "Group";
 
-measures! { |s|
+metrics! { |s|
     // Load and latency.
     skew (Run, Hundredths) "records in the busiest partition, divided by the average. 1.00 is even"
         [LOAD "skew" Less] = { let (most, all, partitions) = s.spread(); (most * partitions * 1_000).checked_div(all) };
@@ -423,8 +423,8 @@ measures! { |s|
     // Operations.
     alerts (Run) "alerts that fire" = s.focus.alerts().len() as u64;
     at_min_isr (Run) "partitions with exactly min.insync.replicas in sync, in all topics: AtMinIsrPartitionCount"
-        = s.focus.metric(Metric::AtMinIsr);
-    disk_percent (Run) "how much of the fullest disk is used, with disk.bytes" = s.focus.metric(Metric::Disk);
+        = s.focus.metric(AlertMetric::AtMinIsr);
+    disk_percent (Run) "how much of the fullest disk is used, with disk.bytes" = s.focus.metric(AlertMetric::Disk);
     metadata_version (Run) "the finalized level of metadata.version: 21 for Kafka 3.9, 25 for 4.0, and 33 for 4.4"
         = u64::from(s.focus.features().of(Feature::Metadata));
     old_brokers (Run) "brokers with a version before 4.4, whether they run or not"

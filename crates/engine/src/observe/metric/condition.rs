@@ -1,6 +1,6 @@
-//! A comparison of a measure with a number, as a person types it: `lag > 100`, `lag P2 = 0`.
+//! A comparison of a metric with a number, as a person types it: `lag > 100`, `lag P2 = 0`.
 
-use super::{Measure, MeasureScope, UnknownMeasure};
+use super::{Metric, MetricScope, UnknownMetric};
 use crate::setup::decimal::{self, ParseNumberError};
 use crate::sim::Focus;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
@@ -22,37 +22,37 @@ pub enum ParseConditionError {
     /// The text has no comparison operator.
     #[error("a condition needs >, < or =, as in lag > 100")]
     MissingOperator,
-    /// The left side is not a measure.
+    /// The left side is not a metric.
     #[error(transparent)]
-    Measure(#[from] UnknownMeasure),
+    Metric(#[from] UnknownMetric),
     /// The right side is not a whole number.
     #[error(transparent)]
     Number(#[from] ParseNumberError),
     /// The topic has no such partition.
     #[error("there is no partition {0}")]
     UnknownPartition(String),
-    /// The measure only exists per key.
+    /// The metric only exists per key.
     #[error("{0} is counted for each key, and a condition cannot name a key")]
     NeedsKey(&'static str),
-    /// The measure only exists per partition, but the text names none.
+    /// The metric only exists per partition, but the text names none.
     #[error("{0} needs a partition, as in {0} P0")]
     NeedsPartition(&'static str),
-    /// The text names a partition, but the measure only exists for the whole run.
+    /// The text names a partition, but the metric only exists for the whole run.
     #[error("{0} is not counted for each partition")]
     UnexpectedPartition(&'static str),
 }
 
-/// A comparison of a measure with a number, such as `lag > 100`.
+/// A comparison of a metric with a number, such as `lag > 100`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Condition {
-    measure: &'static Measure,
+    metric: &'static Metric,
     partition: Option<u16>,
     accepts: &'static [Ordering],
     bound: u64,
 }
 
 impl Condition {
-    /// Parses `measure operator number`, with an optional partition after the measure. The number has the measure's
+    /// Parses `metric operator number`, with an optional partition after the metric. The number has the metric's
     /// unit.
     ///
     /// # Errors
@@ -63,31 +63,31 @@ impl Condition {
         let found = OPERATORS.iter().find_map(split);
         let ((left, bound), accepts) = found.ok_or(ParseConditionError::MissingOperator)?;
         let (name, partition) = left.trim().split_once(' ').unwrap_or((left.trim(), ""));
-        let measure = Measure::named(name)?;
+        let metric = Metric::named(name)?;
         let index = |text: &str| text.strip_prefix(['P', 'p'])?.parse().ok().filter(|n| *n < partitions);
         let partition = match partition.trim() {
             "" => None,
             text => Some(index(text).ok_or_else(|| ParseConditionError::UnknownPartition(decimal::shorten(text)))?),
         };
-        if !measure.allows(partition.is_some(), false) {
-            return Err(match measure.of {
-                MeasureScope::Key => ParseConditionError::NeedsKey(measure.name),
-                MeasureScope::Partition => ParseConditionError::NeedsPartition(measure.name),
-                _ => ParseConditionError::UnexpectedPartition(measure.name),
+        if !metric.allows(partition.is_some(), false) {
+            return Err(match metric.of {
+                MetricScope::Key => ParseConditionError::NeedsKey(metric.name),
+                MetricScope::Partition => ParseConditionError::NeedsPartition(metric.name),
+                _ => ParseConditionError::UnexpectedPartition(metric.name),
             });
         }
         Ok(Self {
-            measure,
+            metric,
             partition,
             accepts,
             bound: decimal::parse(bound.trim(), 0)?,
         })
     }
 
-    /// The current value of the measure.
+    /// The current value of the metric.
     #[must_use]
     pub fn value(&self, focus: Focus) -> u64 {
-        self.measure.read(focus, self.partition, None)
+        self.metric.read(focus, self.partition, None)
     }
 
     /// Returns whether the condition is true now.

@@ -1,6 +1,6 @@
-//! The state of a run at one moment, as the measures read it.
+//! The state of a run at one moment, as the metrics read it.
 
-use super::{Measure, MeasureScope};
+use super::{Metric, MetricScope};
 use crate::apps::application::NeverRead;
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics};
 use crate::base::{BrokerId, KeyId, Micros, System};
@@ -14,10 +14,10 @@ use crate::sim::{Focus, MirroringCounts, ProcessState};
 use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, TopicWrites};
 use std::cell::OnceCell;
 
-/// The values of measures at one moment. Parts that several measures need are computed once.
+/// The values of metrics at one moment. Parts that several metrics need are computed once.
 pub struct Readings<'w> {
     pub(super) focus: Focus<'w>,
-    selection: MeasureSubject,
+    selection: MetricSubject,
     view: OnceCell<ClusterView>,
     ledger: OnceCell<Vec<LedgerMetrics>>,
     effects: OnceCell<EffectMetrics>,
@@ -32,9 +32,9 @@ pub(super) struct StoredRecords {
     pub(super) tombstones: u64,
 }
 
-/// The run, partition or key for which a measure is read.
+/// The run, partition or key for which a metric is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum MeasureSubject {
+enum MetricSubject {
     Run,
     Partition(u16),
     /// A key; `None` if the run does not know it.
@@ -47,7 +47,7 @@ impl<'w> Readings<'w> {
     pub fn new(focus: Focus<'w>) -> Self {
         Self {
             focus,
-            selection: MeasureSubject::Run,
+            selection: MetricSubject::Run,
             view: OnceCell::new(),
             ledger: OnceCell::new(),
             effects: OnceCell::new(),
@@ -55,31 +55,28 @@ impl<'w> Readings<'w> {
         }
     }
 
-    /// Returns the value of a measure for the run or a partition, in the units of [`Readings::get`]. Returns 0 if there
+    /// Returns the value of a metric for the run or a partition, in the units of [`Readings::get`]. Returns 0 if there
     /// is none.
     #[must_use]
-    pub fn value(&mut self, measure: &Measure, partition: Option<u16>) -> u64 {
-        self.get(measure, partition, None).unwrap_or(0)
+    pub fn value(&mut self, metric: &Metric, partition: Option<u16>) -> u64 {
+        self.get(metric, partition, None).unwrap_or(0)
     }
 
-    /// Returns the raw value of a measure for a partition, a key (or the key's partition), or the run; `None` if it has
-    /// no value now. Times are always in microseconds, whatever the measure's unit.
+    /// Returns the raw value of a metric for a partition, a key (or the key's partition), or the run; `None` if it has
+    /// no value now. Times are always in microseconds, whatever the metric's unit.
     #[must_use]
-    pub fn get(&mut self, measure: &Measure, partition: Option<u16>, key: Option<&str>) -> Option<u64> {
-        let by_key = matches!(
-            measure.of,
-            MeasureScope::Key | MeasureScope::RunOrKey | MeasureScope::Any
-        );
+    pub fn get(&mut self, metric: &Metric, partition: Option<u16>, key: Option<&str>) -> Option<u64> {
+        let by_key = matches!(metric.of, MetricScope::Key | MetricScope::RunOrKey | MetricScope::Any);
         self.selection = match (partition, key) {
-            (Some(partition), _) => MeasureSubject::Partition(partition),
-            (None, Some(key)) if by_key => MeasureSubject::Key(self.focus.dictionary().find_key(key)),
+            (Some(partition), _) => MetricSubject::Partition(partition),
+            (None, Some(key)) if by_key => MetricSubject::Key(self.focus.dictionary().find_key(key)),
             (None, Some(key)) => {
                 let partitions = self.focus.topic().partitions.max(self.focus.partition_count());
-                MeasureSubject::Partition(self.focus.topic().producer.partition_of(key, partitions))
+                MetricSubject::Partition(self.focus.topic().producer.partition_of(key, partitions))
             }
-            (None, None) => MeasureSubject::Run,
+            (None, None) => MetricSubject::Run,
         };
-        (measure.read)(self)
+        (metric.read)(self)
     }
 }
 
@@ -88,7 +85,7 @@ pub(super) fn runs(process: ProcessState) -> bool {
     matches!(process, ProcessState::Running | ProcessState::ShuttingDown)
 }
 
-/// Helpers for the entries of the table of measures.
+/// Helpers for the entries of the table of metrics.
 impl Readings<'_> {
     pub(super) fn counters(&self) -> &Counters {
         self.focus.trace().counters()
@@ -96,7 +93,7 @@ impl Readings<'_> {
 
     /// The broker that the owner of the partition fetches it from.
     pub(super) fn read_replica(&self) -> Option<BrokerId> {
-        let MeasureSubject::Partition(index) = self.selection else {
+        let MetricSubject::Partition(index) = self.selection else {
             return None;
         };
         let partition = self.focus.topic_id()?.partition_at(index);
@@ -112,9 +109,9 @@ impl Readings<'_> {
         key: fn(Focus, KeyId) -> u64,
     ) -> u64 {
         match self.selection {
-            MeasureSubject::Run => all,
-            MeasureSubject::Partition(index) => partition(self.focus, index.into()).unwrap_or(0),
-            MeasureSubject::Key(known) => known.map_or(0, |known| key(self.focus, known)),
+            MetricSubject::Run => all,
+            MetricSubject::Partition(index) => partition(self.focus, index.into()).unwrap_or(0),
+            MetricSubject::Key(known) => known.map_or(0, |known| key(self.focus, known)),
         }
     }
 
@@ -136,8 +133,8 @@ impl Readings<'_> {
     /// Returns `of` for the selected key, 0 if that key is unknown, or `run` if no key is selected.
     pub(super) fn of_key(&self, of: impl FnOnce(KeyId) -> u64, run: impl FnOnce() -> u64) -> u64 {
         match self.selection {
-            MeasureSubject::Key(key) => key.map_or(0, of),
-            MeasureSubject::Run | MeasureSubject::Partition(_) => run(),
+            MetricSubject::Key(key) => key.map_or(0, of),
+            MetricSubject::Run | MetricSubject::Partition(_) => run(),
         }
     }
 
@@ -146,12 +143,12 @@ impl Readings<'_> {
     }
 
     fn is_selected(&self, partition: u16) -> bool {
-        !matches!(self.selection, MeasureSubject::Partition(index) if index != partition)
+        !matches!(self.selection, MetricSubject::Partition(index) if index != partition)
     }
 
     /// The selected partition.
     pub(super) fn partition(&self) -> Option<&PartitionView> {
-        let MeasureSubject::Partition(index) = self.selection else {
+        let MetricSubject::Partition(index) = self.selection else {
             return None;
         };
         self.view().partitions.get(usize::from(index))
@@ -173,8 +170,8 @@ impl Readings<'_> {
                 .max()
         };
         let heat = match self.selection {
-            MeasureSubject::Run => hottest(),
-            MeasureSubject::Partition(_) | MeasureSubject::Key(_) => self.partition().and_then(|row| row.heat_permille),
+            MetricSubject::Run => hottest(),
+            MetricSubject::Partition(_) | MetricSubject::Key(_) => self.partition().and_then(|row| row.heat_permille),
         };
         heat.map(u64::from)
     }
@@ -219,14 +216,14 @@ impl Readings<'_> {
     /// Counts the records in the leaders' logs, from the log start offset on.
     pub(super) fn stored(&self) -> StoredRecords {
         match self.selection {
-            MeasureSubject::Run => *self.stored.get_or_init(|| self.count_stored()),
+            MetricSubject::Run => *self.stored.get_or_init(|| self.count_stored()),
             _ => self.count_stored(),
         }
     }
 
     fn count_stored(&self) -> StoredRecords {
         let is_asked =
-            |record: &Record| !matches!(self.selection, MeasureSubject::Key(key) if key != Some(record.subject));
+            |record: &Record| !matches!(self.selection, MetricSubject::Key(key) if key != Some(record.subject));
         let mut stored = StoredRecords::default();
         for log in self.leader_logs().into_iter().map(Replica::log) {
             for entry in log.scan_from(log.start()) {
@@ -264,7 +261,7 @@ impl Readings<'_> {
 
     /// Records that the group will never read. Includes its retry topics if no partition is selected.
     pub(super) fn never_read(&self) -> NeverRead {
-        if let MeasureSubject::Partition(index) = self.selection {
+        if let MetricSubject::Partition(index) = self.selection {
             let groups = self.focus.consumer_group_reads();
             let own = groups
                 .iter()
