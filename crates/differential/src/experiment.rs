@@ -2,11 +2,11 @@
 
 use crate::metric::Quantity;
 use partitura_engine::base::Micros;
+pub(crate) use partitura_engine::base::SECOND;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::Scenario;
 
-pub(crate) const SECOND: Micros = 1_000_000;
 /// The time between two samples of the real cluster.
 pub(crate) const SAMPLE_INTERVAL_US: Micros = 2 * SECOND;
 /// How long both sides run on without traffic, so that no total depends on a record in flight.

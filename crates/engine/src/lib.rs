@@ -19,11 +19,10 @@
 //! no acknowledged record is lost.
 //!
 //! ```
+//! use partitura_engine::base::SECOND;
 //! use partitura_engine::observe::Metric;
 //! use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 //! use partitura_engine::sim::World;
-//!
-//! const SECOND: u64 = 1_000_000;
 //!
 //! let seed = 7;
 //! let mut setup = Setup::new(seed, "orders");

@@ -1,10 +1,8 @@
 //! An administrator resets offsets while brokers fail.
 
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ErrorCode, SECOND};
 use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::World;
-
-const SECOND: u64 = 1_000_000;
 
 fn act(world: &mut World, action: &str) {
     world.command(&parse_action(action).unwrap());

@@ -4,11 +4,10 @@ use partitura_engine::apps::application::{
     ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays,
 };
 use partitura_engine::apps::workload::Rate;
+use partitura_engine::base::SECOND;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, JourneyStepKind};
-
-const SECOND: u64 = 1_000_000;
 
 /// One broker, one partition, one consumer, and ten records per second about two keys for five seconds.
 fn setup(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {

@@ -1,14 +1,12 @@
 //! Keys of records, the costs of the remedies for a hot key, and the guarantee that no remedy loses records.
 
-use partitura_engine::base::{KeyId, Micros, NodeId};
+use partitura_engine::base::{KeyId, Micros, NodeId, SECOND};
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, validate};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::Fact;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
-
-const SECOND: Micros = 1_000_000;
 
 fn setup(seed: u64, settings: &[(&str, &str)]) -> Setup {
     let mut setup = Setup::new(seed, "clicks");

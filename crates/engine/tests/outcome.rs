@@ -1,13 +1,11 @@
 //! The outcome of a run. Each metric has a run in which it is above zero, and all metrics must add up.
 
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays};
-use partitura_engine::base::{ErrorCode, Micros, NodeId};
+use partitura_engine::base::{ErrorCode, Micros, NodeId, SECOND};
 use partitura_engine::setup::{Setting, Setup, parse_action, write_action};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
-
-const SECOND: Micros = 1_000_000;
 
 /// One partition, one producer and ten keys, with 200 records per second from 1 s on.
 fn setup(settings: &[(&str, &str)]) -> Setup {

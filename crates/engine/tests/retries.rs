@@ -1,13 +1,11 @@
 //! Retries as Spring for Apache Kafka makes them, and copies that cannot be written. The metrics are those of
 //! spring-kafka 4.2.1 on Kafka 4.4.0.
 
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-
-const SECOND: Micros = 1_000_000;
 
 /// One partition with one consumer. It gets 20 records in the first 4 s, and the one at offset 3 always fails.
 const BASE: &str = "brokers=1 offsets.topic.replication.factor=1 offsets.topic.num.partitions=1 replication.factor=1 \

@@ -1,14 +1,12 @@
 //! Share groups (KIP-932) in complete runs: several consumers per partition, acquisition locks,
 //! and the outcome of each record.
 
-use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::base::{NodeId, SECOND};
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, ShareStep};
 use std::collections::BTreeSet;
-
-const SECOND: Micros = 1_000_000;
 
 fn setup(settings: &[(&str, &str)]) -> Setup {
     let mut setup = Setup::new(7, "orders");

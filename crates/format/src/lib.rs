@@ -24,4 +24,6 @@ pub use names::shortened_among;
 pub use share::{percent_exact, percent_rounded, ratio_rounded};
 pub use size::bytes_down;
 pub use text::{capitalised, joined, listed, listed_up_to, shortened};
-pub use time::{clock_ms, clock_s, clock_us, seconds_down, seconds_rounded, time_down, time_exact, time_up};
+pub use time::{
+    MS, SECOND, clock_ms, clock_s, clock_us, seconds_down, seconds_rounded, time_down, time_exact, time_up,
+};

@@ -11,8 +11,10 @@
 
 use crate::count::{decimal_down, grouped, short_decimal_down};
 
-const MS: u64 = 1_000;
-const SECOND: u64 = 1_000 * MS;
+/// A millisecond, in microseconds.
+pub const MS: u64 = 1_000;
+/// A second, in microseconds.
+pub const SECOND: u64 = 1_000 * MS;
 const MINUTE: u64 = 60 * SECOND;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;

@@ -2,7 +2,7 @@
 
 use partitura_engine::apps::application::{Poison, PoisonTarget, RetryDelays};
 use partitura_engine::apps::workload::Rate;
-use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::base::{NodeId, SECOND};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 use partitura_engine::sim::{Command, World};
@@ -12,8 +12,6 @@ use partitura_lesson::Scenario;
 use partitura_lesson::challenge::CHALLENGES;
 use std::fs;
 use std::path::Path;
-
-const SECOND: Micros = 1_000_000;
 
 /// Returns the design with little work and short waits. Some records fail, pass each retry topic, and are redriven.
 fn exercise(design: &Setup) -> Setup {

@@ -1,12 +1,12 @@
 //! Runs with several topics and groups.
 
+use partitura_engine::base::SECOND;
 use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, apply_all, parse_action, validate, write_action};
 use partitura_engine::sim::{Focus, Selection, World};
 use partitura_lesson::Scenario;
 
 const SHOP: &str = include_str!("../../../examples/shop.toml");
-const SECOND: u64 = 1_000_000;
 /// `readers` reads `orders`, and `billing` reads `payments`.
 const TWO: &str = "own.keys=a,b,c,d,e,f rate=50 partitions=3 more.topics=payments more.groups=billing:2 \
                    billing/group.topics=payments";

@@ -154,10 +154,9 @@ mod tests {
     use crate::intent::Intent;
     use crate::link::Link;
     use crate::playback::Playback;
+    use partitura_engine::base::SECOND;
     use partitura_engine::log::LogEntry;
     use partitura_lesson::Speed;
-
-    const SECOND_US: Micros = 1_000_000;
 
     fn open(link: &str) -> Run {
         let (link, problems) = Link::parse(&format!("#v1;scenario={link}"));
@@ -191,7 +190,7 @@ mod tests {
             }
         }
         let run = playback.run();
-        assert!(checked > 35 * run.now() / SECOND_US, "{checked}");
+        assert!(checked > 35 * run.now() / SECOND, "{checked}");
 
         let mut plain = open(link);
         plain.advance_to(run.now(), || true);

@@ -48,11 +48,10 @@ pub fn step(left: &mut Run, right: &mut Run) -> bool {
 mod tests {
     use super::*;
     use crate::Plan;
+    use partitura_engine::base::SECOND;
     use partitura_engine::setup::Setting;
     use partitura_lesson::Scenario;
     use std::rc::Rc;
-
-    const SECOND: Micros = 1_000_000;
 
     fn plan(name: &str, value: &str) -> Plan {
         let mut plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));

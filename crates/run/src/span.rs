@@ -1,8 +1,6 @@
 //! The length of the timeline.
 
-use partitura_engine::base::Micros;
-
-const SECOND: Micros = 1_000_000;
+use partitura_engine::base::{Micros, SECOND};
 
 /// The possible lengths of the timeline, in seconds. They are round times, so that the length rarely changes.
 const SPANS_S: [Micros; 22] = [

@@ -3,14 +3,12 @@
 use crate::intent::Intent;
 use crate::playback::{IntentOutcome, Playback};
 use crate::{Plan, Run, Side, TargetSides};
-use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::base::{Micros, NodeId, SECOND};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_lesson::{Scenario, Speed};
 use std::rc::Rc;
-
-const SECOND: Micros = 1_000_000;
 
 fn scenario() -> Rc<Scenario> {
     let text = r#"

@@ -4,11 +4,11 @@ use crate::recording::{Printed, Recording};
 use crate::states;
 use partitura_console::{Run, Stream, Terminal};
 use partitura_engine::base::Micros;
+pub(crate) use partitura_engine::base::SECOND;
 use partitura_engine::command::Fields;
 use partitura_engine::setup::{ScopedSetting, Setup, apply_all};
 use partitura_engine::sim::{Command, World};
 
-pub(crate) const SECOND: Micros = 1_000_000;
 const STEP_US: Micros = 5_000;
 
 pub(crate) struct Cluster {

@@ -47,6 +47,7 @@ pub use limits::Limits;
 pub(crate) use limits::limits_settings;
 pub use node_set::NodeSet;
 pub(crate) use partition_map::PartitionMap;
+pub use partitura_format::{MS, SECOND};
 pub use random::Random;
 pub use record_set::RecordId;
 pub(crate) use record_set::RecordSet;

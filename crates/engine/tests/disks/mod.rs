@@ -3,11 +3,10 @@
 mod membership;
 mod power;
 
+use partitura_engine::base::SECOND;
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 use partitura_engine::sim::World;
-
-const SECOND: u64 = 1_000_000;
 
 /// Three brokers and one partition that gets 10 records a second, with further settings, and actions at their seconds.
 fn setup(settings: &str, actions: &[(u64, &str)]) -> Setup {

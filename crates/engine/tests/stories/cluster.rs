@@ -1,13 +1,12 @@
 //! A simulated cluster that repeats the steps of a recorded one.
 
+pub(crate) use partitura_engine::base::SECOND;
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
 use partitura_engine::observe::{ClusterView, Metric, PartitionView};
 use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
 use serde_json::Value;
-
-pub(crate) const SECOND: Micros = 1_000_000;
 
 /// The setup for a story's `cluster` and `settings`. [`Cluster::place`] applies `replicas` later.
 ///

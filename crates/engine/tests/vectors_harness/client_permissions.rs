@@ -1,7 +1,7 @@
 //! The permissions that the calls of a producer and of a consumer need, and the exception without each of them.
 
 use partitura_engine::apps::ConsumerCall;
-use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
+use partitura_engine::base::{ErrorCode, NodeId, PartitionId, SECOND};
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall, RelayedRecord};
@@ -15,7 +15,6 @@ use serde::Deserialize;
 use crate::files;
 use crate::tally::{Tally, say};
 
-const SECOND: Micros = 1_000_000;
 /// Kafka's table of errors. The last column has the class.
 const ERRORS: &str = include_str!("../measured/errors.csv");
 

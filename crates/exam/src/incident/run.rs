@@ -3,7 +3,7 @@
 use super::readings::Readings;
 use super::{ALERT_S, Fix, INSPECTION_S, Incident};
 use partitura_console::Terminal;
-use partitura_engine::base::{KeyId, NodeId, ShortMap};
+use partitura_engine::base::{KeyId, NodeId, SECOND, ShortMap};
 use partitura_engine::observe::{self, Metric};
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, World};
@@ -12,7 +12,6 @@ use partitura_engine::wire::Api;
 use partitura_format::grouped;
 use std::sync::Arc;
 
-const SECOND_US: u64 = 1_000_000;
 /// How long a fix plays before it is judged.
 pub(super) const FIX_S: u64 = 80;
 /// How long a typed command may run.
@@ -132,7 +131,7 @@ impl IncidentRun {
     pub fn play_second(&mut self) {
         if !self.is_over() {
             let next_event = self.world.trace().count() + 1;
-            self.world.run_until(self.world.now() + SECOND_US);
+            self.world.run_until(self.world.now() + SECOND);
             self.keep_host_slow();
             self.samples.push(self.sample(next_event));
         }
@@ -221,7 +220,7 @@ impl IncidentRun {
     pub fn console(&self, line: &str) -> String {
         const STEP_US: u64 = 100_000;
         let (mut world, mut terminal) = (self.world.clone(), Terminal::default());
-        let until_us = world.now() + COMMAND_S * SECOND_US;
+        let until_us = world.now() + COMMAND_S * SECOND;
         terminal.enter(line);
         terminal.poll(&mut world);
         while terminal.is_busy() && world.now() < until_us {

@@ -32,11 +32,10 @@ use crate::Scenario;
 use crate::file::parse::SCRIPT;
 use crate::file::write::escape_markup;
 use keys::KeySpellings;
-use partitura_engine::base::Micros;
+use partitura_engine::base::SECOND;
 use std::fmt;
 use toml_edit::{DocumentMut, Item};
 
-const SECOND_US: Micros = 1_000_000;
 const LONGEST_ID: usize = 40;
 
 /// The file of a lesson, which may be unfinished. `Display` writes it as it is, and [`Draft::file`] completes it.
@@ -158,7 +157,7 @@ impl Draft {
         let until = FieldPath::new("until");
         let end_us = self.end_of_steps();
         if !self.has(&until) || self.micros(&until).is_some_and(|until_us| until_us < end_us) {
-            draft.set_micros(&until, end_us.div_ceil(SECOND_US).max(1).saturating_mul(SECOND_US));
+            draft.set_micros(&until, end_us.div_ceil(SECOND).max(1).saturating_mul(SECOND));
         }
         draft.to_string()
     }

@@ -4,13 +4,11 @@ use super::path::{FieldPath, walk};
 use super::{Draft, comments};
 use crate::Speed;
 use crate::file::write::escape_markup;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{MS, Micros};
 use partitura_engine::sim::Selection;
 use tiny_sort::stable::sort_by_key;
 use toml_edit::{ArrayOfTables, Item, Table};
 
-/// One millisecond. The start and end of a recorded step are rounded to it.
-const MILLISECOND_US: Micros = 1_000;
 /// The fields of a step that depend on what happens in the run.
 const MARKS_AND_CHECKS: [&str; 7] = ["highlight", "figure", "rest", "skip", "fast", "shows", "expect"];
 
@@ -56,7 +54,7 @@ impl Draft {
 
     /// Adds a step without title or text at `now_us`, after all steps that start no later. Returns its index.
     pub fn add_step(&mut self, now_us: Micros) -> usize {
-        let last = self.push_step(now_us - now_us % MILLISECOND_US, "", "");
+        let last = self.push_step(now_us - now_us % MS, "", "");
         self.sort_steps()[last]
     }
 
@@ -88,7 +86,7 @@ impl Draft {
         let step = FieldPath::step(index);
         match page.now_us.saturating_sub(self.step_start(index)) {
             0 => self.remove(&step.key("run")),
-            length_us => self.set_micros(&step.key("run"), length_us.next_multiple_of(MILLISECOND_US)),
+            length_us => self.set_micros(&step.key("run"), length_us.next_multiple_of(MS)),
         }
         self.set_text(&step.key("speed"), &page.speed.to_string());
         for (name, shown) in [("topic", &page.selection.topic), ("group", &page.selection.group)] {

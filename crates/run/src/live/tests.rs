@@ -2,13 +2,12 @@ use super::*;
 use crate::intent::Intent;
 use crate::journal::JournalHeader;
 use crate::playback::{IntentOutcome, Playback};
-use partitura_engine::base::BrokerId;
+use partitura_engine::base::{BrokerId, SECOND};
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::World;
 use partitura_engine::wire::{ExternalInput, ExternalRequest, SocketId};
 
 const SCENARIO: &str = include_str!("../../../../scenarios/empty-cluster.toml");
-const SECOND: Micros = 1_000_000;
 
 /// A journal of ten seconds with a real client, a crash at 5 s and a digest in each second.
 fn journal(spoils_digest: bool) -> Vec<u8> {

@@ -7,7 +7,7 @@ use crate::keyframes::Keyframes;
 use crate::landmark::Landmark;
 use crate::link::{Link, LinkedPage};
 use crate::{Plan, Run, Side};
-use partitura_engine::base::{Micros, Random};
+use partitura_engine::base::{Micros, Random, SECOND};
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::Selection;
@@ -16,7 +16,6 @@ use partitura_lesson::{Scenario, Solution, Step, ViewId};
 use rand::RngExt;
 use std::rc::Rc;
 
-const SECOND: Micros = 1_000_000;
 /// Broker 3 crashes after 6 s, and starts again after 24 s.
 const BUSY: &str = "v1;scenario=broker-dies;rate=400;linger.ms=0";
 

@@ -48,9 +48,7 @@ impl LastingConditions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::base::{PartitionId, TopicId};
-
-    const SECOND: Micros = 1_000_000;
+    use partitura_engine::base::{PartitionId, SECOND, TopicId};
 
     fn event(at: Micros, node: NodeId, fact: Fact) -> Event {
         Event {

@@ -1,11 +1,9 @@
 use super::SymptomKind::*;
 use super::*;
 use crate::link::Link;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_lesson::Scenario;
 use std::rc::Rc;
-
-const SECOND: Micros = 1_000_000;
 
 /// A run of the empty cluster with these parts of a link. Its records have many keys.
 fn open(parts: &str) -> Run {

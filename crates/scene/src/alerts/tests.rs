@@ -4,13 +4,11 @@ use super::*;
 use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, go_to, open, open_step};
 use crate::shown::ShownRun;
-use partitura_engine::base::BrokerId;
+use partitura_engine::base::{BrokerId, SECOND};
 use partitura_engine::sim::AlertMetric;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
-
-const SECOND: u64 = 1_000_000;
 
 fn shown(playback: &Playback) -> ShownRun {
     ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default())

@@ -8,6 +8,7 @@ use crate::status_line::StatusLine;
 use crate::views::DrawnView;
 use partitura_draw::FrameShape;
 use partitura_engine::base::Micros;
+pub(crate) use partitura_engine::base::SECOND;
 use partitura_lesson::{BUILT_IN, STORY, Scenario, Speed, ViewId};
 use partitura_run::Side;
 use partitura_run::guess::GivenAnswer;
@@ -16,7 +17,6 @@ use partitura_run::playback::Playback;
 use partitura_run::preset::Preset;
 use partitura_run::redraw::{DuePart, RedrawSchedule, TICK_US, Timestep, drawing_time_us, play_steps};
 
-pub(crate) const SECOND_US: u64 = 1_000_000;
 /// The actions of the stage in the order of their keys, each with the seconds that it takes to play out.
 pub(crate) const STAGE_ACTIONS: [(Preset, u64); 9] = {
     let [hot, consumer, salt, crash, restart, pill, retries, fix, redrive] = Preset::ALL;
@@ -163,8 +163,8 @@ impl Film {
 
     /// Lets the next frame of a screen with `hz` frames a second pass.
     pub(crate) fn skip_frame(&mut self, hz: u64) {
-        let number = (self.now_us * hz).div_ceil(SECOND_US) + 1;
-        self.wait(number * SECOND_US / hz - self.now_us);
+        let number = (self.now_us * hz).div_ceil(SECOND) + 1;
+        self.wait(number * SECOND / hz - self.now_us);
     }
 
     /// Shows the next frame of a screen with `hz` frames a second.

@@ -1,6 +1,6 @@
 //! The frames of the lessons and the stage are smooth, on a phone and on a projector.
 
-use super::film::{Film, SECOND_US, STAGE_ACTIONS, lesson_steps, story_steps};
+use super::film::{Film, SECOND, STAGE_ACTIONS, lesson_steps, story_steps};
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use partitura_draw::{FrameShape, Ink, Outline, Point, Rect, Segment, Shape};
 use partitura_lesson::STORY;
@@ -194,7 +194,7 @@ fn half_seconds(film: &mut Film, seconds: u64, hz: u64) -> Vec<Vec<Point>> {
     let mut frames = Vec::new();
     while (frames.len() as u64) < 2 * seconds {
         film.skip_frame(hz);
-        if film.now_us.is_multiple_of(SECOND_US / 2) {
+        if film.now_us.is_multiple_of(SECOND / 2) {
             frames.push(film.frame().iter().flat_map(|one| points(&one.shape)).collect());
         }
     }
@@ -213,7 +213,7 @@ fn assert_same_frames([slow, usual, fast]: [Vec<Vec<Point>>; 3], name: &str) {
 fn assert_same_at_any_frame_rate(lesson: &str, step: usize, size: (f64, f64), seconds: u64) {
     let frames = [20, 60, 144].map(|hz| {
         let mut film = Film::of_step(lesson, step, size);
-        film.wait(SECOND_US - film.now_us);
+        film.wait(SECOND - film.now_us);
         film.start_clip();
         half_seconds(&mut film, seconds, hz)
     });
@@ -222,7 +222,7 @@ fn assert_same_at_any_frame_rate(lesson: &str, step: usize, size: (f64, f64), se
 
 fn assert_a_pause_changes_nothing(film: &mut Film, name: &str) {
     for _ in 0..12 {
-        film.wait(SECOND_US / 10);
+        film.wait(SECOND / 10);
     }
     if !film.playback.is_playing() || film.playback.seek().is_some() {
         return;
@@ -233,7 +233,7 @@ fn assert_a_pause_changes_nothing(film: &mut Film, name: &str) {
         playing.layers == film.drawing.layers && playing.tiles == film.drawing.tiles,
         "{name}"
     );
-    (0..25).for_each(|_| film.wait(SECOND_US / 50));
+    (0..25).for_each(|_| film.wait(SECOND / 50));
     assert!(film.animator.is_at_rest(film.now_us), "{name}");
 }
 
@@ -324,7 +324,7 @@ mod sweep {
             let mut films = [20, 60, 144].map(|hz| (Film::of_stage(size), hz));
             for (preset, seconds) in STAGE_ACTIONS {
                 let [slow, usual, fast] = films.each_mut().map(|(film, hz)| {
-                    film.wait(film.now_us.next_multiple_of(SECOND_US / 10) - film.now_us);
+                    film.wait(film.now_us.next_multiple_of(SECOND / 10) - film.now_us);
                     film.press(Intent::Try(preset));
                     let frames = half_seconds(film, seconds, *hz);
                     assert_a_pause_changes_nothing(film, &format!("{preset:?}"));

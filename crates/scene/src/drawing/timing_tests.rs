@@ -1,7 +1,7 @@
 //! Causes come first in the story and on the stage: a followed record lands before anything reports it, a press moves
 //! something at once, and words stay long enough to be read.
 
-use super::film::{Film, SECOND_US, STAGE_ACTIONS, lesson_steps, story_steps};
+use super::film::{Film, SECOND, STAGE_ACTIONS, lesson_steps, story_steps};
 use super::motion_tests::Judge;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::palette::record_of;
@@ -83,7 +83,7 @@ impl Viewing {
 
         press(film);
         let mut has_moved = false;
-        while film.now_us < pressed_us + seconds * SECOND_US
+        while film.now_us < pressed_us + seconds * SECOND
             && (film.playback.is_playing() || !film.animator.is_at_rest(film.now_us))
         {
             let frame = film.next_frame(60);
@@ -124,7 +124,7 @@ impl Viewing {
         }
         let current = BTreeSet::from_iter(texts.into_iter().map(words));
         for (gone, since_us) in self.shown.extract_if(.., |words, _| !current.contains(words)) {
-            if since_us > 0 && now_us - since_us < SECOND_US && !gone.is_empty() {
+            if since_us > 0 && now_us - since_us < SECOND && !gone.is_empty() {
                 self.brief
                     .push(format!("{gone} for {} ms", (now_us - since_us) / 1_000));
             }

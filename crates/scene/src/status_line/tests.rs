@@ -1,12 +1,11 @@
 use super::*;
 use crate::playing::open_scenario;
+use partitura_engine::base::SECOND;
 use partitura_engine::setup::parse_action;
 use partitura_run::Run;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
-
-const SECOND: Micros = 1_000_000;
 
 fn open(link: &str, step: Option<usize>, at_us: Option<Micros>) -> Playback {
     let (link, problems) = Link::parse(link);

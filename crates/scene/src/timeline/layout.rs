@@ -1,10 +1,8 @@
 //! Lays out the timeline. Positions are fractions of its width.
 
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::trace::MarkKind;
 use partitura_run::history::{Bucket, History, Mark};
-
-const SECOND: Micros = 1_000_000;
 
 /// Returns the times of the axis ticks, from 0 to `span` at a round interval. There are at most `max_ticks` ticks,
 /// where a limit below 2 counts as 2.

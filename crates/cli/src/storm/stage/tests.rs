@@ -1,15 +1,13 @@
 //! Presses each pair of buttons, opens old links, and shows that the check rejects false sentences.
 
 use super::{Session, play};
-use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::base::{BrokerId, Micros, SECOND};
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_lesson::ViewId;
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
 use partitura_run::preset::Preset::{self, *};
 use rayon::prelude::*;
-
-const SECOND: Micros = 1_000_000;
 
 /// Presses buttons in the free mode, each followed by its number of seconds.
 fn after(presses: &[(Preset, u64)]) -> Session {

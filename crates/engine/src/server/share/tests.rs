@@ -1,7 +1,7 @@
 //! Tests of share partitions and share groups, after `SharePartitionTest` and `ShareGroupTest`.
 
 use super::*;
-use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, TopicId};
+use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, SECOND, TopicId};
 use crate::log::{Log, LogEntry};
 use crate::trace::ShareStep;
 use crate::wire::AcknowledgeType::{Accept, Reject, Release, Renew};
@@ -340,8 +340,6 @@ fn the_record_limit_mode_splits_batches() {
     };
     assert_eq!([next(ANNA), next(BEN)], [[(0, 4)], [(5, 9)]]);
 }
-
-const SECOND: Micros = 1_000_000;
 
 fn beat_of(member: ShareMember, epoch: i32) -> ShareGroupHeartbeatRequest {
     ShareGroupHeartbeatRequest {

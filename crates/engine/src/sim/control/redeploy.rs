@@ -4,7 +4,7 @@
 
 use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{EventId, GroupIndex, Micros, NodeId, TopicIndex};
+use crate::base::{EventId, GroupIndex, Micros, NodeId, SECOND, TopicIndex};
 use crate::client::producer::Producer;
 use crate::command::{Fields, ProcessFault};
 use crate::local_call::Destination;
@@ -19,9 +19,8 @@ use crate::sim::start::producers_of;
 use crate::sim::{Command, World};
 use std::sync::Arc;
 
-const SECOND_US: Micros = 1_000_000;
 /// How long an old consumer has to stop before it is killed: the default `terminationGracePeriodSeconds` of Kubernetes.
-const GRACE_PERIOD_US: Micros = 30 * SECOND_US;
+const GRACE_PERIOD_US: Micros = 30 * SECOND;
 const WOULD_ABANDON: &str = "records still wait in a retry topic or a DLQ that the new consumers would not read";
 
 /// The redeployments of a group that wait for the old consumers to stop.
@@ -55,7 +54,7 @@ impl World {
         let of_producers = self.setup.indexed_topics().filter_map(|(index, topic)| {
             let producers = || self.setup.producers_of(index).filter_map(|number| self.producer(number));
             let downtime_us = producers().map(|producer| producer.downtime_us(self.now)).max()?;
-            let (topic, seconds) = (&topic.name, downtime_us / SECOND_US);
+            let (topic, seconds) = (&topic.name, downtime_us / SECOND);
             if producers().any(Producer::is_closing) {
                 return Some(format!(
                     "the redeployment of the producers of {topic} is not over: close() still waits for their records, \

@@ -12,6 +12,8 @@ pub(crate) use settings::{Refusal, Settings};
 
 use partitura_engine::apps::ConsumerCall;
 use partitura_engine::apps::consumer_app::{CallResults, ConsumerApp};
+pub(crate) use partitura_engine::base::MS;
+pub(crate) use partitura_engine::base::SECOND;
 use partitura_engine::base::{BrokerId, ErrorCode, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::command::ProcessFault;
@@ -21,9 +23,6 @@ use partitura_engine::wire::{AdminRequest, IsolationLevel, NewTopic, OffsetSpec}
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-
-pub(crate) const MS: Micros = 1_000;
-pub(crate) const SECOND: Micros = 1_000 * MS;
 
 /// The reason why a story cannot be played.
 pub(crate) type Needs = String;

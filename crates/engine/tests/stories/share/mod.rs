@@ -8,7 +8,7 @@ mod tool;
 use crate::Played;
 use crate::program::{Settings, fields, items, text};
 use clients::Clients;
-use partitura_engine::base::{BrokerId, ErrorCode, Micros, NodeId};
+use partitura_engine::base::{BrokerId, ErrorCode, MS, Micros, NodeId};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::server::share::settings;
 use partitura_engine::setup::{Setting, Setup};
@@ -18,7 +18,6 @@ use partitura_engine::wire::{AdminRequest, NewTopic};
 use results::offsets_of;
 use serde_json::{Value, json};
 
-const MS: Micros = 1_000;
 /// The time of the first step, when the cluster is ready.
 const START: Micros = 4_000 * MS;
 /// The time that passes after a change of settings.

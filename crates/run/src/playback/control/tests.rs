@@ -6,7 +6,7 @@ use crate::intent::{ControlInput, Intent, UndoDirection};
 use crate::link::Link;
 use crate::playback::IntentOutcome;
 use crate::{Plan, Run};
-use partitura_engine::base::Micros;
+use partitura_engine::base::SECOND;
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
@@ -14,7 +14,6 @@ use partitura_engine::trace::MarkKind;
 use partitura_lesson::{BUILT_IN, ControlKind, Scenario};
 use std::rc::Rc;
 
-const SECOND: Micros = 1_000_000;
 const FRAME_US: u64 = 50_000;
 
 /// A lesson on a page that draws frames.

@@ -6,7 +6,7 @@ mod looks;
 use crate::shown::ShownRun;
 use looks::{Moment, VIEWS};
 use partitura_draw::{Layer, Shape};
-use partitura_engine::base::Micros;
+use partitura_engine::base::SECOND;
 use partitura_engine::command::ActionForm;
 use partitura_engine::setup::parse_action;
 use partitura_engine::trace::MemberActivity;
@@ -15,7 +15,6 @@ use partitura_run::playback::Playback;
 use partitura_run::symptom::SymptomKind::{self, *};
 use partitura_run::{Run, Side};
 
-const SECOND: Micros = 1_000_000;
 const TWO_REGIONS: &str = "more.topics=west.events;group.topics=events,west.events;mirror.topic=events;";
 
 /// Settings, the fault at 5 s, the symptom at 12 s, and the actions at 13 s that end it.

@@ -5,11 +5,10 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::{drawing, drawing_with};
 use crate::playing::{SIZES, WIDE, go_to, open, open_scenario, open_step, scenario};
 use partitura_draw::{Ink, Outline, Rect, Shape};
+use partitura_engine::base::SECOND;
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
 use std::collections::BTreeMap;
-
-const SECOND: u64 = 1_000_000;
 
 fn picture(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Brokers, WIDE)

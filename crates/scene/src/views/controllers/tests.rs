@@ -2,9 +2,8 @@
 
 use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
+use partitura_engine::base::SECOND;
 use partitura_lesson::ViewId;
-
-const SECOND: u64 = 1_000_000;
 
 #[test]
 fn clusters_of_other_shapes_are_legible() {

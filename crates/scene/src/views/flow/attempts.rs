@@ -197,11 +197,11 @@ mod tests {
     use crate::menu::{MenuAction, menu_of};
     use crate::playing::open;
     use crate::target::Target;
+    use partitura_engine::base::SECOND;
     use partitura_engine::setup::Setting;
     use partitura_engine::trace::Fact;
     use partitura_run::playback::Playback;
 
-    const SECOND: Micros = 1_000_000;
     const RETRY_TOPICS: &str = "failure.policy=retry-topics;retry.delays.ms=500,1000";
 
     /// Plays a run in which the record at offset 20 of P1 always fails.

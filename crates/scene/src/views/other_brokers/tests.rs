@@ -5,11 +5,9 @@ use crate::drawing::tests::drawing;
 use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, RecordLook, Shape};
-use partitura_engine::base::{Micros, System};
+use partitura_engine::base::{SECOND, System};
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
-
-const SECOND: Micros = 1_000_000;
 
 fn picture(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::OtherBrokers, WIDE)

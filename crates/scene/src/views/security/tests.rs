@@ -5,6 +5,7 @@ use crate::drawing::tests::drawing;
 use crate::menu::{MenuAction, menu_of};
 use crate::panel::events::{Explanation, explain};
 use crate::playing::{SIZES, WIDE, go_to, open, open_scenario};
+use partitura_engine::base::SECOND;
 use partitura_engine::trace::Fact;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
@@ -13,7 +14,6 @@ use partitura_run::playback::Playback;
 use partitura_run::symptom::{SymptomKind, Symptoms};
 use partitura_run::why::ChainLink;
 
-const SECOND: u64 = 1_000_000;
 const SECURED: &str =
     "empty-cluster;security.protocol=SASL_SSL;rate=4;topic=orders;sasl.username=shop;group.id=billing";
 

@@ -5,11 +5,10 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
+use partitura_engine::base::SECOND;
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-
-const SECOND: u64 = 1_000_000;
 
 /// Producers, a topic, an application with an output topic, and a group with retries and dead letters.
 const PIPELINE: &str = "empty-cluster;more.topics=payments;events/rate=20;app/output.topic=payments;more.groups=sink:2;\

@@ -6,6 +6,7 @@
 use super::little_broker::led_by;
 use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig};
 use crate::apps::ctx::AppCtx;
+pub(super) use crate::base::SECOND;
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::log::{BatchBuilder, CoordinatorRecord, Log, Record};
@@ -19,7 +20,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 pub(super) const MILLI: Micros = 1_000;
-pub(super) const SECOND: Micros = 1_000_000;
 pub(super) const TOPIC: TopicId = TopicId(3);
 /// Latency from one node to another.
 pub(super) const LATENCY: Micros = 500;

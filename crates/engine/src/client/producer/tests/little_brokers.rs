@@ -6,6 +6,7 @@
 use crate::apps::command::AppCommand;
 use crate::apps::producer_app::ProducerApp;
 use crate::apps::workload::Subjects;
+pub(super) use crate::base::SECOND;
 use crate::base::{BrokerId, Dictionary, ErrorCode, LeaderEpoch, Micros, NodeId, PartitionId, Random, TopicId};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::{Batch, Log};
@@ -20,7 +21,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub(super) const MILLI: Micros = 1_000;
-pub(super) const SECOND: Micros = 1_000_000;
 /// Latency between producer and broker, one way.
 pub(super) const LATENCY: Micros = 500;
 const TOPIC: TopicId = TopicId(0);

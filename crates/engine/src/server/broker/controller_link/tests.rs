@@ -1,6 +1,6 @@
 //! Tests of a broker with scripted controllers.
 
-use crate::base::{BrokerEpoch, BrokerId, ErrorCode, Micros, NodeId, Offset, QuorumEpoch, Random};
+use crate::base::{BrokerEpoch, BrokerId, ErrorCode, Micros, NodeId, Offset, QuorumEpoch, Random, SECOND};
 use crate::node::{Bench, Ctx, Input, NodeCommand, Timer};
 use crate::server::broker::{Broker, BrokerConfig};
 use crate::wire::{
@@ -9,8 +9,6 @@ use crate::wire::{
     ResponseBody,
 };
 use std::sync::Arc;
-
-const SECOND: Micros = 1_000_000;
 
 struct Harness {
     broker: Broker,

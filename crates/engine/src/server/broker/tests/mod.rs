@@ -8,14 +8,12 @@ mod produce;
 mod truncation;
 
 use super::{Replica, ReplicaContext};
-use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, ShortMap, TopicId};
+use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, SECOND, ShortMap, TopicId};
 use crate::log::Batch;
 use crate::wire::{BrokerState, FetchPartition, PartitionState};
 use std::rc::Rc;
 
 const PARTITION: PartitionId = TopicId(0).partition_at(0);
-
-const SECOND: Micros = 1_000_000;
 
 fn batch(records: u32) -> Rc<Batch> {
     Batch::sample(0, records)

@@ -1,5 +1,6 @@
 //! An active controller with scripted brokers.
 
+pub(super) use crate::base::SECOND;
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::node::{Bench, Ctx, Input, NewTopic, NodeCommand, Timer};
 use crate::server::controller::{Controller, ControllerConfig};
@@ -12,7 +13,6 @@ use crate::wire::{
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub(super) const SECOND: Micros = 1_000_000;
 pub(super) const TOPIC: &str = "orders";
 pub(super) const PARTITION: PartitionId = TopicId(0).partition_at(0);
 

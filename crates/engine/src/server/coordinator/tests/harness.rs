@@ -1,5 +1,6 @@
 //! A coordinator with scripted clients.
 
+pub(super) use crate::base::SECOND;
 use crate::base::{ErrorCode, MemberId, Micros, NodeId, Offset, PartitionId, Random, Subscription, TopicId};
 use crate::log::CoordinatorRecord;
 use crate::node::{Bench, CoordinatorTimer, ReplyTo, Timer};
@@ -17,7 +18,6 @@ use std::collections::BTreeMap;
 
 pub(super) const GROUP: &str = "readers";
 pub(super) const TOPIC: TopicId = TopicId(0);
-pub(super) const SECOND: Micros = 1_000_000;
 
 /// A coordinator on its own. Responses are kept until the test takes them.
 pub(super) struct Harness {

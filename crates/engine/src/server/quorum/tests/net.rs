@@ -1,5 +1,6 @@
 //! Voters with a network between them. Their invariants are checked after every step.
 
+pub(super) use crate::base::SECOND;
 use crate::base::{Micros, NodeId, Offset, QuorumEpoch, Random};
 use crate::node::{Bench, ControllerTimer, Ctx, ReplyTo, Timer};
 use crate::server::quorum::{Quorum, QuorumConfig};
@@ -7,7 +8,6 @@ use crate::wire::{Channel, Message, MetadataRecord, QuorumRole};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const MILLI: Micros = 1_000;
-pub(super) const SECOND: Micros = 1_000_000;
 pub(super) const CONFIG: QuorumConfig = QuorumConfig {
     election_timeout_us: SECOND,
     fetch_timeout_us: 2 * SECOND,

@@ -10,11 +10,9 @@ use crate::drawing::tests::{drawing, drawing_with};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use crate::views::DRAWN_VIEWS;
 use partitura_draw::{Outline, Point, Shape};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
-
-const SECOND: Micros = 1_000_000;
 
 fn picture(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Flow, WIDE)

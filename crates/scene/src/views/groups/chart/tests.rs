@@ -3,7 +3,7 @@
 use super::*;
 use crate::views::groups::lanes::{ChartLane, OwnershipBar};
 use crate::views::groups::scene::ChartHistory;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberActivity, SpanEnd};
 use partitura_lesson::Scenario;
@@ -12,8 +12,6 @@ use partitura_run::chart::{ChartLanes, ChartWindow};
 use partitura_run::symptom::Symptoms;
 use partitura_run::{Action, Plan};
 use std::rc::Rc;
-
-const SECOND: Micros = 1_000_000;
 
 /// Four partitions and two busy consumers; at 12 s a third one joins, and at 30 s consumer 1 is killed.
 fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
