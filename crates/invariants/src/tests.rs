@@ -12,18 +12,18 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A healthy cluster after five seconds: three brokers, one partition with three replicas, `min.insync.replicas=2`.
-pub(crate) struct Patient {
+pub(crate) struct TestCluster {
     pub(crate) world: World,
     checker: Checker,
 }
 
-impl Patient {
+impl TestCluster {
     pub(crate) fn healthy() -> Self {
         Self::with(|_| {})
     }
 
     /// The invariant that a changed cluster violates within ten seconds.
-    pub(crate) fn sick(change: impl FnOnce(&mut Setup)) -> Option<&'static str> {
+    pub(crate) fn violation_with(change: impl FnOnce(&mut Setup)) -> Option<&'static str> {
         let mut setup = Self::setup();
         change(&mut setup);
         let mut world = World::new(&setup);
@@ -137,9 +137,9 @@ impl Patient {
     }
 
     /// The violated invariant, found by a checker without earlier state.
-    pub(crate) fn first_impression(&mut self) -> Option<&'static str> {
+    pub(crate) fn check_afresh(&mut self) -> Option<&'static str> {
         self.checker = Checker::new(&self.world);
-        self.diagnosis()
+        self.violation()
     }
 
     /// A consumer that owns the partition, and the next offset that it will process.
@@ -211,7 +211,7 @@ impl Patient {
     }
 
     /// The invariant that is violated now.
-    pub(crate) fn diagnosis(&mut self) -> Option<&'static str> {
+    pub(crate) fn violation(&mut self) -> Option<&'static str> {
         self.world.corrupt_touched(NodeSet::ALL);
         self.checker
             .check_changes(&self.world)
@@ -222,5 +222,5 @@ impl Patient {
 
 #[test]
 fn a_healthy_cluster_breaks_no_invariant() {
-    assert_eq!(Patient::healthy().diagnosis(), None);
+    assert_eq!(TestCluster::healthy().violation(), None);
 }

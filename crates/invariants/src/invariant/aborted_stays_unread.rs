@@ -42,18 +42,18 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::wire::IsolationLevel;
 
     #[test]
     fn an_aborted_record_in_an_application_is_noticed() {
-        let mut patient = Patient::with(|setup| {
+        let mut cluster = TestCluster::with(|setup| {
             setup.topics[0].producer.transactional_id = "patient".into();
             setup.topics[0].producer.abort_percent = 100;
             setup.groups[0].consumer.isolation = IsolationLevel::ReadCommitted;
         });
-        let record = patient.record();
-        patient.process(patient.reader().0, 0, record.subject, record.sequence);
-        assert_eq!(patient.diagnosis(), Some("aborted-stays-unread"));
+        let record = cluster.record();
+        cluster.process(cluster.reader().0, 0, record.subject, record.sequence);
+        assert_eq!(cluster.violation(), Some("aborted-stays-unread"));
     }
 }

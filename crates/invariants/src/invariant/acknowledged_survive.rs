@@ -115,19 +115,19 @@ fn is_it(base_offset: Offset, stored: &partitura_engine::log::Batch, wanted: &Ac
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_lost_acknowledged_record_is_noticed() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
         let word = Fact::BatchAcknowledged {
             partition,
             base_offset: 1_000_000,
             records: 1,
             ordinal: 1_000_000,
         };
-        patient.claim(NodeId::Producer(1), word);
-        assert_eq!(patient.diagnosis(), Some("acknowledged-survive"));
+        cluster.claim(NodeId::Producer(1), word);
+        assert_eq!(cluster.violation(), Some("acknowledged-survive"));
     }
 }

@@ -70,25 +70,25 @@ fn look(group: &Group, moment: &CheckContext) -> Result<(), InvariantError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::trace::GroupStateName;
 
     #[test]
     fn a_partition_with_two_members_is_noticed() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
         let settled = Fact::GroupState {
             group: None,
             state: GroupStateName::Stable,
             generation: 1,
             members: 3,
         };
-        patient.claim(NodeId::User, settled);
-        assert_eq!(patient.diagnosis(), None);
+        cluster.claim(NodeId::User, settled);
+        assert_eq!(cluster.violation(), None);
         for broker in (1..=3).map(partitura_engine::base::BrokerId) {
-            patient.world.corrupt_broker(broker).corrupt_assignments(&[partition]);
+            cluster.world.corrupt_broker(broker).corrupt_assignments(&[partition]);
         }
-        patient.claim(NodeId::User, settled);
-        assert_eq!(patient.diagnosis(), Some("assignment-is-legal"));
+        cluster.claim(NodeId::User, settled);
+        assert_eq!(cluster.violation(), Some("assignment-is-legal"));
     }
 }

@@ -194,62 +194,62 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_commit_that_goes_back_is_noticed() {
-        let mut patient = Patient::healthy();
-        assert_eq!(patient.diagnosis(), None);
-        patient.committed(2);
-        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+        let mut cluster = TestCluster::healthy();
+        assert_eq!(cluster.violation(), None);
+        cluster.committed(2);
+        assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     /// A cluster whose reader has committed and reads from offset 40.
-    fn reads_on() -> Patient {
-        let mut patient = Patient::healthy();
-        patient.set_to(40);
-        patient.committed(40);
-        assert_eq!(patient.diagnosis(), None);
-        patient
+    fn reads_on() -> TestCluster {
+        let mut cluster = TestCluster::healthy();
+        cluster.set_to(40);
+        cluster.committed(40);
+        assert_eq!(cluster.violation(), None);
+        cluster
     }
 
     #[test]
     fn a_consumer_that_seeks_back_may_commit_an_earlier_offset_once() {
-        let mut patient = reads_on();
-        patient.set_to(30);
-        patient.committed(32);
-        assert_eq!(patient.diagnosis(), None);
-        patient.committed(31);
-        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+        let mut cluster = reads_on();
+        cluster.set_to(30);
+        cluster.committed(32);
+        assert_eq!(cluster.violation(), None);
+        cluster.committed(31);
+        assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     #[test]
     fn a_consumer_that_seeks_twice_may_commit_both_offsets() {
-        let mut patient = reads_on();
-        patient.set_to(50);
-        patient.set_to(30);
-        patient.committed(50);
-        patient.committed(30);
-        assert_eq!(patient.diagnosis(), None);
-        patient.committed(29);
-        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+        let mut cluster = reads_on();
+        cluster.set_to(50);
+        cluster.set_to(30);
+        cluster.committed(50);
+        cluster.committed(30);
+        assert_eq!(cluster.violation(), None);
+        cluster.committed(29);
+        assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     #[test]
     fn a_commit_before_the_seek_is_noticed() {
-        let mut patient = reads_on();
-        patient.set_to(30);
-        patient.committed(29);
-        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+        let mut cluster = reads_on();
+        cluster.set_to(30);
+        cluster.committed(29);
+        assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     #[test]
     fn a_consumer_that_seeks_forward_may_not_commit_an_earlier_offset() {
-        let mut patient = reads_on();
-        patient.set_to(50);
-        patient.committed(52);
-        assert_eq!(patient.diagnosis(), None);
-        patient.committed(51);
-        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+        let mut cluster = reads_on();
+        cluster.set_to(50);
+        cluster.committed(52);
+        assert_eq!(cluster.violation(), None);
+        cluster.committed(51);
+        assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 }

@@ -41,14 +41,14 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::base::NodeId;
 
     #[test]
     fn a_read_of_uncommitted_records_is_noticed() {
-        let mut patient = Patient::healthy();
-        let subject = patient.record().subject;
-        patient.process(NodeId::Consumer(1), 1_000_000, subject, 1);
-        assert_eq!(patient.diagnosis(), Some("committed-reads-only"));
+        let mut cluster = TestCluster::healthy();
+        let subject = cluster.record().subject;
+        cluster.process(NodeId::Consumer(1), 1_000_000, subject, 1);
+        assert_eq!(cluster.violation(), Some("committed-reads-only"));
     }
 }

@@ -52,22 +52,22 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_commit_beyond_the_high_watermark_is_noticed() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
-        let leader = patient.leader();
-        let end = patient.replica(leader).high_watermark;
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
+        let leader = cluster.leader();
+        let end = cluster.replica(leader).high_watermark;
         let committed = |offset| Fact::OffsetCommitted {
             group: None,
             partition,
             offset,
         };
-        patient.claim(leader.into(), committed(end));
-        assert_eq!(patient.diagnosis(), None);
-        patient.claim(leader.into(), committed(end + 1));
-        assert_eq!(patient.diagnosis(), Some("committed-within-high-watermark"));
+        cluster.claim(leader.into(), committed(end));
+        assert_eq!(cluster.violation(), None);
+        cluster.claim(leader.into(), committed(end + 1));
+        assert_eq!(cluster.violation(), Some("committed-within-high-watermark"));
     }
 }

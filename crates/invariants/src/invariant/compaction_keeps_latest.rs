@@ -57,28 +57,28 @@ fn wrongly_removed(entry: &LogEntry, history: &PartitionHistory, replica: &Repli
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::{CleanupPolicy, Log};
 
     /// The invariant that breaks when a follower lacks the batch that `place` chooses from its committed ones.
     fn without(policy: CleanupPolicy, place: fn(usize) -> usize) -> Option<&'static str> {
-        let mut patient = Patient::with(|setup| {
+        let mut cluster = TestCluster::with(|setup| {
             setup.topics[0].log.cleanup = policy;
             setup.commands = vec![(4_000_000, partitura_engine::sim::Command::Rate(0))];
         });
-        let follower = patient.follower();
-        let mut entries = patient.batches(follower);
-        let end = patient.replica(follower).log.end();
+        let follower = cluster.follower();
+        let mut entries = cluster.batches(follower);
+        let end = cluster.replica(follower).log.end();
         entries.remove(place(entries.len()));
         let mut log = Log::default();
         log.append_as_follower(entries);
         if log.end() < end {
-            let mut next = patient.batches(follower).pop().unwrap();
+            let mut next = cluster.batches(follower).pop().unwrap();
             next.base_offset = end;
             log.append_as_follower(vec![next]);
         }
-        patient.replica(follower).log = log;
-        patient.first_impression()
+        cluster.replica(follower).log = log;
+        cluster.check_afresh()
     }
 
     #[test]

@@ -212,7 +212,7 @@ fn epoch_of(node: NodeId, partition: PartitionId, moment: &CheckContext) -> Opti
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::base::NodeSet;
     use partitura_engine::command::ProcessFault;
     use partitura_engine::node::Bug;
@@ -231,7 +231,7 @@ mod tests {
         };
         let sick = |bug| {
             let cut = cut.clone();
-            Patient::sick(|setup| {
+            TestCluster::violation_with(|setup| {
                 setup.bug = bug;
                 setup.brokers = 1;
                 setup.broker.startup_us = 0;
@@ -259,7 +259,7 @@ mod tests {
         // While the consumer is stopped, the only replica of its partition loses its disk. The commits survive.
         let process = |node, fault| Command::Process { node, fault };
         let sick = |bug| {
-            Patient::sick(|setup| {
+            TestCluster::violation_with(|setup| {
                 setup.bug = bug;
                 setup.groups[0].consumers = 1;
                 setup.topics[0].replication_factor = 1;
@@ -284,10 +284,10 @@ mod tests {
     #[test]
     fn a_consumer_that_seeks_back_notices_no_truncation() {
         let finding = |set_back: Offset| {
-            let mut patient = Patient::healthy();
-            let partition = patient.partition();
-            let (reader, end) = patient.reader();
-            let batches = patient.batches(patient.leader());
+            let mut cluster = TestCluster::healthy();
+            let partition = cluster.partition();
+            let (reader, end) = cluster.reader();
+            let batches = cluster.batches(cluster.leader());
             let mut records = batches.iter().flat_map(|entry| entry.batch.records());
             let last = records.nth(end as usize - 1).expect("it was processed");
             let processed = |offset, sequence| Fact::RecordProcessed {
@@ -302,10 +302,10 @@ mod tests {
                 base_offset: end - set_back,
                 records: 1,
             };
-            patient.claim(reader, processed(end - 2, u32::MAX));
-            patient.claim(reader, fetched);
-            patient.claim(reader, processed(end - 1, last.sequence));
-            patient.finding(&mut Rule::default())
+            cluster.claim(reader, processed(end - 2, u32::MAX));
+            cluster.claim(reader, fetched);
+            cluster.claim(reader, processed(end - 1, last.sequence));
+            cluster.finding(&mut Rule::default())
         };
         let found = finding(0).expect("it reads on behind a record that is not there");
         assert!(found.contains("is not there any more"), "{found}");

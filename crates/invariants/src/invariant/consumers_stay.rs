@@ -60,14 +60,14 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_consumer_that_finds_its_group_full_is_noticed() {
         assert_eq!(
-            Patient::sick(|setup| setup.broker.groups.max_size = 1),
+            TestCluster::violation_with(|setup| setup.broker.groups.max_size = 1),
             Some("consumers-stay")
         );
-        assert_eq!(Patient::sick(|_| {}), None);
+        assert_eq!(TestCluster::violation_with(|_| {}), None);
     }
 }

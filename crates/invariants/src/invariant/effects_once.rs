@@ -41,16 +41,16 @@ impl GroupInvariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::base::NodeId;
 
     #[test]
     fn a_missing_effect_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.groups[0].downstream.dedup = true);
-        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
-        let subject = patient.record().subject;
-        patient.process(NodeId::Consumer(1), 0, subject, 1_000_000);
-        let broken = patient.finding_of_group(&mut Rule::default()).expect("it is noticed");
+        let mut cluster = TestCluster::with(|setup| setup.groups[0].downstream.dedup = true);
+        assert_eq!(cluster.finding_of_group(&mut Rule::default()), None);
+        let subject = cluster.record().subject;
+        cluster.process(NodeId::Consumer(1), 0, subject, 1_000_000);
+        let broken = cluster.finding_of_group(&mut Rule::default()).expect("it is noticed");
         assert!(broken.contains("and 0 repeated"), "{broken}");
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::base::NodeId;
     use partitura_engine::command::ProcessFault;
     use partitura_engine::node::Bug;
@@ -43,7 +43,7 @@ mod tests {
             fault: ProcessFault::Crash,
         };
         let sick = |bug| {
-            Patient::sick(|setup| {
+            TestCluster::violation_with(|setup| {
                 setup.bug = bug;
                 setup.controller.broker_session_timeout_us = 2_500_000;
                 setup.commands = vec![(4_000_000, crash.clone())];

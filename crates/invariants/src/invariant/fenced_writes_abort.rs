@@ -25,12 +25,12 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_commit_by_a_later_producer_is_noticed() {
-        let mut patient = Patient::in_transaction();
-        patient.end_transaction(2, true);
-        assert_eq!(patient.diagnosis(), Some("fenced-writes-abort"));
+        let mut cluster = TestCluster::in_transaction();
+        cluster.end_transaction(2, true);
+        assert_eq!(cluster.violation(), Some("fenced-writes-abort"));
     }
 }

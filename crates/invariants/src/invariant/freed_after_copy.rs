@@ -48,20 +48,20 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::StoreCall;
     use partitura_engine::sim::Command;
 
     /// The invariant that breaks when a follower frees its first segment, with these actions at the start.
     fn after_freeing(actions: &[Command]) -> Option<&'static str> {
-        let mut patient = Patient::with(|setup| {
+        let mut cluster = TestCluster::with(|setup| {
             (setup.broker.has_remote_store, setup.broker.remote_task_interval_us) = (true, 500_000);
             (setup.topics[0].log.is_tiered, setup.topics[0].log.segment_us) = (true, 500_000);
             setup.commands.extend(actions.iter().map(|action| (0, action.clone())));
         });
-        let now = patient.world.now();
-        patient.replica(patient.follower()).log.free_segments(1, now);
-        patient.diagnosis()
+        let now = cluster.world.now();
+        cluster.replica(cluster.follower()).log.free_segments(1, now);
+        cluster.violation()
     }
 
     #[test]

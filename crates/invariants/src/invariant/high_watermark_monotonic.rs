@@ -23,21 +23,21 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_high_watermark_that_goes_back_is_noticed() {
-        let mut patient = Patient::healthy();
-        let leader = patient.leader();
-        patient.replica(leader).high_watermark -= 1;
-        assert_eq!(patient.diagnosis(), Some("high-watermark-monotonic"));
+        let mut cluster = TestCluster::healthy();
+        let leader = cluster.leader();
+        cluster.replica(leader).high_watermark -= 1;
+        assert_eq!(cluster.violation(), Some("high-watermark-monotonic"));
     }
 
     #[test]
     fn the_high_watermark_of_a_follower_may_go_back() {
-        let mut patient = Patient::healthy();
-        let follower = patient.follower();
-        patient.replica(follower).high_watermark -= 1;
-        assert_eq!(patient.diagnosis(), None);
+        let mut cluster = TestCluster::healthy();
+        let follower = cluster.follower();
+        cluster.replica(follower).high_watermark -= 1;
+        assert_eq!(cluster.violation(), None);
     }
 }

@@ -76,15 +76,15 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_high_watermark_that_advances_below_min_isr_is_noticed() {
-        let mut patient = Patient::healthy();
-        let leader = patient.leader();
-        patient.replica(leader).corrupt_isr(&[leader]);
-        assert_eq!(patient.diagnosis(), Some("isr-within-maximal"), "and still it stands");
-        patient.replica(leader).high_watermark += 1;
-        assert_eq!(patient.diagnosis(), Some("high-watermark-needs-min-isr"));
+        let mut cluster = TestCluster::healthy();
+        let leader = cluster.leader();
+        cluster.replica(leader).corrupt_isr(&[leader]);
+        assert_eq!(cluster.violation(), Some("isr-within-maximal"), "and still it stands");
+        cluster.replica(leader).high_watermark += 1;
+        assert_eq!(cluster.violation(), Some("high-watermark-needs-min-isr"));
     }
 }

@@ -53,14 +53,14 @@ fn compare(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Re
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn an_electable_replica_outside_the_maximal_isr_is_noticed() {
-        let mut patient = Patient::healthy();
-        let leader = patient.leader();
-        let follower = patient.follower();
-        patient.replica(leader).corrupt_isr(&[leader, follower]);
-        assert_eq!(patient.diagnosis(), Some("isr-within-maximal"));
+        let mut cluster = TestCluster::healthy();
+        let leader = cluster.leader();
+        let follower = cluster.follower();
+        cluster.replica(leader).corrupt_isr(&[leader, follower]);
+        assert_eq!(cluster.violation(), Some("isr-within-maximal"));
     }
 }

@@ -81,14 +81,14 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::base::PartitionId;
 
     #[test]
     fn a_key_in_the_wrong_partition_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.topics[0].partitions = 4);
-        let partition = patient.partition();
-        let record = patient.record();
+        let mut cluster = TestCluster::with(|setup| setup.topics[0].partitions = 4);
+        let partition = cluster.partition();
+        let record = cluster.record();
         for (index, expected) in [(0, None), (1, Some("keyed-where-hashed"))] {
             let sent = Fact::RecordSent {
                 partition: PartitionId { index, ..partition },
@@ -96,8 +96,8 @@ mod tests {
                 subject: record.subject,
                 sequence: 1,
             };
-            patient.claim(NodeId::Producer(1), sent);
-            assert_eq!(patient.diagnosis(), expected);
+            cluster.claim(NodeId::Producer(1), sent);
+            assert_eq!(cluster.violation(), expected);
         }
     }
 }

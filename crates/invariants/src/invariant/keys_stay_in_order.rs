@@ -102,14 +102,14 @@ impl GroupInvariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::Record;
 
     #[test]
     fn an_earlier_record_of_a_key_after_a_later_one_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.groups[0].consumers = 1);
-        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
-        let entries = patient.batches(patient.leader());
+        let mut cluster = TestCluster::with(|setup| setup.groups[0].consumers = 1);
+        assert_eq!(cluster.finding_of_group(&mut Rule::default()), None);
+        let entries = cluster.batches(cluster.leader());
         let records: Vec<(Offset, Record)> = entries
             .iter()
             .flat_map(|entry| (entry.base_offset..).zip(entry.batch.records().iter().copied()))
@@ -120,9 +120,9 @@ mod tests {
                 .any(|(later, other)| later > offset && other.key == record.key)
         };
         let (offset, record) = *records.iter().find(is_followed).expect("a key comes again");
-        let (reader, _) = patient.reader();
-        patient.process(reader, offset, record.subject, record.sequence);
-        let found = patient.finding_of_group(&mut Rule::default());
+        let (reader, _) = cluster.reader();
+        cluster.process(reader, offset, record.subject, record.sequence);
+        let found = cluster.finding_of_group(&mut Rule::default());
         assert!(found.is_some_and(|found| found.contains(&format!("at offset {offset} of partition 0"))));
     }
 }

@@ -65,7 +65,7 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::base::NodeId;
     use partitura_engine::command::ProcessFault;
     use partitura_engine::node::Bug;
@@ -78,7 +78,7 @@ mod tests {
             fault: ProcessFault::Pause,
         };
         let sick = |bug| {
-            Patient::sick(|setup| {
+            TestCluster::violation_with(|setup| {
                 setup.bug = bug;
                 setup.broker.replica_lag_time_max_us = 1_000_000;
                 setup.topics[0].partitions = 3;

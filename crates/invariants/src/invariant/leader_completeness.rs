@@ -74,14 +74,14 @@ fn candidates_have_all(id: PartitionId, state: &PartitionState, moment: &CheckCo
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::Log;
 
     #[test]
     fn an_empty_replica_in_the_isr_is_noticed() {
-        let mut patient = Patient::healthy();
-        let follower = patient.follower();
-        patient.replica(follower).log = Log::default();
-        assert_eq!(patient.diagnosis(), Some("leader-completeness"));
+        let mut cluster = TestCluster::healthy();
+        let follower = cluster.follower();
+        cluster.replica(follower).log = Log::default();
+        assert_eq!(cluster.violation(), Some("leader-completeness"));
     }
 }

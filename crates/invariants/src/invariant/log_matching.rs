@@ -89,15 +89,15 @@ fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Opti
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::Log;
 
     #[test]
     fn two_swapped_batches_are_noticed() {
-        let mut patient = Patient::healthy();
-        let follower = patient.follower();
-        let mut entries = patient.batches(follower);
-        assert_eq!(patient.first_impression(), None);
+        let mut cluster = TestCluster::healthy();
+        let follower = cluster.follower();
+        let mut entries = cluster.batches(follower);
+        assert_eq!(cluster.check_afresh(), None);
         let index = (1..entries.len() - 1).find(|n| entries[*n].batch.len() == entries[n - 1].batch.len());
         let index = index.expect("two batches of a size");
         entries.swap(index - 1, index);
@@ -105,7 +105,7 @@ mod tests {
         for entry in entries {
             log.append(entry.batch, entry.leader_epoch);
         }
-        patient.replica(follower).log = log;
-        assert_eq!(patient.first_impression(), Some("log-matching"));
+        cluster.replica(follower).log = log;
+        assert_eq!(cluster.check_afresh(), Some("log-matching"));
     }
 }

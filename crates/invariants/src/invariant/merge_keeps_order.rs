@@ -70,36 +70,36 @@ impl GroupInvariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::base::NodeId;
 
     /// Processes a later record of the first subject: the next one for `ahead` 1.
-    fn comes(patient: &mut Patient, ahead: u32) {
-        let subject = patient.record().subject;
-        let (done, _) = patient.world.first().reads().merged_about(subject).unwrap();
-        patient.process(NodeId::Consumer(1), 0, subject, done + ahead);
+    fn comes(cluster: &mut TestCluster, ahead: u32) {
+        let subject = cluster.record().subject;
+        let (done, _) = cluster.world.first().reads().merged_about(subject).unwrap();
+        cluster.process(NodeId::Consumer(1), 0, subject, done + ahead);
     }
 
     #[test]
     fn a_record_that_overtakes_another_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.groups[0].order_repair = true);
-        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
-        comes(&mut patient, 2);
-        assert_eq!(patient.finding_of_group(&mut Rule::default()), None, "it is held");
-        patient.world.corrupt_merge();
-        let broken = patient.finding_of_group(&mut Rule::default()).expect("it is noticed");
+        let mut cluster = TestCluster::with(|setup| setup.groups[0].order_repair = true);
+        assert_eq!(cluster.finding_of_group(&mut Rule::default()), None);
+        comes(&mut cluster, 2);
+        assert_eq!(cluster.finding_of_group(&mut Rule::default()), None, "it is held");
+        cluster.world.corrupt_merge();
+        let broken = cluster.finding_of_group(&mut Rule::default()).expect("it is noticed");
         assert!(broken.contains("and 0 were given up"), "{broken}");
     }
 
     #[test]
     fn a_record_lost_in_the_merge_step_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.groups[0].order_repair = true);
+        let mut cluster = TestCluster::with(|setup| setup.groups[0].order_repair = true);
         let mut invariant = Rule {
             processed: 1,
             ..Rule::default()
         };
-        comes(&mut patient, 1);
-        let broken = patient.finding_of_group(&mut invariant).expect("it is noticed");
+        comes(&mut cluster, 1);
+        let broken = cluster.finding_of_group(&mut invariant).expect("it is noticed");
         assert!(broken.contains("and it knows of"), "{broken}");
     }
 }

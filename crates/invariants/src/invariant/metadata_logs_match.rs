@@ -89,13 +89,13 @@ impl Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_different_record_at_an_offset_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.controllers = 3);
-        assert_eq!(patient.first_impression(), None);
-        patient.world.corrupt_controller(2).corrupt_log();
-        assert_eq!(patient.first_impression(), Some("metadata-logs-match"));
+        let mut cluster = TestCluster::with(|setup| setup.controllers = 3);
+        assert_eq!(cluster.check_afresh(), None);
+        cluster.world.corrupt_controller(2).corrupt_log();
+        assert_eq!(cluster.check_afresh(), Some("metadata-logs-match"));
     }
 }

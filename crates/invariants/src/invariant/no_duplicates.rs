@@ -31,14 +31,14 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_duplicate_batch_is_noticed() {
-        let mut patient = Patient::healthy();
-        let leader = patient.leader();
-        let first = patient.batches(leader)[0].batch.clone();
-        patient.commit(first);
-        assert_eq!(patient.diagnosis(), Some("no-duplicates"));
+        let mut cluster = TestCluster::healthy();
+        let leader = cluster.leader();
+        let first = cluster.batches(leader)[0].batch.clone();
+        cluster.commit(first);
+        assert_eq!(cluster.violation(), Some("no-duplicates"));
     }
 }

@@ -200,14 +200,14 @@ fn commits_after_processing(group: &str, moment: &CheckContext) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_commit_past_an_unprocessed_record_is_noticed() {
-        let mut patient = Patient::healthy();
-        assert_eq!(patient.finding(&mut Rule::default()), None);
-        patient.committed(1_000_000);
-        let found = patient.finding(&mut Rule::default());
+        let mut cluster = TestCluster::healthy();
+        assert_eq!(cluster.finding(&mut Rule::default()), None);
+        cluster.committed(1_000_000);
+        let found = cluster.finding(&mut Rule::default());
         assert!(found.is_some_and(|found| found.contains("has committed 1000000 of")));
     }
 }

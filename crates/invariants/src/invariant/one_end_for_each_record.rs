@@ -271,49 +271,49 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::apps::application::Destination;
     use partitura_engine::base::ErrorCode;
     use partitura_engine::log::FailureWhy;
     use partitura_engine::trace::PauseWhy;
 
     /// Skips the reader's next record, or one that is `ahead` of it.
-    fn skipped(patient: &mut Patient, ahead: Offset) {
-        let partition = patient.partition();
-        let (node, next) = patient.reader();
-        let record = patient.record();
+    fn skipped(cluster: &mut TestCluster, ahead: Offset) {
+        let partition = cluster.partition();
+        let (node, next) = cluster.reader();
+        let record = cluster.record();
         let skipped = Fact::RecordSkipped {
             partition,
             offset: next + ahead,
             subject: record.subject,
             sequence: 1,
         };
-        patient.claim(node, skipped);
+        cluster.claim(node, skipped);
     }
 
     #[test]
     fn a_skipped_record_is_noticed() {
-        let mut patient = Patient::healthy();
-        skipped(&mut patient, 0);
-        assert_eq!(patient.diagnosis(), None);
-        skipped(&mut patient, 5);
-        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+        let mut cluster = TestCluster::healthy();
+        skipped(&mut cluster, 0);
+        assert_eq!(cluster.violation(), None);
+        skipped(&mut cluster, 5);
+        assert_eq!(cluster.violation(), Some("one-end-for-each-record"));
     }
 
     #[test]
     fn a_record_that_ends_twice_is_noticed() {
-        let mut patient = Patient::healthy();
-        skipped(&mut patient, 0);
-        skipped(&mut patient, 0);
-        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+        let mut cluster = TestCluster::healthy();
+        skipped(&mut cluster, 0);
+        skipped(&mut cluster, 0);
+        assert_eq!(cluster.violation(), Some("one-end-for-each-record"));
     }
 
     #[test]
     fn a_seek_to_a_polled_record_replaces_the_position_of_a_truncation() {
-        let mut patient = Patient::healthy();
+        let mut cluster = TestCluster::healthy();
         let node = NodeId::Consumer(1);
-        let partition = patient.partition();
-        let subject = patient.record().subject;
+        let partition = cluster.partition();
+        let subject = cluster.record().subject;
         let truncated = |to| Fact::LogTruncationDetected { partition, to };
         let polled = Fact::Polled { records: 5 };
         // The consumer has polled from offset 5 when the log is truncated.
@@ -345,10 +345,10 @@ mod tests {
 
     #[test]
     fn workers_end_a_record_in_any_order_but_once() {
-        let mut patient = Patient::healthy();
+        let mut cluster = TestCluster::healthy();
         let node = NodeId::Consumer(1);
-        let partition = patient.partition();
-        let subject = patient.record().subject;
+        let partition = cluster.partition();
+        let subject = cluster.record().subject;
         let skipped = |offset| Fact::RecordSkipped {
             partition,
             offset,
@@ -368,10 +368,10 @@ mod tests {
 
     #[test]
     fn a_record_that_is_passed_after_its_copy_has_failed_is_noticed() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
-        let (node, offset) = patient.reader();
-        let subject = patient.record().subject;
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
+        let (node, offset) = cluster.reader();
+        let subject = cluster.record().subject;
         let to = Destination::DeadLetters;
         let sequence = 1;
         let sent_on = Fact::RecordSentOn {
@@ -393,21 +393,21 @@ mod tests {
             is_resent: false,
         };
         for fact in [sent_on, failed, sent_on, failed] {
-            patient.claim(node, fact);
+            cluster.claim(node, fact);
         }
-        assert_eq!(patient.diagnosis(), None);
-        skipped(&mut patient, 1);
-        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+        assert_eq!(cluster.violation(), None);
+        skipped(&mut cluster, 1);
+        assert_eq!(cluster.violation(), Some("one-end-for-each-record"));
     }
 
     #[test]
     fn a_record_missing_in_its_partition_is_noticed() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
-        let leader = patient.leader();
-        let first = patient.batches(leader)[0].clone();
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
+        let leader = cluster.leader();
+        let first = cluster.batches(leader)[0].clone();
         let record = first.batch.records()[0];
-        let (node, _) = patient.reader();
+        let (node, _) = cluster.reader();
         let stored = |sequence| Fact::RecordStoredOn {
             partition,
             offset: first.base_offset,
@@ -416,9 +416,9 @@ mod tests {
             to: Destination::Main,
             why: FailureWhy::Poison,
         };
-        patient.claim(node, stored(record.sequence));
-        assert_eq!(patient.diagnosis(), None);
-        patient.claim(node, stored(1_000_000));
-        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+        cluster.claim(node, stored(record.sequence));
+        assert_eq!(cluster.violation(), None);
+        cluster.claim(node, stored(1_000_000));
+        assert_eq!(cluster.violation(), Some("one-end-for-each-record"));
     }
 }

@@ -33,14 +33,14 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn two_leaders_of_one_epoch_are_noticed() {
-        let mut patient = Patient::healthy();
-        let leader = patient.leader();
-        let follower = patient.follower();
-        *patient.replica(follower) = patient.replica(leader).clone();
-        assert_eq!(patient.diagnosis(), Some("one-leader-per-epoch"));
+        let mut cluster = TestCluster::healthy();
+        let leader = cluster.leader();
+        let follower = cluster.follower();
+        *cluster.replica(follower) = cluster.replica(leader).clone();
+        assert_eq!(cluster.violation(), Some("one-leader-per-epoch"));
     }
 }

@@ -128,30 +128,30 @@ impl Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn two_owners_in_one_generation_are_noticed() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
         let assigned = |generation| Fact::PartitionAssigned { partition, generation };
-        patient.claim(NodeId::Consumer(1), assigned(70));
-        patient.claim(NodeId::Consumer(2), assigned(71));
-        assert_eq!(patient.diagnosis(), None);
-        patient.claim(NodeId::Consumer(3), assigned(71));
-        assert_eq!(patient.diagnosis(), Some("one-owner-per-generation"));
+        cluster.claim(NodeId::Consumer(1), assigned(70));
+        cluster.claim(NodeId::Consumer(2), assigned(71));
+        assert_eq!(cluster.violation(), None);
+        cluster.claim(NodeId::Consumer(3), assigned(71));
+        assert_eq!(cluster.violation(), Some("one-owner-per-generation"));
     }
 
     #[test]
     fn a_deleted_group_has_no_owners() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
         let assigned = Fact::PartitionAssigned {
             partition,
             generation: 70,
         };
-        let name = patient.world.setup().groups[0].consumer.group.clone();
-        let group = patient.world.dictionary().find_key(&name);
+        let name = cluster.world.setup().groups[0].consumer.group.clone();
+        let group = cluster.world.dictionary().find_key(&name);
         assert_ne!(group, None);
         let dead = Fact::GroupState {
             group,
@@ -159,12 +159,12 @@ mod tests {
             generation: 70,
             members: 0,
         };
-        patient.claim(NodeId::Consumer(1), assigned);
-        let leader = patient.leader();
-        patient.claim(leader.into(), dead);
-        patient.claim(NodeId::Consumer(2), assigned);
-        assert_eq!(patient.diagnosis(), None);
-        patient.claim(NodeId::Consumer(3), assigned);
-        assert_eq!(patient.diagnosis(), Some("one-owner-per-generation"));
+        cluster.claim(NodeId::Consumer(1), assigned);
+        let leader = cluster.leader();
+        cluster.claim(leader.into(), dead);
+        cluster.claim(NodeId::Consumer(2), assigned);
+        assert_eq!(cluster.violation(), None);
+        cluster.claim(NodeId::Consumer(3), assigned);
+        assert_eq!(cluster.violation(), Some("one-owner-per-generation"));
     }
 }

@@ -160,7 +160,7 @@ fn allows(acls: &[Acl], user: &str, operation: AclOperation, topic: &str, world:
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::node::Bug;
     use partitura_engine::setup::{Setup, parse_action};
 
@@ -169,7 +169,7 @@ mod tests {
         for operation in ["Write", "Read"] {
             let deny = parse_action(&format!("add-acl:*:operation={operation},topic=patient,deny")).unwrap();
             let with = |bug| {
-                Patient::sick(|setup: &mut Setup| {
+                TestCluster::violation_with(|setup: &mut Setup| {
                     (setup.broker.is_secured, setup.bug) = (true, bug);
                     setup.commands.push((3_000_000, deny.clone()));
                 })

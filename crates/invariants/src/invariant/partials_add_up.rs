@@ -31,20 +31,20 @@ impl GroupInvariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::apps::workload::KeyRule;
     use partitura_engine::base::NodeId;
 
     #[test]
     fn a_record_missing_in_all_counts_is_noticed() {
-        let mut patient = Patient::with(|setup| {
+        let mut cluster = TestCluster::with(|setup| {
             setup.topics[0].workload.key = KeyRule::Salt {
                 shards: 4,
                 only: Vec::new(),
             };
         });
-        let record = patient.record();
-        patient.process(NodeId::Consumer(1), 0, record.subject, record.sequence);
-        assert_eq!(patient.diagnosis(), Some("partials-add-up"));
+        let record = cluster.record();
+        cluster.process(NodeId::Consumer(1), 0, record.subject, record.sequence);
+        assert_eq!(cluster.violation(), Some("partials-add-up"));
     }
 }

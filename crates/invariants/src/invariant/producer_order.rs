@@ -31,14 +31,14 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::Batch;
 
     #[test]
     fn a_batch_after_a_later_one_is_noticed() {
-        let mut patient = Patient::healthy();
-        patient.commit(Batch::sample(1_000, 1));
-        patient.commit(Batch::sample(999, 1));
-        assert_eq!(patient.diagnosis(), Some("producer-order"));
+        let mut cluster = TestCluster::healthy();
+        cluster.commit(Batch::sample(1_000, 1));
+        cluster.commit(Batch::sample(999, 1));
+        assert_eq!(cluster.violation(), Some("producer-order"));
     }
 }

@@ -65,16 +65,16 @@ impl GroupInvariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::FailureWhy;
 
     #[test]
     fn a_redrive_of_a_deleted_record_is_noticed() {
-        let mut patient = Patient::healthy();
-        let partition = patient.partition();
-        let (node, _) = patient.reader();
-        let subject = patient.record().subject;
-        patient.claim(
+        let mut cluster = TestCluster::healthy();
+        let partition = cluster.partition();
+        let (node, _) = cluster.reader();
+        let subject = cluster.record().subject;
+        cluster.claim(
             node,
             Fact::RecordSentOn {
                 partition,
@@ -90,7 +90,7 @@ mod tests {
         let mut rule = Rule::default();
         rule.log_starts.insert(partition, 5);
         assert!(
-            patient
+            cluster
                 .finding_of_group(&mut rule)
                 .is_some_and(|found| found.contains("the log began at 5"))
         );

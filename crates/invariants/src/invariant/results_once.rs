@@ -127,14 +127,14 @@ impl GroupInvariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::apps::application::Guarantee;
     use partitura_engine::setup::parse_action;
     use partitura_engine::wire::IsolationLevel;
 
     #[test]
     fn results_that_are_written_again_after_a_seek_are_noticed() {
-        let found = Patient::sick(|setup| {
+        let found = TestCluster::violation_with(|setup| {
             setup.topics[0].producer.transactional_id = "patient".into();
             setup.topics.add("results").workload.rate.per_second = 0;
             setup.groups[0].consumers = 1;

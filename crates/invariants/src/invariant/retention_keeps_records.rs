@@ -36,16 +36,16 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::{MaxBytes, MaxMillis};
     use partitura_engine::setup::{Setup, parse_action};
 
     /// The invariant that breaks when the leader's log starts after that share of its records, at five seconds.
     fn after_deleting(percent: u64, change: impl FnOnce(&mut Setup)) -> Option<&'static str> {
-        let mut patient = Patient::with(change);
-        let log = &mut patient.replica(patient.leader()).log;
+        let mut cluster = TestCluster::with(change);
+        let log = &mut cluster.replica(cluster.leader()).log;
         log.delete_records_before(log.end() * percent / 100);
-        patient.diagnosis()
+        cluster.violation()
     }
 
     const BROKEN: Option<&str> = Some("retention-keeps-records");

@@ -126,15 +126,15 @@ fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_record_that_overtakes_one_with_its_key_is_noticed() {
         let finding = |order: [u32; 2]| {
-            let mut patient = Patient::healthy();
-            let partition = patient.partition();
-            let subject = patient.record().subject;
-            let (reader, offset) = patient.reader();
+            let mut cluster = TestCluster::healthy();
+            let partition = cluster.partition();
+            let subject = cluster.record().subject;
+            let (reader, offset) = cluster.reader();
             for sequence in [1_000, 1_001] {
                 let sent = Fact::RecordSent {
                     partition,
@@ -142,12 +142,12 @@ mod tests {
                     subject,
                     sequence,
                 };
-                patient.claim(NodeId::Producer(1), sent);
+                cluster.claim(NodeId::Producer(1), sent);
             }
             for sequence in order {
-                patient.process(reader, offset, subject, sequence);
+                cluster.process(reader, offset, subject, sequence);
             }
-            patient.finding_of_group(&mut Rule::default())
+            cluster.finding_of_group(&mut Rule::default())
         };
         assert_eq!(finding([1_000, 1_001]), None);
         assert!(finding([1_001, 1_000]).is_some_and(|found| found.contains("sent later")));

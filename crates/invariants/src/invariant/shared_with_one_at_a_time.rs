@@ -121,11 +121,11 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::server::share::ShareGroupSetup;
 
-    fn patient() -> Patient {
-        Patient::with(|setup| {
+    fn cluster() -> TestCluster {
+        TestCluster::with(|setup| {
             setup.topics[0].share_groups = vec![ShareGroupSetup {
                 name: "workers".to_owned(),
                 consumers: 2,
@@ -133,11 +133,11 @@ mod tests {
         })
     }
 
-    fn step(patient: &Patient, step: ShareStep, member: u8, delivery_count: u16) -> Fact {
+    fn step(cluster: &TestCluster, step: ShareStep, member: u8, delivery_count: u16) -> Fact {
         Fact::Share(ShareFact {
             step,
             member: NodeId::ShareConsumer(member),
-            partition: patient.partition(),
+            partition: cluster.partition(),
             first: 900_000,
             records: 2,
             delivery_count,
@@ -146,37 +146,37 @@ mod tests {
 
     #[test]
     fn a_record_held_by_two_members_is_noticed() {
-        let mut patient = patient();
-        let leader = patient.leader().into();
+        let mut cluster = cluster();
+        let leader = cluster.leader().into();
         for (what, member) in [
             (ShareStep::Acquired, 1),
             (ShareStep::Released, 1),
             (ShareStep::Acquired, 2),
         ] {
-            patient.claim(leader, step(&patient, what, member, 1));
+            cluster.claim(leader, step(&cluster, what, member, 1));
         }
-        assert_eq!(patient.diagnosis(), None);
-        patient.claim(leader, step(&patient, ShareStep::Acquired, 1, 2));
-        assert_eq!(patient.diagnosis(), Some("shared-with-one-at-a-time"));
+        assert_eq!(cluster.violation(), None);
+        cluster.claim(leader, step(&cluster, ShareStep::Acquired, 1, 2));
+        assert_eq!(cluster.violation(), Some("shared-with-one-at-a-time"));
     }
 
     #[test]
     fn a_delivery_above_the_limit_is_noticed() {
-        let mut patient = patient();
-        let leader = patient.leader().into();
-        patient.claim(leader, step(&patient, ShareStep::Acquired, 1, 6));
-        assert_eq!(patient.diagnosis(), Some("shared-with-one-at-a-time"));
+        let mut cluster = cluster();
+        let leader = cluster.leader().into();
+        cluster.claim(leader, step(&cluster, ShareStep::Acquired, 1, 6));
+        assert_eq!(cluster.violation(), Some("shared-with-one-at-a-time"));
     }
 
     #[test]
     fn a_done_record_that_is_delivered_again_is_noticed() {
-        let mut patient = patient();
-        let leader = patient.leader().into();
+        let mut cluster = cluster();
+        let leader = cluster.leader().into();
         for what in [ShareStep::Acquired, ShareStep::Accepted] {
-            patient.claim(leader, step(&patient, what, 1, 1));
+            cluster.claim(leader, step(&cluster, what, 1, 1));
         }
-        assert_eq!(patient.diagnosis(), None);
-        patient.claim(leader, step(&patient, ShareStep::Acquired, 2, 1));
-        assert_eq!(patient.diagnosis(), Some("shared-with-one-at-a-time"));
+        assert_eq!(cluster.violation(), None);
+        cluster.claim(leader, step(&cluster, ShareStep::Acquired, 2, 1));
+        assert_eq!(cluster.violation(), Some("shared-with-one-at-a-time"));
     }
 }

@@ -56,13 +56,13 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
     use partitura_engine::log::ProducerStates;
 
     #[test]
     fn a_leader_that_forgets_a_transaction_is_noticed() {
-        let mut patient = Patient::in_transaction();
-        *patient.replica(patient.leader()).log.producers_mut() = ProducerStates::default();
-        assert_eq!(patient.first_impression(), Some("stable-before-open"));
+        let mut cluster = TestCluster::in_transaction();
+        *cluster.replica(cluster.leader()).log.producers_mut() = ProducerStates::default();
+        assert_eq!(cluster.check_afresh(), Some("stable-before-open"));
     }
 }

@@ -20,14 +20,14 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_read_from_a_throttled_connection_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.broker.producer_byte_rate = 200);
-        assert_eq!(patient.diagnosis(), None);
-        let leader = patient.leader();
-        patient.world.corrupt_broker(leader).corrupt_throttled();
-        assert_eq!(patient.diagnosis(), Some("throttled-unread"));
+        let mut cluster = TestCluster::with(|setup| setup.broker.producer_byte_rate = 200);
+        assert_eq!(cluster.violation(), None);
+        let leader = cluster.leader();
+        cluster.world.corrupt_broker(leader).corrupt_throttled();
+        assert_eq!(cluster.violation(), Some("throttled-unread"));
     }
 }

@@ -47,12 +47,12 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::Patient;
+    use crate::tests::TestCluster;
 
     #[test]
     fn a_marker_without_a_decision_is_noticed() {
-        let mut patient = Patient::in_transaction();
-        patient.end_transaction(1, false);
-        assert_eq!(patient.diagnosis(), Some("transactions-are-atomic"));
+        let mut cluster = TestCluster::in_transaction();
+        cluster.end_transaction(1, false);
+        assert_eq!(cluster.violation(), Some("transactions-are-atomic"));
     }
 }
