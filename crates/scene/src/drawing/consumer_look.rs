@@ -68,16 +68,16 @@ impl ConsumerLook {
         }
     }
 
-    pub(crate) fn mood(&self) -> ConsumerStatus {
-        self.status.mood(self.has_partitions)
+    pub(crate) fn consumer_status(&self) -> ConsumerStatus {
+        self.status.consumer_status(self.has_partitions)
     }
 
     /// Returns the card, with texts in the size `font`.
     pub(crate) fn card(&self, font: f64) -> ConsumerCard {
-        let mood = self.mood();
-        let busy = self.busy.filter(|_| mood == ConsumerStatus::Works);
+        let status = self.consumer_status();
+        let busy = self.busy.filter(|_| status == ConsumerStatus::Works);
         let permille = busy.map(|busy| (1_000.0 * busy) as u32);
-        let notes = match (mood, permille.filter(|_| self.shows_busy)) {
+        let notes = match (status, permille.filter(|_| self.shows_busy)) {
             _ if !self.notes.is_empty() => self.notes.clone(),
             (ConsumerStatus::Spare, _) => vec!["no partition".to_owned(), "idle".to_owned()],
             (ConsumerStatus::Waits, _) => vec!["waits".to_owned()],
@@ -95,7 +95,7 @@ impl ConsumerLook {
                 busy,
                 is_hot: Heat::from_load(permille).is_hot(),
                 symptom: self.severity.map(severity_ink),
-                ..ConsumerSymbol::new(mood)
+                ..ConsumerSymbol::new(status)
             },
             name: match self.node {
                 Some(node) => consumer_name(self.name.clone(), node),

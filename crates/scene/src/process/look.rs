@@ -6,7 +6,7 @@ use partitura_draw::symbols::ConsumerStatus;
 
 impl ProcessStatus {
     /// Returns the appearance of a consumer's symbol in this status.
-    pub(crate) fn mood(self, has_partitions: bool) -> ConsumerStatus {
+    pub(crate) fn consumer_status(self, has_partitions: bool) -> ConsumerStatus {
         match self {
             Self::Crashed | Self::DiskLost | Self::PoweredOff => ConsumerStatus::Crashed,
             Self::Closed | Self::Stopped => ConsumerStatus::Closed,

@@ -61,10 +61,10 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
     match node {
         NodeId::Producer(_) => sheet.front.extend(symbols::producer(symbol, radius, Ink::Soft)),
         _ => {
-            let mood = ProcessStatus::of(node, sheet.focus.world()).mood(true);
+            let status = ProcessStatus::of(node, sheet.focus.world()).consumer_status(true);
             sheet
                 .front
-                .extend(symbols::ConsumerSymbol::new(mood).shapes(symbol, radius));
+                .extend(symbols::ConsumerSymbol::new(status).shapes(symbol, radius));
         }
     }
     let baseline = label.at.y;

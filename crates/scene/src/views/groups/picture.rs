@@ -128,7 +128,7 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
             .map(Shape::Text)
             .collect();
     };
-    let mood = match does {
+    let status = match does {
         _ if lane.is_crashed => ConsumerStatus::Crashed,
         MemberActivity::Working => ConsumerStatus::Works,
         MemberActivity::Idle => ConsumerStatus::Spare,
@@ -139,11 +139,11 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
     let symbol = ConsumerSymbol {
         number: Some(number),
         symptom: symptom.map(|mark| mark.badge().ink),
-        ..ConsumerSymbol::new(mood)
+        ..ConsumerSymbol::new(status)
     };
     let mut shapes = symbol.shapes(Point::new(rect.x + 14.0, rect.y + 17.0), 12.0);
     let notes = lane.notes.iter().chain(symptom.map(|mark| &mark.label));
-    let ink = if mood == ConsumerStatus::Works && symptom.is_none() {
+    let ink = if status == ConsumerStatus::Works && symptom.is_none() {
         Ink::Soft
     } else {
         symbol.ink()

@@ -140,9 +140,9 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
         .consumer
         .map_or("no consumer".to_owned(), |number| format!("consumer {number}"));
     let y = rect.y + font / 2.0 + (0.035 * rect.h).clamp(3.0, 8.0);
-    let mood = task.consumer.map_or(ConsumerStatus::Spare, |_| ConsumerStatus::Works);
+    let status = task.consumer.map_or(ConsumerStatus::Spare, |_| ConsumerStatus::Works);
     let radius = 0.56 * font;
-    shapes.extend(ConsumerSymbol::new(mood).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
+    shapes.extend(ConsumerSymbol::new(status).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
     let left = 13.0 + 2.0 * radius;
     let title = text_at(rect.x + left, y, font, &name).strong().fit(rect.w - left - 6.0);
     let keys = counted(task.keys as u64, if is_join { "row" } else { "count" });

@@ -24,7 +24,7 @@ pub(crate) struct GroupReadProgress {
     /// The consumer that owns the partition.
     pub(crate) owner: Option<u8>,
     /// The state of the consumer that owns the partition.
-    pub(crate) mood: ConsumerStatus,
+    pub(crate) status: ConsumerStatus,
     /// The column [border](LogStrip::border) up to which the group has read.
     pub(crate) reach: usize,
     /// The columns whose records the group's application has processed.
@@ -106,8 +106,8 @@ impl GroupReadProgress {
                 Some(_) => "read_uncommitted",
             },
             owner: own.owner,
-            mood: owner.map_or(ConsumerStatus::Spare, |owner| {
-                ProcessStatus::from_consumer(owner).mood(true)
+            status: owner.map_or(ConsumerStatus::Spare, |owner| {
+                ProcessStatus::from_consumer(owner).consumer_status(true)
             }),
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),

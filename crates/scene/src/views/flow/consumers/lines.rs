@@ -70,7 +70,7 @@ pub(in crate::views::flow) fn draw_lines(
             }
             for (number, card) in owners.iter().enumerate() {
                 let line = ReaderLine::new(row.strip.rect, x, y, Some(inlet(card, rows, index)));
-                match card.member.look.mood() {
+                match card.member.look.consumer_status() {
                     ConsumerStatus::Works if number > 0 => shapes.push(Ink::Edge.stroke(1.5).path(last_curve(&line))),
                     ConsumerStatus::Works => shapes.push(live(sheet, flow, row, group, &line, ribbons)),
                     _ => shapes.extend(line.broken()),

@@ -77,16 +77,16 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, index: usize, consumer: &Co
     let node = consumer.node;
     let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
     let mut look = ConsumerLook::new(Some(node), ProcessStatus::from_consumer(consumer), has_partitions);
-    let mood = look.mood();
+    let status = look.consumer_status();
     look.name = consumer
         .client_id
         .as_ref()
         .map(|id| client_name(&sheet.focus, id, SHORT_NAME));
     look.busy = utilization(sheet.run, group.focus, node.number())
-        .filter(|_| mood == ConsumerStatus::Works && !flow.is_close_up);
+        .filter(|_| status == ConsumerStatus::Works && !flow.is_close_up);
 
     let symptom = flow.symptoms.of_node(node);
-    let is_failing = mood == ConsumerStatus::Works && flow.traffic.is_service_down && index == 0;
+    let is_failing = status == ConsumerStatus::Works && flow.traffic.is_service_down && index == 0;
     look.severity = match symptom {
         Some(symptom)
             if symptom.kind == SymptomKind::LagGrows && look.busy.is_some_and(|busy| busy < NEARLY_SATURATED) =>
@@ -105,7 +105,7 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, index: usize, consumer: &Co
         Some(_) => session(sheet, group, node),
     };
     let is_thrown_out = consumer.busy && listed.is_none() && group.view.group.members > 0;
-    look.notes = match mood {
+    look.notes = match status {
         // The time left could give away the answer to the lesson's open question.
         ConsumerStatus::Crashed if sheet.style.hides_results => Vec::new(),
         _ if let Some((_, notes)) = &timeout => notes.clone(),
@@ -118,13 +118,13 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, index: usize, consumer: &Co
     };
 
     Member {
-        partitions: match mood {
+        partitions: match status {
             ConsumerStatus::Works => consumer.owned.iter().map(|owned| owned.partition).collect(),
             ConsumerStatus::Crashed | ConsumerStatus::Hangs => listed.map_or_else(Vec::new, |one| one.assigned.clone()),
             ConsumerStatus::Spare | ConsumerStatus::Waits | ConsumerStatus::Closed => Vec::new(),
         },
         timeout: timeout.map(|(left, _)| left),
-        workers: if mood == ConsumerStatus::Works {
+        workers: if status == ConsumerStatus::Works {
             consumer.workers.clone()
         } else {
             Vec::new()

@@ -131,7 +131,7 @@ pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> 
 fn summary(rest: &[Member]) -> Member {
     let spare = rest
         .iter()
-        .filter(|member| member.look.mood() == ConsumerStatus::Spare)
+        .filter(|member| member.look.consumer_status() == ConsumerStatus::Spare)
         .count();
     let look = ConsumerLook {
         has_partitions: spare < rest.len(),

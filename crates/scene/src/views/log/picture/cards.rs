@@ -106,7 +106,7 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
             shapes.extend(
                 ConsumerSymbol {
                     timeout,
-                    ..ConsumerSymbol::new(status.mood(true))
+                    ..ConsumerSymbol::new(status.consumer_status(true))
                 }
                 .shapes(centre, radius),
             );

@@ -24,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let marked = Rect::new(left, way.bottom(), width, card_height);
 
         let line = PathData::lines(&[(x, log.lane.bottom()), (x, marked.y)]);
-        let paint = match reader.mood {
+        let paint = match reader.status {
             ConsumerStatus::Works => Ink::Edge.stroke(3.0).flat().faded(0.45),
             _ => Ink::Edge.stroke(2.0).dashed(),
         };
@@ -36,7 +36,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             shapes.extend(got(sheet, log, reader, way));
         }
         let card = ConsumerCard {
-            symbol: ConsumerSymbol::new(reader.mood),
+            symbol: ConsumerSymbol::new(reader.status),
             name: name.text,
             notes: Vec::new(),
             role: None,
