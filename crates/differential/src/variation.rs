@@ -10,7 +10,7 @@ const DURATION_S: u64 = 30;
 /// Actions, each with its time in seconds.
 type Script = &'static [(u64, &'static str)];
 
-/// The core lessons, each with its story in fewer seconds.
+/// The core lessons, each with a script of fewer seconds.
 #[rustfmt::skip]
 const LESSONS: [(&str, Script); 5] = [
     ("keys-and-partitions", &[(12, "key:none"), (16, "key:subject")]),
@@ -52,7 +52,7 @@ const BROKER_FAULTS: [Script; 4] = [
 pub(crate) fn named(name: &str) -> Option<Scenario> {
     let number: u64 = name.strip_prefix("variation-")?.parse().ok()?;
     let mut random = Random::named(number, "variation");
-    let (lesson, story) = LESSONS[(number % LESSONS.len() as u64) as usize];
+    let (lesson, actions) = LESSONS[(number % LESSONS.len() as u64) as usize];
     let mut scenario = match lesson {
         // This is no longer a lesson, but its recording has the same run.
         "compound-keys" => Scenario::parse(include_str!("../recordings/compound-keys.toml")).ok()?,
@@ -83,7 +83,7 @@ pub(crate) fn named(name: &str) -> Option<Scenario> {
     if lesson != "broker-dies" {
         faults.extend(BROKER_FAULTS);
     }
-    let script = story.iter().chain(choose(&faults, &mut random));
+    let script = actions.iter().chain(choose(&faults, &mut random));
     let command = |action| parse_action(action).expect("the tables have valid actions");
     setup.commands = script.map(|(at_s, action)| (at_s * SECOND, command(action))).collect();
     setup.commands.sort_by_key(|(at_us, _)| *at_us);

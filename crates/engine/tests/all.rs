@@ -1,6 +1,6 @@
 //! All integration tests of the engine in one program, so that the linker runs only once.
 //!
-//! `cargo test -p partitura-engine-tests --test all runs::` runs the tests of one file. `vectors` and `stories` are
+//! `cargo test -p partitura-engine-tests --test all runs::` runs the tests of one file. `vectors` and `conformance` are
 //! separate because they print a report.
 
 mod admin_client;

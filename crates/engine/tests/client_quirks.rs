@@ -10,13 +10,13 @@ use partitura_engine::trace::Fact;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// The stories that need what the notes of the run name as not played.
+/// The recordings that need what the notes of the run name as not played.
 const NOT_PLAYED: [(&str, &str, &str); 2] = [
     ("joined-in-long-work", "sarama", "side by side"),
     ("joined-in-work", "kafka-go", "open fetch"),
 ];
 
-/// What a story comes to. It does not say which partition or which member, because both are drawn.
+/// What a recording comes to. It does not say which partition or which member, because both are drawn.
 #[derive(Debug, PartialEq)]
 struct Ending {
     /// The records that were finished at least once. In a group that never commits, the draw decides that, too.
@@ -48,7 +48,7 @@ fn recorded(seen: &Value) -> Ending {
     )
 }
 
-/// Plays a story. Its times count from the beginning of the first work.
+/// Plays a recording. Its times count from the beginning of the first work.
 fn played(recording: &Value) -> World {
     let number = |name: &str| recording[name].as_u64().unwrap();
     let partitions = number("partitions").to_string();
@@ -102,7 +102,7 @@ fn ending(world: &World) -> Ending {
 }
 
 #[test]
-fn each_story_of_a_real_library_ends_the_same_or_has_a_note() {
+fn each_recording_of_a_real_library_ends_the_same_or_has_a_note() {
     let file: Value = serde_json::from_str(include_str!("measured/client_quirks.json")).unwrap();
     let recordings = file["stories"].as_array().unwrap();
     assert!(recordings.len() >= 54);

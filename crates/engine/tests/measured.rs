@@ -1,6 +1,6 @@
 //! Compares the simulation with measurements on a real cluster of three nodes (Kafka 4.3.1;
 //! `tests/measured/cluster_failures.json`). Results must lie within the ranges of such measurements. The run with
-//! transactions is left out, because `tests/stories` has newer ones.
+//! transactions is left out, because `tests/conformance` has newer ones.
 
 #[path = "measured/cluster.rs"]
 mod cluster;

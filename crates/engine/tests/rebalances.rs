@@ -27,11 +27,11 @@ fn steps(history: &History, member: &str, named_until_ms: u64) -> Vec<Step> {
     history.told.iter().filter(of).map(step).collect()
 }
 
-fn is_the_same_story(name: &str) {
-    is_the_same_story_with_names_until(name, u64::MAX);
+fn matches_recording(name: &str) {
+    matches_recording_with_names_until(name, u64::MAX);
 }
 
-fn is_the_same_story_with_names_until(name: &str, named_until_ms: u64) {
+fn matches_recording_with_names_until(name: &str, named_until_ms: u64) {
     let case = measured(name);
     let real = case.history();
     let ours = case.simulate();
@@ -58,27 +58,27 @@ fn is_the_same_story_with_names_until(name: &str, named_until_ms: u64) {
 
 #[test]
 fn eager_range_stops_all_members_in_each_rebalance() {
-    is_the_same_story("classic eager range");
+    matches_recording("classic eager range");
 }
 
 #[test]
 fn the_default_assignors_behave_like_eager_range() {
-    is_the_same_story("classic default strategy list (range, cooperative-sticky)");
+    matches_recording("classic default strategy list (range, cooperative-sticky)");
 }
 
 #[test]
 fn cooperative_sticky_needs_two_generations_and_revokes_only_what_must_move() {
-    is_the_same_story("classic cooperative-sticky");
+    matches_recording("classic cooperative-sticky");
 }
 
 #[test]
 fn the_group_leader_notices_added_partitions() {
-    is_the_same_story("classic eager range, topic grows (metadata.max.age 5 s)");
+    matches_recording("classic eager range, topic grows (metadata.max.age 5 s)");
 }
 
 #[test]
 fn a_member_that_exceeds_max_poll_interval_is_removed_and_loses_all_partitions() {
-    is_the_same_story("classic cooperative, B exceeds max.poll.interval");
+    matches_recording("classic cooperative, B exceeds max.poll.interval");
 }
 
 #[test]
@@ -92,11 +92,11 @@ fn cooperative_sticky_revokes_only_partitions_that_move() {
 
 #[test]
 fn under_kip_848_members_rebalance_independently_and_keep_their_remaining_partitions() {
-    is_the_same_story("KIP-848 consumer protocol");
+    matches_recording("KIP-848 consumer protocol");
 }
 
 #[test]
 fn under_kip_848_the_others_learn_by_heartbeat_that_a_member_exceeded_max_poll_interval() {
     // When C leaves, A and B get one of its two partitions each. In Kafka, the order of a hash map decides which one.
-    is_the_same_story_with_names_until("KIP-848, B exceeds max.poll.interval", 66_000);
+    matches_recording_with_names_until("KIP-848, B exceeds max.poll.interval", 66_000);
 }

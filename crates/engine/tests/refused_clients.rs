@@ -1,4 +1,4 @@
-//! The built-in applications, when their user loses a permission or a password. The test `stories` compares the clients
+//! The built-in applications, when their user loses a permission or a password. The test `conformance` compares the clients
 //! with recordings.
 
 use crate::played::{metric, play};

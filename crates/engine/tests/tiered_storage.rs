@@ -1,4 +1,4 @@
-//! Tiered storage (KIP-405) with a steady producer. The stories compare single steps with a real cluster.
+//! Tiered storage (KIP-405) with a steady producer. The recordings compare single steps with a real cluster.
 
 use crate::played::{play, refusal};
 use partitura_engine::base::BrokerId;

@@ -25,7 +25,7 @@ use std::path::{Path, PathBuf};
 const LINE: &str = "----\n";
 
 /// The settings and commands above the line.
-struct Story {
+struct TraceCase {
     setup: Setup,
     from: Micros,
     until: Micros,
@@ -33,16 +33,16 @@ struct Story {
     show: Vec<String>,
 }
 
-impl Story {
+impl TraceCase {
     fn parse(text: &str) -> Self {
-        let mut story = Story {
+        let mut case = TraceCase {
             setup: Setup::new(1, "orders"),
             from: 0,
             until: 0,
             hide: Vec::new(),
             show: Vec::new(),
         };
-        let Setup { network, broker, .. } = &mut story.setup;
+        let Setup { network, broker, .. } = &mut case.setup;
         // Without jitter, the times in the trace are easy to follow.
         for link in [&mut network.client, &mut network.broker, &mut network.controller] {
             link.jitter_us = 0;
@@ -51,17 +51,17 @@ impl Story {
         for line in text.lines().filter(|line| !line.starts_with('#') && !line.is_empty()) {
             let (command, rest) = line.split_once(' ').unwrap_or_else(|| panic!("no command in {line:?}"));
             match command {
-                "set" => rest.split(' ').for_each(|pair| story.set(pair)),
-                "at" => story.at(rest),
-                "from" => story.from = parse_seconds(rest).unwrap(),
-                "until" => story.until = parse_seconds(rest).unwrap(),
-                "hide" => story.hide.push(rest.to_owned()),
-                "show" => story.show.push(rest.to_owned()),
+                "set" => rest.split(' ').for_each(|pair| case.set(pair)),
+                "at" => case.at(rest),
+                "from" => case.from = parse_seconds(rest).unwrap(),
+                "until" => case.until = parse_seconds(rest).unwrap(),
+                "hide" => case.hide.push(rest.to_owned()),
+                "show" => case.show.push(rest.to_owned()),
                 other => panic!("unknown command {other:?}"),
             }
         }
-        validate(&story.setup).unwrap_or_else(|problem| panic!("{problem:?}"));
-        story
+        validate(&case.setup).unwrap_or_else(|problem| panic!("{problem:?}"));
+        case
     }
 
     fn set(&mut self, pair: &str) {
@@ -112,7 +112,7 @@ impl Story {
     }
 }
 
-fn stories() -> Vec<PathBuf> {
+fn cases() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces");
     let mut files: Vec<PathBuf> = std::fs::read_dir(folder)
         .unwrap()
@@ -124,13 +124,13 @@ fn stories() -> Vec<PathBuf> {
 
 #[test]
 fn the_traces_match_the_files() {
-    let stories = stories();
-    assert!(stories.len() >= 8, "the stories are gone");
+    let cases = cases();
+    assert!(cases.len() >= 8, "the cases are gone");
     let mut wrong = Vec::new();
-    for path in stories {
+    for path in cases {
         let text = std::fs::read_to_string(&path).unwrap();
         let (above, below) = text.split_once(LINE).unwrap_or((&text, ""));
-        let told = Story::parse(above).play();
+        let told = TraceCase::parse(above).play();
         assert!(!told.is_empty(), "{} tells nothing", path.display());
         if std::env::var_os("UPDATE").is_some() {
             std::fs::write(&path, format!("{above}{LINE}{told}")).unwrap();

@@ -1,4 +1,4 @@
-//! Versions and feature levels. The recordings of real upgrades are in `stories`.
+//! Versions and feature levels. The recordings of real upgrades are in `conformance`.
 
 use crate::played::{metric, play};
 use partitura_engine::base::{ErrorCode, NodeId};

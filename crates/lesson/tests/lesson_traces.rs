@@ -16,8 +16,8 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-/// The names of the facts that belong in a story.
-const OF_THE_STORY: &str = "\
+/// The names of the facts that belong in a summary.
+const SUMMARISED: &str = "\
     Commanded ProcessCrashed ProcessStopped ProcessPaused ProcessResumed DiskLost BrokerStarted \
     PowerLost UnflushedLost \
     ControlledShutdownStarted BrokerRegistered BrokerUnfenced BrokerFenced BrokerShuttingDown QuorumChanged \
@@ -29,17 +29,17 @@ const OF_THE_STORY: &str = "\
     SegmentsDeleted LogCleaned TransactionChanged ProducerFenced MarkerWritten CallThrew KilledAfter \
     SegmentsFreed RemoteSegmentDeleted FollowsAfterStore ReadsFromFollower LeftFollower";
 
-/// The lines of a story. For some facts, consecutive events at the same node are counted after the first one. Of
+/// The lines of a summary. For some facts, consecutive events at the same node are counted after the first one. Of
 /// repeated connection failures, only the first one appears until the next command.
 #[derive(Default)]
-struct Story {
+struct TraceSummary {
     text: String,
     lost: BTreeSet<(NodeId, NodeId)>,
     last: Option<(std::mem::Discriminant<Fact>, Event)>,
     more: u32,
 }
 
-impl Story {
+impl TraceSummary {
     fn add(&mut self, event: &Event, line: &str) {
         match event.fact {
             Fact::Commanded(_) => self.lost.clear(),
@@ -79,16 +79,16 @@ impl Story {
 
 fn tell(scenario: &Scenario) -> String {
     let mut world = World::new(&scenario.setup);
-    let mut story = Story::default();
+    let mut summary = TraceSummary::default();
     let mut seen = 0;
     let mut step = 0;
-    let told: BTreeSet<&str> = OF_THE_STORY.split(' ').collect();
+    let told: BTreeSet<&str> = SUMMARISED.split(' ').collect();
     while world.now() < scenario.until_us {
         world.run_until((world.now() + 50_000).min(scenario.until_us));
         while scenario.steps.get(step).is_some_and(|s| s.at_us <= world.now()) {
-            story.close();
-            story.last = None;
-            let _ = writeln!(story.text, "# {}. {}", step + 1, scenario.steps[step].title);
+            summary.close();
+            summary.last = None;
+            let _ = writeln!(summary.text, "# {}. {}", step + 1, scenario.steps[step].title);
             step += 1;
         }
         let topic = world.first().topic_id();
@@ -101,11 +101,11 @@ fn tell(scenario: &Scenario) -> String {
                     .partition()
                     .is_none_or(|partition| Some(partition.topic) == topic)
             {
-                story.add(event, &readable(event, &world.names()));
+                summary.add(event, &readable(event, &world.names()));
             }
         }
     }
-    story.close();
+    summary.close();
     let ledger = world.first().ledger();
     let metrics = [
         ("sent", ledger.sent),
@@ -117,8 +117,8 @@ fn tell(scenario: &Scenario) -> String {
         ("lost_relayed", ledger.lost_relayed),
     ];
     let metrics = metrics.map(|(name, count)| format!("    {name}: {count},\n")).concat();
-    let _ = writeln!(story.text, "----\nLedgerFigures {{\n{metrics}}}");
-    story.text
+    let _ = writeln!(summary.text, "----\nLedgerFigures {{\n{metrics}}}");
+    summary.text
 }
 
 #[test]
@@ -127,11 +127,11 @@ fn the_lessons_match_the_files() {
     let update = std::env::var_os("UPDATE").is_some();
     let mut different = Vec::new();
     let ids = BUILT_IN.map(|(id, _)| id);
-    let stories: Vec<String> = ids
+    let summaries: Vec<String> = ids
         .par_iter()
         .map(|id| tell(&Scenario::built_in(id).unwrap()))
         .collect();
-    for (id, told) in ids.iter().zip(stories).filter(|(id, _)| **id != "world-cup") {
+    for (id, told) in ids.iter().zip(summaries).filter(|(id, _)| **id != "world-cup") {
         let file = folder.join(format!("{id}.txt"));
         if update {
             fs::create_dir_all(&folder).unwrap();

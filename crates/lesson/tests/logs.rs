@@ -1,4 +1,4 @@
-//! Retention, compaction and compression in whole runs. The engine's vectors and stories compare them with Kafka.
+//! Retention, compaction and compression in whole runs. The engine's vectors and recordings compare them with Kafka.
 
 use crate::played::Played;
 

@@ -1,4 +1,4 @@
-//! MirrorMaker, in cases that its lessons do not play. The test `stories` of the engine compares it with the real one.
+//! MirrorMaker, in cases that its lessons do not play. The test `conformance` of the engine compares it with the real one.
 
 use crate::played::Played;
 use partitura_engine::command::Region;

@@ -1,4 +1,4 @@
-//! The models of RabbitMQ and Pulsar in a run, in cases that neither their lessons nor the recorded stories play.
+//! The models of RabbitMQ and Pulsar in a run, in cases that neither their lessons nor the recordings play.
 
 use crate::played::Played;
 use partitura_engine::base::{KeyId, NodeId, System};

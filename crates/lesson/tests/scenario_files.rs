@@ -208,7 +208,7 @@ fn salting_continues_the_run_of_the_hot_partition() {
     assert_eq!((digest(&salting), salting.steps[1].at_us), (digest(&hot), choice_us));
 }
 
-/// A story has a scene, a failure and a fix. A reader can only guess after the scene.
+/// A lesson has a scene, a failure and a fix. A reader can only guess after the scene.
 #[test]
 fn every_lesson_has_three_steps_and_asks_after_the_first() {
     let mut wrong = Vec::new();

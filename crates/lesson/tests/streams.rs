@@ -1,4 +1,4 @@
-//! Kafka Streams, in cases that its lessons and its recorded stories do not play.
+//! Kafka Streams, in cases that its lessons and its recordings do not play.
 
 use crate::played::Played;
 use partitura_engine::apps::application::StreamRefusal;

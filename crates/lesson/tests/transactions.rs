@@ -1,4 +1,4 @@
-//! Applications with transactions. The engine's stories compare the protocol with recordings of real clusters.
+//! Applications with transactions. The engine's conformance tests compare the protocol with recordings of real clusters.
 
 use crate::played::Played;
 use partitura_engine::setup::{notes, validate};

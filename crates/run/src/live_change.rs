@@ -38,7 +38,7 @@ impl ChangeEffect {
 
 impl Run {
     /// Whether changes apply from now on wherever a running system allows it. That is so in the free mode. In a
-    /// lesson, a change asks "what if?" of the same story, and so replays it.
+    /// lesson, a change asks "what if?" of the same script, and so replays it.
     pub fn is_continuous(&self) -> bool {
         self.scenario().id == EMPTY && !self.is_live()
     }

@@ -162,7 +162,7 @@ fn no_part_of_a_command_panics() {
     assert!(typist.paste("echo still here").contains("still here"));
 }
 
-/// The other commands of `kafka-features` are in the engine's stories about upgrades.
+/// The other commands of `kafka-features` are in the engine's recordings about upgrades.
 #[test]
 fn kafka_features_maps_releases_as_the_real_one_does() {
     let mut typist = Typist::new();

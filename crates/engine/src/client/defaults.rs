@@ -341,7 +341,7 @@ pub(crate) enum Quirk {
 }
 
 impl ClientLibrary {
-    /// Whether the library has the quirk. `tests/stories/recorded/security.json` records what each library did after
+    /// Whether the library has the quirk. `tests/conformance/recorded/security.json` records what each library did after
     /// authorization and authentication errors.
     pub(crate) fn has(self, quirk: Quirk) -> bool {
         match quirk {

@@ -1,6 +1,6 @@
 //! The versions of Kafka that a node can have, and the feature levels of a cluster (KIP-584, KIP-778, KIP-1022).
 //!
-//! The numbers are those of `kafka-features` of Kafka 4.4.0: see `tests/stories/recorded/upgrades.json`.
+//! The numbers are those of `kafka-features` of Kafka 4.4.0: see `tests/conformance/recorded/upgrades.json`.
 
 use partitura_format::table;
 use serde::{Deserialize, Serialize};

@@ -9,7 +9,7 @@ use partitura_engine::wire::Acks;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// When the first record is sent: the times of a story count from here.
+/// When the first record is sent: the times of a run count from here.
 const START_US: Micros = 10_000_000;
 
 /// What was measured in that run. Where a name stands for two, a part of the producer's description tells them apart.
@@ -25,7 +25,7 @@ pub(crate) fn measured(run: &str) -> Value {
     found.unwrap_or_else(|| panic!("no run {run}")).clone()
 }
 
-/// A story in the making.
+/// A run in the making.
 pub(crate) struct Cluster {
     pub(crate) setup: Setup,
     faults: Vec<(Micros, NodeId, ProcessFault)>,
@@ -131,7 +131,7 @@ impl Cluster {
     }
 }
 
-/// A story as it goes.
+/// A run as it goes.
 pub(crate) struct Run {
     pub(crate) world: World,
     sent: u32,

@@ -1,5 +1,5 @@
 //! What a consumer does when its user lacks a permission, or cannot authenticate. The recordings are in
-//! `tests/stories/recorded/security.json`.
+//! `tests/conformance/recorded/security.json`.
 
 use super::membership::{DeferredResponse, GroupMetadata};
 use super::owned::PositionState;

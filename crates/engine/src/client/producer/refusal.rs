@@ -1,5 +1,5 @@
 //! How a producer handles authentication and authorization failures. The recordings of real clusters are in
-//! `tests/stories/recorded/security.json`.
+//! `tests/conformance/recorded/security.json`.
 
 use super::{Caller, PendingSend, Producer};
 use crate::base::{BrokerId, ErrorCode, Micros, TopicId};

@@ -207,7 +207,7 @@ fn a_link_opens_the_control_as_it_was() {
 }
 
 #[test]
-fn any_other_change_leaves_the_story() {
+fn any_other_change_leaves_the_script() {
     let mut page = Page::with_control(RATE);
     page.choose(0);
     page.does(Intent::Set(Setting::CONSUMERS, "1".to_owned()));
@@ -233,7 +233,7 @@ fn the_control_and_the_title_wait_for_the_verdict() {
 fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Option<String> {
     let mut page = Page::new(scenario.clone(), step);
     let control = page.playback.control().cloned()?;
-    let is_of_story = matches!(input, ControlInput::Value(index) if page.playback.control_value() == Some(index));
+    let is_of_script = matches!(input, ControlInput::Value(index) if page.playback.control_value() == Some(index));
     let mut scripted = page.playback.runs.left.fork();
     if let IntentOutcome::Refused(problem) = page.does(Intent::Control(input)) {
         return Some(format!("refused: {problem}"));
@@ -249,7 +249,7 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
         .world()
         .last_not_done()
         .filter(|last| last.at_us + control.after_us == at_us);
-    if let Some(not_done) = not_done.filter(|_| !is_of_story) {
+    if let Some(not_done) = not_done.filter(|_| !is_of_script) {
         return Some(format!("not done: {}", not_done.why));
     }
     // A longer timeout shows only when the shorter one has run out.
@@ -261,7 +261,7 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
         let all = Metric::of_run(run.focus()).into_iter();
         all.filter(|(name, _)| *name != "events").collect::<Vec<_>>()
     };
-    (!is_of_story && metrics(page.playback.run()) == metrics(&scripted)).then(|| "it changes no figure".to_owned())
+    (!is_of_script && metrics(page.playback.run()) == metrics(&scripted)).then(|| "it changes no figure".to_owned())
 }
 
 /// The lessons whose controls are tried without the sweeps, too.
@@ -297,7 +297,7 @@ fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
                 Some(ControlKind::Key(key)) => vec![ControlInput::Send(key.clone())],
                 Some(ControlKind::Slider(values) | ControlKind::Choice(values)) => {
                     if Page::new(scenario.clone(), step).playback.control_value().is_none() {
-                        wrong.push(format!("{id}, step {}: no value is that of the story", step + 1));
+                        wrong.push(format!("{id}, step {}: no value is that of the script", step + 1));
                     }
                     let count = values.len().min(MAX_TRIED);
                     let index = |position| position * (values.len() - 1) / (count - 1);

@@ -1,7 +1,7 @@
 //! Tests of what a reader sees while the lessons play.
 
+mod agreement;
 mod motion;
-mod one_story;
 mod terms;
 
 use super::still::StepPictures;

@@ -1,7 +1,7 @@
 //! Tests of a classic group, seen through the coordinator's responses.
 
 mod consumer_group;
-mod consumer_group_stories;
+mod consumer_group_cases;
 mod deletion;
 pub(crate) mod harness;
 mod moves;
