@@ -1,12 +1,8 @@
 //! An administrator resets offsets while brokers fail.
 
 use partitura_engine::base::{ErrorCode, SECOND};
-use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::World;
-
-fn act(world: &mut World, action: &str) {
-    world.command(&parse_action(action).unwrap());
-}
+use partitura_harness::{TestSetup, act};
 
 fn committed(world: &World) -> u64 {
     world
@@ -21,12 +17,9 @@ fn committed(world: &World) -> u64 {
 
 /// A run at 12 s, whose group has read some records and is empty now.
 fn with_empty_group() -> World {
-    let mut setup = Setup::new(3, "orders");
-    for (name, value) in [("own.keys", "a,b,c,d,e,f,g,h"), ("rate", "20")] {
-        Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
-    }
-    let mut world = World::new(&setup);
-    world.run_until(10 * SECOND);
+    let mut world = TestSetup::new(3, "orders")
+        .set("own.keys=a,b,c,d,e,f,g,h rate=20")
+        .play(10 * SECOND);
     act(&mut world, "consumers:0");
     world.run_until(12 * SECOND);
     assert!(committed(&world) > 100);

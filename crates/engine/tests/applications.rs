@@ -4,14 +4,14 @@ use partitura_engine::apps::application::{
     ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays,
 };
 use partitura_engine::apps::workload::Rate;
-use partitura_engine::base::SECOND;
-use partitura_engine::setup::Setup;
-use partitura_engine::sim::{Command, World};
+use partitura_engine::base::{MS, SECOND};
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, JourneyStepKind};
+use partitura_harness::TestSetup;
 
 /// One broker, one partition, one consumer, and ten records per second about two keys for five seconds.
-fn setup(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
-    let mut setup = Setup::new(7, "orders");
+fn two_keys(change: impl FnOnce(&mut ApplicationConfig)) -> TestSetup {
+    let mut setup = TestSetup::new(7, "orders");
     setup.brokers = 1;
     setup.broker.groups.offsets_topic_replication_factor = 1;
     setup.topics[0].partitions = 1;
@@ -39,17 +39,11 @@ fn poison(key: &str, crash: bool) -> Vec<Poison> {
     }]
 }
 
-fn run(setup: &Setup, until: u64) -> World {
-    let mut world = World::new(setup);
-    world.run_until(until * SECOND);
-    world
-}
-
 #[test]
 fn policy_skip_skips_records_that_cannot_be_processed() {
-    let mut setup = setup(|app| app.policy = FailurePolicy::Skip);
+    let mut setup = two_keys(|app| app.policy = FailurePolicy::Skip);
     setup.groups[0].downstream.poison = poison("bad", false);
-    let world = run(&setup, 10);
+    let world = setup.play(10 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert!(reads.retries.skipped > 0 && reads.processed > 0);
@@ -58,25 +52,25 @@ fn policy_skip_skips_records_that_cannot_be_processed() {
 
 #[test]
 fn policy_stop_blocks_the_partition_until_the_bug_is_fixed() {
-    let mut setup = setup(|app| app.policy = FailurePolicy::Stop);
+    let mut setup = two_keys(|app| app.policy = FailurePolicy::Stop);
     setup.groups[0].downstream.poison = poison("bad", false);
-    let world = run(&setup, 10);
+    let world = setup.play(10 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     let sent = writes.sent;
     let before = reads.processed;
     assert!(before < sent / 2 && reads.retries.failed_attempts > 5);
     setup.commands.push((10 * SECOND, Command::Poison(Vec::new())));
-    let world = run(&setup, 12);
+    let world = setup.play(12 * SECOND);
     assert_eq!(world.first().reads().processed, sent);
     assert_eq!(world.first().reads().out_of_order, 0, "nothing has overtaken");
 }
 
 #[test]
 fn retry_in_place_delays_all_records_and_ends_in_the_dead_letter_topic() {
-    let mut setup = setup(|app| app.policy = FailurePolicy::InPlace);
+    let mut setup = two_keys(|app| app.policy = FailurePolicy::InPlace);
     setup.groups[0].downstream.poison = poison("bad", false);
-    let world = run(&setup, 60);
+    let world = setup.play(60 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert_eq!(reads.retries.sent_to_dead_letters + reads.processed, writes.sent);
@@ -86,9 +80,9 @@ fn retry_in_place_delays_all_records_and_ends_in_the_dead_letter_topic() {
 
 #[test]
 fn retry_topics_do_not_delay_other_records_and_redriven_dead_letters_are_processed() {
-    let mut setup = setup(|app| app.policy = FailurePolicy::RetryTopics);
+    let mut setup = two_keys(|app| app.policy = FailurePolicy::RetryTopics);
     setup.groups[0].downstream.poison = poison("bad", false);
-    let world = run(&setup, 10);
+    let world = setup.play(10 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     let sent = writes.sent;
@@ -100,15 +94,15 @@ fn retry_topics_do_not_delay_other_records_and_redriven_dead_letters_are_process
 
     setup.commands.push((10 * SECOND, Command::Poison(Vec::new())));
     setup.commands.push((11 * SECOND, Command::Redrive(None)));
-    let world = run(&setup, 15);
+    let world = setup.play(15 * SECOND);
     let reads = world.first().reads();
     assert_eq!(reads.retries.redriven, retries.sent_to_dead_letters);
     assert_eq!(reads.processed, sent);
 }
 
 /// The tenth record kills the first of two consumers. The other one takes over.
-fn killed(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
-    let mut setup = setup(change);
+fn killed(change: impl FnOnce(&mut ApplicationConfig)) -> TestSetup {
+    let mut setup = two_keys(change);
     setup.groups[0].consumers = 2;
     setup.groups[0].consumer.session_timeout_us = 6 * SECOND;
     setup.groups[0].application.processing_us = 300_000;
@@ -125,7 +119,7 @@ fn killed(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
 
 #[test]
 fn after_a_crash_processed_but_uncommitted_records_are_repeated() {
-    let world = run(&killed(|app| app.commit = CommitStrategy::EachPoll), 60);
+    let world = killed(|app| app.commit = CommitStrategy::EachPoll).play(60 * SECOND);
     let effects = world.first().effects();
     let sent = world.trace().counters().sent;
     assert_eq!((effects.applied, effects.lost), (sent, 0));
@@ -134,7 +128,7 @@ fn after_a_crash_processed_but_uncommitted_records_are_repeated() {
 
 #[test]
 fn after_a_crash_nothing_is_repeated_if_each_record_is_committed() {
-    let world = run(&killed(|app| app.commit = CommitStrategy::EachRecord), 60);
+    let world = killed(|app| app.commit = CommitStrategy::EachRecord).play(60 * SECOND);
     let effects = world.first().effects();
     let sent = world.trace().counters().sent;
     assert_eq!((effects.applied, effects.lost, effects.repeated), (sent, 0, 0));
@@ -142,7 +136,7 @@ fn after_a_crash_nothing_is_repeated_if_each_record_is_committed() {
 
 #[test]
 fn after_a_crash_committed_but_unprocessed_records_are_lost() {
-    let world = run(&killed(|app| app.commit = CommitStrategy::BeforeProcessing), 60);
+    let world = killed(|app| app.commit = CommitStrategy::BeforeProcessing).play(60 * SECOND);
     let effects = world.first().effects();
     let sent = world.trace().counters().sent;
     assert!(effects.lost > 0 && effects.repeated == 0, "{effects:?}");
@@ -153,7 +147,7 @@ fn after_a_crash_committed_but_unprocessed_records_are_lost() {
 fn with_a_deduplicating_sink_at_least_once_is_effectively_once() {
     let mut setup = killed(|app| app.commit = CommitStrategy::EachPoll);
     setup.groups[0].downstream.dedup = true;
-    let world = run(&setup, 60);
+    let world = setup.play(60 * SECOND);
     let effects = world.first().effects();
     let sent = world.trace().counters().sent;
     assert_eq!((effects.applied, effects.repeated), (sent, 0));
@@ -162,11 +156,11 @@ fn with_a_deduplicating_sink_at_least_once_is_effectively_once() {
 
 #[test]
 fn auto_commit_happens_inside_poll_and_covers_the_records_of_earlier_polls() {
-    let mut setup = setup(|_| {});
+    let mut setup = two_keys(|_| {});
     setup.groups[0].consumer.auto_commit = true;
     setup.groups[0].consumer.auto_commit_interval_us = SECOND;
     setup.groups[0].application.processing_us = 10_000;
-    let world = run(&setup, 10);
+    let world = setup.play(10 * SECOND);
     let commits: Vec<u64> = world
         .trace()
         .since(0)
@@ -185,9 +179,9 @@ fn auto_commit_happens_inside_poll_and_covers_the_records_of_earlier_polls() {
 
 #[test]
 fn without_a_committed_offset_and_a_reset_policy_the_application_ends_with_an_exception() {
-    let mut setup = setup(|_| {});
+    let mut setup = two_keys(|_| {});
     setup.groups[0].consumer.auto_offset_reset = None;
-    let world = run(&setup, 10);
+    let world = setup.play(10 * SECOND);
     let told = world
         .trace()
         .since(0)
@@ -207,13 +201,13 @@ fn without_a_committed_offset_and_a_reset_policy_the_application_ends_with_an_ex
 #[test]
 fn retry_topics_break_the_order_of_a_key_unless_the_application_keeps_it() {
     for keep in [false, true] {
-        let mut setup = setup(|app| {
+        let mut setup = two_keys(|app| {
             app.policy = FailurePolicy::RetryTopics;
             app.keep_order = keep;
         });
         setup.topics[0].partitions = 2;
         setup.groups[0].downstream.failure_percent = 20;
-        let world = run(&setup, 30);
+        let world = setup.play(30 * SECOND);
         let writes = world.first().writes();
         let reads = world.first().reads();
         let dead = world.first().retries().dead;
@@ -227,17 +221,21 @@ fn retry_topics_break_the_order_of_a_key_unless_the_application_keeps_it() {
 fn without_retry_poison_a_broken_record_gets_one_attempt_and_an_outage_is_waited_out() {
     use FailurePolicy::{InPlace, RetryTopics, SeekBack, Stop};
     for policy in [Stop, InPlace, SeekBack, RetryTopics] {
-        let mut setup = setup(|app| (app.policy, app.retries_poison, app.keep_order) = (policy, false, true));
+        let mut setup = two_keys(|app| {
+            app.policy = policy;
+            app.retries_poison = false;
+            app.keep_order = true;
+        });
         setup.groups[0].application.delays = RetryDelays::Listed(vec![3 * SECOND]);
         setup.groups[0].downstream.poison = poison("bad", false);
-        let calm = run(&setup, 30);
+        let calm = setup.play(30 * SECOND);
         let broken = calm.first().retries().dead;
         assert!(broken > 0, "{policy:?}");
         assert_eq!(calm.first().reads().retries.failed_attempts, broken, "{policy:?}");
 
         setup.commands.push((SECOND, Command::Downstream { down: true }));
         setup.commands.push((3 * SECOND, Command::Downstream { down: false }));
-        let world = run(&setup, 30);
+        let world = setup.play(30 * SECOND);
         let reads = world.first().reads();
         let sent = world.first().writes().sent;
         assert!(reads.retries.failed_attempts > broken, "{policy:?}");
@@ -248,11 +246,10 @@ fn without_retry_poison_a_broken_record_gets_one_attempt_and_an_outage_is_waited
 
 #[test]
 fn records_wait_in_retry_topics_until_an_outage_is_over() {
-    let mut setup = setup(|app| app.policy = FailurePolicy::RetryTopics);
+    let mut setup = two_keys(|app| app.policy = FailurePolicy::RetryTopics);
     setup.commands.push((SECOND, Command::Downstream { down: true }));
     setup.commands.push((2 * SECOND, Command::Downstream { down: false }));
-    let mut world = World::new(&setup);
-    world.run_until(3 * SECOND / 2);
+    let mut world = setup.play(3 * SECOND / 2);
     let view = world.first().retries();
     assert_eq!(view.tiers.len(), 2);
     assert!(view.in_retry() > 0);
@@ -267,12 +264,11 @@ fn records_wait_in_retry_topics_until_an_outage_is_over() {
 
 #[test]
 fn the_journey_of_a_dead_letter_is_complete() {
-    let mut setup = setup(|app| app.policy = FailurePolicy::RetryTopics);
+    let mut setup = two_keys(|app| app.policy = FailurePolicy::RetryTopics);
     setup.groups[0].downstream.poison = poison("bad", false);
     setup.commands.push((10 * SECOND, Command::Poison(Vec::new())));
     setup.commands.push((11 * SECOND, Command::Redrive(Some((0, 0)))));
-    let mut world = World::new(&setup);
-    world.run_until(10 * SECOND);
+    let mut world = setup.play(10 * SECOND);
     let letter = world.first().retries().dead_letters[0];
     assert_eq!((letter.headers.attempt, letter.headers.redrives), (3, 0));
     world.run_until(15 * SECOND);
@@ -301,8 +297,11 @@ fn the_journey_of_a_dead_letter_is_complete() {
 #[test]
 fn a_batch_pays_the_fixed_cost_of_a_call_once() {
     let waiting = |batch_size| {
-        let setup = setup(|app| (app.call_us, app.batch_size) = (500_000, batch_size));
-        run(&setup, 7).first().balance().unwrap().waiting
+        let setup = two_keys(|app| {
+            app.call_us = 500 * MS;
+            app.batch_size = batch_size;
+        });
+        setup.play(7 * SECOND).first().balance().unwrap().waiting
     };
     assert!(waiting(1) > 30, "two calls a second cannot keep up with ten records");
     assert_eq!(waiting(100), 0);
@@ -317,9 +316,13 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
         FailurePolicy::RetryTopics,
     ] {
         for batch_size in [1, 4] {
-            let mut setup = setup(|app| (app.policy, app.call_us, app.batch_size) = (policy, 150_000, batch_size));
+            let mut setup = two_keys(|app| {
+                app.policy = policy;
+                app.call_us = 150 * MS;
+                app.batch_size = batch_size;
+            });
             setup.groups[0].downstream.poison = poison("bad", false);
-            let mut world = World::new(&setup);
+            let mut world = setup.start();
             for tenths in 1..80 {
                 world.run_until(tenths * SECOND / 10);
                 let balance = world.first().balance().unwrap();

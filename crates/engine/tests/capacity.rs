@@ -1,16 +1,16 @@
 //! Brokers with limited capacity, clients with quotas, and the effects of a hot partition.
 
 use partitura_engine::apps::workload::{KeyDistribution, Rate};
-use partitura_engine::base::{BrokerId, NodeId};
-use partitura_engine::observe::{DrainTime, Metric, NoDrainReason};
-use partitura_engine::setup::Setup;
+use partitura_engine::base::{BrokerId, NodeId, SECOND};
+use partitura_engine::observe::{DrainTime, NoDrainReason};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{Acks, Api, QuotaType};
+use partitura_harness::{TestSetup, metric};
 
 /// One broker with two partitions. Every record is about `hot` or `cold`, which are in different partitions.
-fn setup(per_second: u32, hot_percent: u8) -> Setup {
-    let mut setup = Setup::new(3, "clicks");
+fn hot_and_cold(per_second: u32, hot_percent: u8) -> TestSetup {
+    let mut setup = TestSetup::new(3, "clicks");
     setup.brokers = 1;
     setup.broker.groups.offsets_topic_replication_factor = 1;
     setup.topics[0].partitions = 2;
@@ -39,12 +39,6 @@ fn two_keys() -> Vec<String> {
     vec![of(0), of(1)]
 }
 
-fn run(setup: &Setup, until_s: u64) -> World {
-    let mut world = World::new(setup);
-    world.run_until(until_s * 1_000_000);
-    world
-}
-
 fn events(world: &World, wanted: impl Fn(&Event) -> bool) -> usize {
     world.trace().since(0).filter(|event| wanted(event)).count()
 }
@@ -65,10 +59,10 @@ fn latency_of(world: &World, partition: u16) -> u64 {
 
 #[test]
 fn a_hot_partition_delays_the_others_on_its_broker() {
-    let free = run(&setup(400, 90), 16);
-    let mut limited = setup(400, 90);
+    let free = hot_and_cold(400, 90).play(16 * SECOND);
+    let mut limited = hot_and_cold(400, 90);
     limited.broker.records_per_s = 300;
-    let limited = run(&limited, 16);
+    let limited = limited.play(16 * SECOND);
     let before = latency_of(&free, 1);
     let after = latency_of(&limited, 1);
     assert!(
@@ -92,11 +86,11 @@ fn a_hot_partition_delays_the_others_on_its_broker() {
 
 #[test]
 fn a_broker_over_its_capacity_fills_the_buffer_until_send_blocks_and_times_out() {
-    let mut setup = setup(1_000, 50);
+    let mut setup = hot_and_cold(1_000, 50);
     setup.broker.bytes_per_s = 5_000;
     setup.topics[0].producer.buffer_memory = 65_536;
     setup.topics[0].producer.max_block_us = 50_000;
-    let world = run(&setup, 20);
+    let world = setup.play(20 * SECOND);
     let view = world.first().view();
     assert!(view.producers.iter().all(|producer| producer.buffered_bytes > 40_000));
     assert!(events(&world, |event| event.fact == Fact::SendBlocked) > 0);
@@ -112,11 +106,11 @@ fn a_broker_over_its_capacity_fills_the_buffer_until_send_blocks_and_times_out()
 
 #[test]
 fn replication_uses_the_followers_capacity_too() {
-    let mut setup = setup(300, 50);
+    let mut setup = hot_and_cold(300, 50);
     setup.brokers = 3;
     setup.topics[0].replication_factor = 3;
     setup.broker.records_per_s = 600;
-    let view = run(&setup, 16).first().view();
+    let view = setup.play(16 * SECOND).first().view();
     for broker in &view.brokers {
         let heat = broker.heat_permille.unwrap();
         assert!((450..550).contains(&heat), "{}: {heat}, whoever leads", broker.id);
@@ -126,10 +120,10 @@ fn replication_uses_the_followers_capacity_too() {
 #[test]
 fn of_the_limits_on_records_and_bytes_the_stricter_one_applies() {
     let sent_in_10_s = |records_per_s, bytes_per_s| {
-        let mut setup = setup(2_000, 50);
+        let mut setup = hot_and_cold(2_000, 50);
         setup.broker.records_per_s = records_per_s;
         setup.broker.bytes_per_s = bytes_per_s;
-        run(&setup, 18).first().writes().acknowledged
+        setup.play(18 * SECOND).first().writes().acknowledged
     };
     let by_records = sent_in_10_s(500, 0);
     assert!((4_000..=5_000).contains(&by_records), "{by_records}");
@@ -140,10 +134,10 @@ fn of_the_limits_on_records_and_bytes_the_stricter_one_applies() {
 
 #[test]
 fn a_slow_disk_replaces_the_capacity_in_bytes_until_it_is_fast_again() {
-    let mut setup = setup(300, 50);
+    let mut setup = hot_and_cold(300, 50);
     setup.broker.bytes_per_s = 1_000_000;
     setup.broker.records_per_s = 1_000;
-    let mut world = run(&setup, 16);
+    let mut world = setup.play(16 * SECOND);
     let heat = |world: &World| world.first().view().brokers[0].heat_permille.unwrap();
     assert!(
         (280..320).contains(&heat(&world)),
@@ -155,11 +149,11 @@ fn a_slow_disk_replaces_the_capacity_in_bytes_until_it_is_fast_again() {
         bytes_per_s,
     };
     world.command(&slow(Some(10_000)));
-    world.run_until(24_000_000);
+    world.run_until(24 * SECOND);
     assert!(heat(&world) > 3_000, "some 40 000 bytes of 10 000: {}", heat(&world));
     assert!(world.first().view().brokers[0].queue_us > 1_000_000);
     world.command(&slow(None));
-    world.run_until(60_000_000);
+    world.run_until(60 * SECOND);
     assert!((280..320).contains(&heat(&world)), "as before: {}", heat(&world));
     assert_eq!(world.first().writes().failed, 0);
     let behind = world.trace().counters().sent - world.first().writes().acknowledged;
@@ -168,9 +162,9 @@ fn a_slow_disk_replaces_the_capacity_in_bytes_until_it_is_fast_again() {
 
 #[test]
 fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
-    let mut setup = setup(400, 90);
+    let mut setup = hot_and_cold(400, 90);
     setup.groups[0].application.processing_us = 5_000;
-    let mut world = run(&setup, 20);
+    let mut world = setup.play(20 * SECOND);
     let view = world.first().view();
     let hottest = view
         .consumers
@@ -192,7 +186,7 @@ fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
 
     // No new records arrive. The consumer drains the lag at 200 records per second.
     world.command(&Command::Rate(0));
-    world.run_until(27_000_000);
+    world.run_until(27 * SECOND);
     let drain = world.first().drain()[0];
     let DrainTime::In(us) = drain.when else {
         panic!("{drain:?}")
@@ -210,10 +204,9 @@ fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
 
 #[test]
 fn a_producer_over_its_quota_gets_an_immediate_response_and_is_then_throttled() {
-    let mut setup = setup(1_000, 50);
+    let mut setup = hot_and_cold(1_000, 50);
     setup.broker.producer_byte_rate = 40_000;
-    let mut world = World::new(&setup);
-    world.run_until(30_000_000);
+    let mut world = setup.play(30 * SECOND);
     let throttled = |event: &Event| {
         matches!(
             event.fact,
@@ -225,7 +218,7 @@ fn a_producer_over_its_quota_gets_an_immediate_response_and_is_then_throttled() 
     };
     assert!(events(&world, throttled) > 0);
     let acknowledged = world.first().writes().acknowledged;
-    world.run_until(60_000_000);
+    world.run_until(60 * SECOND);
     // The two producers have one client id, and together may send 40 000 bytes per second. A record takes about 110
     // bytes in a batch.
     let per_s = (world.first().writes().acknowledged - acknowledged) / 30;
@@ -265,10 +258,10 @@ fn a_producer_over_its_quota_gets_an_immediate_response_and_is_then_throttled() 
 /// The bytes per second that the first consumer received between 90 s and 190 s. Its quota is 20 000, and
 /// more records are available.
 fn fetched_per_s(max_partition_fetch_bytes: u32) -> (World, u64) {
-    let mut setup = setup(1_000, 50);
+    let mut setup = hot_and_cold(1_000, 50);
     setup.broker.consumer_byte_rate = 20_000;
     setup.groups[0].consumer.max_partition_fetch_bytes = max_partition_fetch_bytes;
-    let world = run(&setup, 190);
+    let world = setup.play(190 * SECOND);
     let late = world.trace().since(0).filter(|event| event.at >= 90_000_000);
     let fetched = late.map(|event| match event.fact {
         Fact::Sent(sent) if sent.response && sent.api == Api::Fetch && sent.to == NodeId::Consumer(1) => sent.bytes,
@@ -303,18 +296,17 @@ fn a_consumer_whose_fetches_fill_the_quota_window_gets_half_of_its_quota() {
 
 #[test]
 fn a_changed_quota_applies_on_every_broker_during_the_run() {
-    let mut setup = setup(1_000, 50);
+    let mut setup = hot_and_cold(1_000, 50);
     setup.brokers = 3;
     setup.topics[0].replication_factor = 3;
-    let mut world = World::new(&setup);
-    world.run_until(10_000_000);
+    let mut world = setup.play(10 * SECOND);
     world.command(&Command::ClientQuota(QuotaType::Produce, 5_000));
-    world.run_until(25_000_000);
+    world.run_until(25 * SECOND);
     assert!(world.trace().counters().throttled_ms > 0);
     world.command(&Command::ClientQuota(QuotaType::Produce, 0));
-    world.run_until(60_000_000);
+    world.run_until(60 * SECOND);
     let throttled = world.trace().counters().throttled_ms;
-    world.run_until(70_000_000);
+    world.run_until(70 * SECOND);
     assert_eq!(
         world.trace().counters().throttled_ms,
         throttled,
@@ -335,8 +327,8 @@ fn a_changed_quota_applies_on_every_broker_during_the_run() {
 
 #[test]
 fn percentiles_cover_all_processed_records() {
-    let world = run(&setup(400, 50), 16);
-    let read = |name| Metric::named(name).unwrap().read(world.first(), None, None);
+    let world = hot_and_cold(400, 50).play(16 * SECOND);
+    let read = |name| metric(&world, name);
     let mean = read("latency_us");
     let half = read("p50_us");
     let most = read("p99_us");

@@ -1,13 +1,16 @@
 //! What a planned change of the leader loses with `acks=1`. `measured/clean-stop.sh` has the metrics of an idle
 //! machine, and `measured/client_faults.json` those of a busy one.
 
-use crate::played::{metric, play};
+use crate::fixtures::one_partition;
+use partitura_engine::base::{MS, Micros, SECOND};
+use partitura_harness::metric;
 
 /// The records that each of 45 runs loses. Each run has its action at another moment.
-fn losses(settings: &[(&str, &str)], before: &[(u64, &str)], action: &str) -> Vec<u64> {
+fn losses(settings: &[(&str, &str)], before: &[(Micros, &str)], action: &str) -> Vec<u64> {
     let run = |seed: u64| {
-        let actions = [before, &[(2_000 + 7 * seed, action)]].concat();
-        metric(&play(seed, settings, &actions, 3_500), "lost")
+        let setup = one_partition(seed).settings(settings).actions(before);
+        let world = setup.at(2 * SECOND + 7 * seed * MS, action).play(3_500 * MS);
+        metric(&world, "lost")
     };
     (0..45).map(run).collect()
 }
@@ -18,7 +21,7 @@ fn on_an_idle_machine_few_changes_lose_a_batch() {
     assert!(at_ten.iter().sum::<u64>() <= 2, "real: none in 9 runs. {at_ten:?}");
 
     let settings = [("acks", "1"), ("rate", "1000")];
-    let reordered = [(1_500, "reassign:0:2,1,3")];
+    let reordered = [(1_500 * MS, "reassign:0:2,1,3")];
     for lost in [
         losses(&settings, &[], "stop:b1"),
         losses(&settings, &reordered, "elect:preferred"),

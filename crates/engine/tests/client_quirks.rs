@@ -2,11 +2,13 @@
 //!
 //! `UPDATE=1 cargo test -p partitura-engine-tests --test all client_quirks` writes the handbook's tables of them.
 
-use crate::played::{metric, play, setup};
+use crate::fixtures::one_partition;
+use partitura_engine::base::{MS, Micros, SECOND};
 use partitura_engine::client::defaults::ClientLibrary;
-use partitura_engine::setup::{Setting, notes, validate};
+use partitura_engine::setup::{Setting, notes};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
+use partitura_harness::{metric, metrics};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -49,7 +51,7 @@ fn recorded(seen: &Value) -> Ending {
 }
 
 /// Plays a recording. Its times count from the beginning of the first work.
-fn played(recording: &Value) -> World {
+fn replay(recording: &Value) -> World {
     let number = |name: &str| recording[name].as_u64().unwrap();
     let partitions = number("partitions").to_string();
     let work_ms = number("work_ms").to_string();
@@ -77,19 +79,22 @@ fn played(recording: &Value) -> World {
     let sends: Vec<String> = (0..number("partitions") * number("records"))
         .map(|record| format!("send-to:{}:anna:order", record % number("partitions")))
         .collect();
-    let mut actions: Vec<(u64, &str)> = sends.iter().map(|send| (3_000, send.as_str())).collect();
-    let start = play(1, &settings, &actions, 15_000);
+    let mut actions: Vec<(Micros, &str)> = sends.iter().map(|send| (3 * SECOND, send.as_str())).collect();
+    let start = one_partition(1).settings(&settings).actions(&actions).play(15 * SECOND);
     let mut polls = start
         .trace()
         .since(0)
         .filter(|event| matches!(event.fact, Fact::Polled { .. }));
-    let begun_ms = polls.next().unwrap().at / 1_000;
+    let begun_ms = polls.next().unwrap().at / MS;
     actions.extend(
         recording["second_at_ms"]
             .as_u64()
-            .map(|ms| (begun_ms + ms, "consumers:2")),
+            .map(|ms| ((begun_ms + ms) * MS, "consumers:2")),
     );
-    play(1, &settings, &actions, begun_ms + number("until_ms"))
+    one_partition(1)
+        .settings(&settings)
+        .actions(&actions)
+        .play((begun_ms + number("until_ms")) * MS)
 }
 
 fn ending(world: &World) -> Ending {
@@ -110,7 +115,7 @@ fn each_recording_of_a_real_library_ends_the_same_or_has_a_note() {
     for recording in recordings {
         let name = recording["story"].as_str().unwrap();
         let client = recording["client"].as_str().unwrap();
-        let world = played(recording);
+        let world = replay(recording);
         let here = ending(&world);
         let real = recorded(&recording["seen"]);
         let note = NOT_PLAYED
@@ -129,22 +134,17 @@ fn each_recording_of_a_real_library_ends_the_same_or_has_a_note() {
 
 #[test]
 fn no_record_is_polled_between_the_last_automatic_commit_and_the_join() {
-    let settings = [
-        ("consumers", "1"),
-        ("rate", "2"),
-        ("processing.ms", "1000"),
-        ("enable.auto.commit", "true"),
-    ];
-    let world = play(1, &settings, &[(10_000, "consumers:2")], 60_000);
-    assert_eq!(
-        ["group_members", "redelivered"].map(|name| metric(&world, name)),
-        [2, 0]
-    );
+    let world = one_partition(1)
+        .set("consumers=1 rate=2 processing.ms=1000 enable.auto.commit=true")
+        .at(10 * SECOND, "consumers:2")
+        .play(60 * SECOND);
+    assert_eq!(metrics(&world, ["group_members", "redelivered"]), [2, 0]);
 }
 
 #[test]
 fn kafka_go_writes_one_record_a_second() {
-    let acknowledged = |settings: &[(&str, &str)]| metric(&play(1, settings, &[], 31_000), "acknowledged");
+    let acknowledged =
+        |settings: &[(&str, &str)]| metric(&one_partition(1).settings(settings).play(31 * SECOND), "acknowledged");
     let kafka_go = ("producer.client", "kafka-go");
     assert!((27..=30).contains(&acknowledged(&[kafka_go])));
     // The real one wrote 9.8 a second with a batch timeout of 100 ms.
@@ -198,7 +198,8 @@ fn a_setting_is_refused_by_the_same_libraries() {
         let refuses = |library: &&str| {
             let mut all = vec![("consumer.client", *library), ("producer.client", *library)];
             all.extend(settings.split(' ').filter_map(|setting| setting.split_once('=')));
-            validate(&setup(1, &all, &[])).is_err_and(|problem| problem.message.starts_with(library))
+            let problem = one_partition(1).settings(&all).problem();
+            problem.is_some_and(|message| message.starts_with(library))
         };
         assert_eq!(
             libraries().filter(refuses).collect::<Vec<_>>().join(" "),
@@ -210,20 +211,15 @@ fn a_setting_is_refused_by_the_same_libraries() {
 
 #[test]
 fn a_limit_that_a_library_does_not_have_is_noted() {
-    let noted = |library| {
-        notes(&setup(
-            1,
-            &[("consumer.client", library), ("max.poll.interval.ms", "90000")],
-            &[],
-        ))
-    };
+    let noted =
+        |library| notes(&one_partition(1).settings(&[("consumer.client", library), ("max.poll.interval.ms", "90000")]));
     assert!(noted("sarama").concat().contains("sarama has no limit between polls"));
     assert_eq!(noted("java"), [""; 0]);
 }
 
 /// A row of the handbook's table, from the settings that the library stands for.
 fn quirks(library: &str) -> String {
-    let setup = setup(1, &[("consumer.client", library)], &[]);
+    let setup = one_partition(1).settings(&[("consumer.client", library)]);
     let value = |setting: &Setting| setting.read(&setup);
     let seconds = |setting: &Setting| format!("{} s", value(setting).parse::<u64>().unwrap() / 1_000);
     let in_hand = match value(Setting::MAX_POLL_RECORDS).as_str() {
@@ -266,11 +262,7 @@ fn tables() -> String {
     text.extend(libraries().map(quirks));
     text += "\nA run says what it does not play:\n\n";
     for library in libraries() {
-        let notes = notes(&setup(
-            1,
-            &[("consumer.client", library), ("producer.client", library)],
-            &[],
-        ));
+        let notes = notes(&one_partition(1).settings(&[("consumer.client", library), ("producer.client", library)]));
         text.extend(
             notes
                 .iter()

@@ -1,9 +1,8 @@
 //! Compares the sizes of compressed batches with those of the Java client 4.4.0 (`tests/measured/compression.json`).
 
+use partitura_engine::base::SECOND;
 use partitura_engine::log::{Codec, Content};
-use partitura_engine::observe::Metric;
-use partitura_engine::setup::{Setting, Setup};
-use partitura_engine::sim::World;
+use partitura_harness::{TestSetup, metric};
 use serde_json::Value;
 
 fn rows(table: &str) -> Vec<Value> {
@@ -28,27 +27,14 @@ fn a_batch_of_a_measured_size_compresses_as_measured() {
 fn full_batches_begin_and_end_as_those_of_a_real_producer() {
     let of_events = |row: &Value| row[0] == 16_384 && row[1] == "event" && row[3] == 100_000;
     for row in rows("filled").into_iter().filter(of_events) {
-        let mut setup = Setup::new(1, "events");
-        for (name, value) in [
-            ("partitions", "1"),
-            ("producers", "1"),
-            ("consumers", "0"),
-            ("rate", "50000"),
-            ("start.producers.ms", "1000"),
-            ("linger.ms", "2000"),
-            ("own.keys", "user-3451"),
-            ("value.bytes", "105"),
-            ("compression.type", row[2].as_str().unwrap()),
-        ] {
-            Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
-        }
-        let mut world = World::new(&setup);
-        world.run_until(3_000_000);
+        let world = TestSetup::new(1, "events")
+            .set("partitions=1 producers=1 consumers=0 rate=50000 start.producers.ms=1000 linger.ms=2000")
+            .set("own.keys=user-3451 value.bytes=105")
+            .settings(&[("compression.type", row[2].as_str().unwrap())])
+            .play(3 * SECOND);
         let log = world.first().leader_of(0).unwrap().log().clone();
         let first = &log.entries_from(0).next().unwrap().batch;
-        let each = Metric::named("bytes_per_record")
-            .unwrap()
-            .read(world.first(), None, None);
+        let each = metric(&world, "bytes_per_record");
         let played = [first.len().into(), first.size_bytes().into(), each as f64];
         for (played, measured) in played.into_iter().zip([&row[6][0][1], &row[6][0][2], &row[5]]) {
             let ratio = played / measured.as_f64().unwrap();

@@ -2,15 +2,17 @@
 //! `links.rs` and the browser tests do the same for wasm.
 
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule, Rate, ZipfExponent};
-use partitura_engine::base::{BrokerId, NodeId, NodeSet};
+use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, SECOND};
 use partitura_engine::command::ProcessFault;
-use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::{Command, World};
+use partitura_harness::TestSetup;
+
+const END: Micros = 15 * SECOND;
 
 /// A run with many features: Zipf-distributed keys, bursts, rebalances, records with and without keys, a crash, a
 /// network cut, a pause and a slow disk.
-fn run(seed: u64) -> World {
-    let mut setup = Setup::new(seed, "events");
+fn many_faults(seed: u64) -> TestSetup {
+    let mut setup = TestSetup::new(seed, "events");
     setup.brokers = 5;
     setup.controllers = 3;
     setup.combined = true;
@@ -42,9 +44,7 @@ fn run(seed: u64) -> World {
         (9_000_000, Command::Key(KeyRule::Subject)),
     ];
     setup.commands.extend(faults());
-    let mut world = World::new(&setup);
-    world.run_until(15_000_000);
-    world
+    setup
 }
 
 fn faults() -> [(u64, Command); 9] {
@@ -77,44 +77,26 @@ fn faults() -> [(u64, Command); 9] {
 
 /// A run with all features of groups: the consumer protocol, a further group, retry topics and dead letters, share
 /// groups, and consumers that crash and hang.
-fn run_of_groups(seed: u64) -> World {
-    let mut setup = Setup::new(seed, "orders");
+fn many_groups(seed: u64) -> TestSetup {
+    let mut setup = TestSetup::new(seed, "orders");
     setup.topics[0].workload.keys = (0..50).map(|number| format!("order-{number}")).collect();
-    for (name, value) in [
-        ("rate", "400"),
-        ("processing.ms", "0.5"),
-        ("group.protocol", "consumer"),
-        ("more.groups", "billing:2,audit:1"),
-        ("failure.percent", "10"),
-        ("poison", "key:order-7"),
-        ("failure.policy", "retry-topics"),
-        ("retry.delays.ms", "300,900"),
-        ("retry.jitter.percent", "20"),
-        ("dead.letters", "on"),
-        ("retry.keep.order", "on"),
-        ("sink.dedup", "on"),
-        ("share.groups", "workers:3"),
-    ] {
-        let applied = Setting::named(name).and_then(|setting| setting.apply(value, &mut setup));
-        assert_eq!(applied, Ok(()));
-    }
     let actions = [
-        (4_000_000, "crash:c1"),
-        (5_000_000, "stall:c2"),
-        (6_000_000, "group:billing:3"),
-        (7_000_000, "start:c1"),
-        (8_000_000, "go-on:c2"),
-        (9_000_000, "redrive:all"),
+        (4 * SECOND, "crash:c1"),
+        (5 * SECOND, "stall:c2"),
+        (6 * SECOND, "group:billing:3"),
+        (7 * SECOND, "start:c1"),
+        (8 * SECOND, "go-on:c2"),
+        (9 * SECOND, "redrive:all"),
     ];
-    let actions = actions.map(|(at, action)| (at, parse_action(action).expect("it is one")));
-    setup.commands.extend(actions);
-    let mut world = World::new(&setup);
-    world.run_until(15_000_000);
-    world
+    setup
+        .set("rate=400 processing.ms=0.5 group.protocol=consumer more.groups=billing:2,audit:1")
+        .set("failure.percent=10 poison=key:order-7 failure.policy=retry-topics retry.delays.ms=300,900")
+        .set("retry.jitter.percent=20 dead.letters=on retry.keep.order=on sink.dedup=on share.groups=workers:3")
+        .actions(&actions)
 }
 
 fn assert_digest(seed: u64, expected: &str) {
-    is_digest_of(&run(seed), seed, expected);
+    is_digest_of(&many_faults(seed).play(END), seed, expected);
 }
 
 fn is_digest_of(world: &World, seed: u64, expected: &str) {
@@ -137,19 +119,22 @@ fn seed_5_has_its_own_digest_on_file() {
 
 #[test]
 fn a_run_of_groups_has_the_digest_on_file() {
-    is_digest_of(&run_of_groups(2), 2, "2257fc363286b02a");
+    is_digest_of(&many_groups(2).play(END), 2, "2257fc363286b02a");
 }
 
 #[test]
 fn the_same_seed_gives_the_same_digest_twice() {
-    assert_eq!(run(3).trace().digest(), run(3).trace().digest());
+    assert_eq!(
+        many_faults(3).play(END).trace().digest(),
+        many_faults(3).play(END).trace().digest()
+    );
 }
 
 #[test]
 fn a_clone_continues_exactly_like_the_original() {
-    let mut original = run(4);
+    let mut original = many_faults(4).play(END);
     let mut copy = original.clone();
-    original.run_until(20_000_000);
+    original.run_until(20 * SECOND);
     while copy.next_event_at().is_some_and(|at| at <= 20_000_000) {
         copy.step();
     }

@@ -1,14 +1,14 @@
 //! `alter-configs` and `create-topic`: what is refused, what is only stored, and whose value counts.
 
-use crate::played::play;
-use partitura_engine::base::{BrokerId, ErrorCode};
+use crate::fixtures::one_partition;
+use partitura_engine::base::{BrokerId, ErrorCode, MS, Micros, SECOND};
 use partitura_engine::log::LogConfig;
 use partitura_engine::sim::World;
 use std::borrow::Cow;
 
 /// The error and the reason of each entry that the action leaves.
 fn not_done(action: &str) -> Vec<(Option<ErrorCode>, Cow<'static, str>)> {
-    let world = play(1, &[], &[(2_000, action)], 2_100);
+    let world = one_partition(1).at(2 * SECOND, action).play(2_100 * MS);
     world
         .not_done()
         .iter()
@@ -47,12 +47,9 @@ fn a_wrong_name_or_value_is_refused() {
 
 #[test]
 fn a_topic_with_a_wrong_config_is_not_created() {
-    let world = play(
-        1,
-        &[],
-        &[(2_000, "create-topic:new:partitions=1,flush.messages=0")],
-        3_000,
-    );
+    let world = one_partition(1)
+        .at(2 * SECOND, "create-topic:new:partitions=1,flush.messages=0")
+        .play(3 * SECOND);
     assert_eq!(world.not_done()[0].error, Some(ErrorCode::InvalidConfig));
     assert!(world.metadata().topic("new").is_none());
 }
@@ -77,12 +74,16 @@ fn a_config_that_is_only_stored_is_listed() {
 
 #[test]
 fn the_value_of_the_topic_comes_before_that_of_the_broker_and_that_of_the_cluster() {
-    let retention = |settings: &[(&str, &str)], more: &[(u64, &str)]| {
+    let retention = |settings: &[(&str, &str)], more: &[(Micros, &str)]| {
         let defaults = [
-            (2_000, "alter-configs:brokers/:log.retention.ms=5000"),
-            (2_000, "alter-configs:brokers/2:log.retention.ms=7000"),
+            (2 * SECOND, "alter-configs:brokers/:log.retention.ms=5000"),
+            (2 * SECOND, "alter-configs:brokers/2:log.retention.ms=7000"),
         ];
-        let world = play(1, settings, &[&defaults[..], more].concat(), 5_000);
+        let world = one_partition(1)
+            .settings(settings)
+            .actions(&defaults)
+            .actions(more)
+            .play(5 * SECOND);
         let (topic, _) = world.metadata().topic("orders").unwrap();
         [1, 2].map(|id| {
             let mut replicas = world.running_broker(BrokerId(id)).unwrap().replicas();
@@ -94,9 +95,9 @@ fn the_value_of_the_topic_comes_before_that_of_the_broker_and_that_of_the_cluste
     assert_eq!(retention(&[], &[]), ["5000", "7000"]);
     assert_eq!(retention(&[("retention.ms", "9000")], &[]), ["9000", "9000"]);
     let own = format!("alter-configs:topics/orders:retention.ms={usual}");
-    assert_eq!(retention(&[], &[(3_000, &own)]), [&*usual, &*usual]);
+    assert_eq!(retention(&[], &[(3 * SECOND, &own)]), [&*usual, &*usual]);
     assert_eq!(
-        retention(&[], &[(3_000, "alter-configs:brokers/:log.retention.ms")]),
+        retention(&[], &[(3 * SECOND, "alter-configs:brokers/:log.retention.ms")]),
         [&*usual, "7000"]
     );
 }

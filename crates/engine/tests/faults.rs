@@ -1,14 +1,15 @@
 //! Runs with failures: nothing panics, the same seed gives the same run, and order is kept.
 
+use crate::fixtures::one_partition;
 use partitura_engine::apps::workload::Rate;
-use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::setup::{Setup, parse_action};
+use partitura_engine::base::{MS, Micros, NodeId, SECOND};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::Fact;
+use partitura_harness::{TestSetup, act, metric};
 use proptest::prelude::*;
 
-fn setup(seed: u64) -> Setup {
-    let mut setup = Setup::new(seed, "orders");
+fn ten_keys(seed: u64) -> TestSetup {
+    let mut setup = TestSetup::new(seed, "orders");
     setup.broker.groups.initial_rebalance_delay_us = 0;
     setup.topics[0].producers_start_us = 300_000;
     setup.topics[0].workload.keys = (1..=10).map(|number| format!("key-{number}")).collect();
@@ -17,19 +18,6 @@ fn setup(seed: u64) -> Setup {
         bursts: Vec::new(),
     };
     setup
-}
-
-fn action(text: &str) -> Command {
-    parse_action(text).unwrap()
-}
-
-fn play(setup: &Setup, actions: &[(Micros, &str)], until: Micros) -> World {
-    let mut world = World::new(setup);
-    for (at, text) in actions {
-        world.schedule(*at, action(text));
-    }
-    world.run_until(until);
-    world
 }
 
 fn count(world: &World, node: NodeId, is: impl Fn(&Fact) -> bool) -> usize {
@@ -50,33 +38,33 @@ fn a_follower_that_falls_behind_is_out_of_one_isr_until_it_catches_up() {
             .collect()
     };
     let placed = [
-        (1_000_000, "reassign:0:1,2,3"),
-        (1_500_000, "elect:preferred"),
-        (2_100_000, "fall-behind:0:b3"),
+        (SECOND, "reassign:0:1,2,3"),
+        (1_500 * MS, "elect:preferred"),
+        (2_100 * MS, "fall-behind:0:b3"),
     ];
-    let mut world = play(&setup(1), &placed, 2_500_000);
+    let mut world = ten_keys(1).actions(&placed).play(2_500 * MS);
     let before = isrs(&world);
     assert!(
         before[0] == 2 && before[1..].iter().all(|size| *size == 3),
         "{before:?}"
     );
-    world.run_until(60_000_000);
+    world.run_until(60 * SECOND);
     assert_eq!(isrs(&world), before);
 
-    world.schedule(60_000_000, action("stop:b1"));
-    world.run_until(62_000_000);
+    act(&mut world, "stop:b1");
+    world.run_until(62 * SECOND);
     assert_eq!(isrs(&world), [1, 2, 2, 2], "it stays behind under a new leader");
-    world.schedule(62_000_000, action("catch-up"));
-    world.run_until(63_000_000);
+    act(&mut world, "catch-up");
+    world.run_until(63 * SECOND);
     assert_eq!(isrs(&world), [2, 2, 2, 2]);
-    world.schedule(63_000_000, action("fall-behind:0:b2"));
-    world.run_until(64_000_000);
+    act(&mut world, "fall-behind:0:b2");
+    world.run_until(64 * SECOND);
     assert_eq!(isrs(&world)[0], 2, "a leader cannot fall behind");
 }
 
 #[test]
 fn a_crash_is_caused_by_the_command_and_silences_the_broker() {
-    let world = play(&setup(1), &[(1_000_000, "crash:b3")], 3_000_000);
+    let world = ten_keys(1).at(SECOND, "crash:b3").play(3 * SECOND);
     let crash = world.trace().since(0).find(|e| e.fact == Fact::ProcessCrashed).unwrap();
     assert_eq!((crash.node, crash.at), (B3, 1_000_000));
     let cause = world.trace().get(crash.cause).unwrap();
@@ -95,10 +83,10 @@ fn a_crash_is_caused_by_the_command_and_silences_the_broker() {
 
 #[test]
 fn a_paused_process_handles_its_messages_in_order_after_it_resumes() {
-    let actions = [(1_000_000, "pause:b3"), (1_500_000, "resume:b3")];
-    let world = play(&setup(1), &actions, 1_499_999);
+    let actions = [(SECOND, "pause:b3"), (1_500 * MS, "resume:b3")];
+    let world = ten_keys(1).actions(&actions).play(1_499_999);
     assert_eq!(world.first().view().brokers[2].process, ProcessState::Paused);
-    let world = play(&setup(1), &actions, 6_000_000);
+    let world = ten_keys(1).actions(&actions).play(6 * SECOND);
     let during = world.trace().since(0).filter(|event| event.node == B3);
     let during = during.filter(|event| (1_000_001..1_500_000).contains(&event.at));
     assert_eq!(during.count(), 0);
@@ -107,7 +95,7 @@ fn a_paused_process_handles_its_messages_in_order_after_it_resumes() {
     assert_eq!(view.brokers[2].process, ProcessState::Running);
     let mut world = world;
     world.command(&Command::Rate(0));
-    world.run_until(20_000_000);
+    world.run_until(20 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert_eq!(reads.processed, writes.sent, "a pause loses nothing");
@@ -115,8 +103,8 @@ fn a_paused_process_handles_its_messages_in_order_after_it_resumes() {
 
 #[test]
 fn messages_across_a_network_cut_wait_until_it_is_healed() {
-    let actions = [(1_000_000, "cut:b3:all"), (2_000_000, "heal")];
-    let world = play(&setup(1), &actions, 1_500_000);
+    let actions = [(SECOND, "cut:b3:all"), (2 * SECOND, "heal")];
+    let world = ten_keys(1).actions(&actions).play(1_500 * MS);
     let view = world.first().view();
     assert_eq!(view.cuts.len(), 2, "both ways");
     let arrived = |node| {
@@ -125,10 +113,10 @@ fn messages_across_a_network_cut_wait_until_it_is_healed() {
         copies.map(|event| event.at).max().unwrap_or(0)
     };
     assert!(arrived(B3) < 1_001_000, "{}", arrived(B3));
-    let mut world = play(&setup(1), &actions, 2_500_000);
+    let mut world = ten_keys(1).actions(&actions).play(2_500 * MS);
     assert!(world.first().view().cuts.is_empty());
     world.command(&Command::Rate(0));
-    world.run_until(20_000_000);
+    world.run_until(20 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert_eq!(reads.processed, writes.sent, "a cut of a second loses nothing");
@@ -136,9 +124,9 @@ fn messages_across_a_network_cut_wait_until_it_is_healed() {
 
 #[test]
 fn an_impaired_link_is_slow_and_loses_nothing() {
-    let mut world = play(&setup(1), &[(1_000_000, "impair:b:b:20:200")], 4_000_000);
+    let mut world = ten_keys(1).at(SECOND, "impair:b:b:20:200").play(4 * SECOND);
     world.command(&Command::Rate(0));
-    world.run_until(20_000_000);
+    world.run_until(20 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert_eq!((reads.processed, writes.failed), (writes.sent, 0));
@@ -147,9 +135,9 @@ fn an_impaired_link_is_slow_and_loses_nothing() {
 
 #[test]
 fn a_controller_in_a_combined_process_dies_with_its_broker() {
-    let mut setup = setup(1);
+    let mut setup = ten_keys(1);
     setup.combined = true;
-    let world = play(&setup, &[(1_000_000, "crash:ctrl1")], 2_000_000);
+    let world = setup.at(SECOND, "crash:ctrl1").play(2 * SECOND);
     let controller = NodeId::Controller(1);
     assert_eq!(count(&world, controller, |fact| *fact == Fact::ProcessCrashed), 1);
     assert_eq!(
@@ -164,21 +152,19 @@ fn a_controller_in_a_combined_process_dies_with_its_broker() {
 
 #[test]
 fn without_a_controller_an_administrative_request_fails_after_a_minute() {
-    let actions = [(1_000_000, "crash:ctrl1"), (2_000_000, "elect:preferred")];
+    let actions = [(SECOND, "crash:ctrl1"), (2 * SECOND, "elect:preferred")];
     let refused = |fact: &Fact| matches!(fact, Fact::AdminRefused { .. });
-    let world = play(&setup(1), &actions, 61_000_000);
+    let world = ten_keys(1).actions(&actions).play(61 * SECOND);
     assert_eq!(count(&world, NodeId::User, refused), 0);
-    let world = play(&setup(1), &actions, 63_000_000);
+    let world = ten_keys(1).actions(&actions).play(63 * SECOND);
     assert_eq!(count(&world, NodeId::User, refused), 1);
 }
 
 #[test]
 fn a_partition_is_unavailable_from_the_moment_its_leader_crashes() {
-    let world = play(
-        &setup(1),
-        &[(1_000_000, "pause:b1"), (1_400_000, "resume:b1")],
-        2_000_000,
-    );
+    let world = ten_keys(1)
+        .actions(&[(SECOND, "pause:b1"), (1_400 * MS, "resume:b1")])
+        .play(2 * SECOND);
     let view = world.first().view();
     for row in &view.partitions {
         let is_led_by_b1 = row.leader.is_some_and(|leader| leader.0 == 1);
@@ -186,7 +172,7 @@ fn a_partition_is_unavailable_from_the_moment_its_leader_crashes() {
         assert_eq!(longest, if is_led_by_b1 { 400_000 } else { 0 }, "{row:?}");
         assert_eq!(row.unavailable_since_us, None);
     }
-    let down = play(&setup(1), &[(1_000_000, "crash:b1")], 1_100_000);
+    let down = ten_keys(1).at(SECOND, "crash:b1").play(1_100 * MS);
     let mut rows = down.first().view().partitions.into_iter();
     assert!(rows.any(|row| row.unavailable_since_us == Some(1_000_000)));
 }
@@ -203,9 +189,9 @@ fn commands_that_make_no_sense_have_no_effect() {
         "heal",
         "reassign:63:9",
     ];
-    let actions = senseless.map(|text| (1_000_000, text));
-    let world = play(&setup(1), &actions, 2_000_000);
-    let plain = play(&setup(1), &[], 2_000_000);
+    let actions = senseless.map(|text| (SECOND, text));
+    let world = ten_keys(1).actions(&actions).without_validation().play(2 * SECOND);
+    let plain = ten_keys(1).play(2 * SECOND);
     let commanded = count(&world, NodeId::User, |fact| matches!(fact, Fact::Commanded(_)));
     let before = count(&plain, NodeId::User, |fact| matches!(fact, Fact::Commanded(_)));
     assert_eq!(commanded, before + senseless.len());
@@ -214,9 +200,9 @@ fn commands_that_make_no_sense_have_no_effect() {
 
 /// The longest time in milliseconds for which any partition is not writable, after `deed` happens to broker 1 at 5 s.
 fn gap(deed: &str, afterwards: Option<(Micros, &str)>) -> u64 {
-    let mut actions = vec![(5_000_000, deed)];
+    let mut actions = vec![(5 * SECOND, deed)];
     actions.extend(afterwards);
-    let world = play(&setup(1), &actions, 40_000_000);
+    let world = ten_keys(1).actions(&actions).play(40 * SECOND);
     let rows = world.first().view().partitions.into_iter();
     rows.map(|row| world.first().longest_unavailable_us(row.index) / 1_000)
         .max()
@@ -232,7 +218,7 @@ fn a_stop_a_crash_and_a_pause_of_a_broker_have_different_outages() {
         (7_000..=10_500).contains(&killed),
         "broker.session.timeout.ms is 9 s, {killed} ms"
     );
-    let frozen = gap("pause:b1", Some((8_000_000, "resume:b1")));
+    let frozen = gap("pause:b1", Some((8 * SECOND, "resume:b1")));
     assert!(
         (3_000..=3_500).contains(&frozen),
         "as long as the freeze lasts, {frozen} ms"
@@ -242,9 +228,11 @@ fn a_stop_a_crash_and_a_pause_of_a_broker_have_different_outages() {
 #[test]
 fn a_stopped_or_killed_broker_returns_and_no_acknowledged_record_is_lost() {
     for deed in ["stop:b2", "crash:b2", "lose-disk:b2"] {
-        let mut world = play(&setup(4), &[(3_000_000, deed), (16_000_000, "start:b2")], 60_000_000);
+        let mut world = ten_keys(4)
+            .actions(&[(3 * SECOND, deed), (16 * SECOND, "start:b2")])
+            .play(60 * SECOND);
         world.command(&Command::Rate(0));
-        world.run_until(100_000_000);
+        world.run_until(100 * SECOND);
         let view = world.first().view();
         assert!(view.brokers.iter().all(|broker| broker.unfenced), "{deed}");
         assert!(
@@ -262,24 +250,24 @@ fn a_stopped_or_killed_broker_returns_and_no_acknowledged_record_is_lost() {
 
 #[test]
 fn three_controllers_tolerate_one_failure_but_not_two() {
-    let mut setup = setup(2);
+    let mut setup = ten_keys(2);
     setup.controllers = 3;
-    let mut world = play(&setup, &[], 5_000_000);
+    let mut world = setup.play(5 * SECOND);
     let first = world.active_controller().unwrap();
-    world.command(&action(&format!("crash:ctrl{first}")));
-    world.run_until(15_000_000);
+    act(&mut world, &format!("crash:ctrl{first}"));
+    world.run_until(15 * SECOND);
     let second = world.active_controller().unwrap();
     assert_ne!(first, second);
-    world.command(&action(&format!("crash:ctrl{second}")));
-    world.run_until(30_000_000);
+    act(&mut world, &format!("crash:ctrl{second}"));
+    world.run_until(30 * SECOND);
     assert_eq!(world.active_controller(), None, "no majority");
     assert_eq!(
         world.first().view().partitions.len(),
         4,
         "what was known last is still to be seen"
     );
-    world.command(&action(&format!("start:ctrl{first}")));
-    world.run_until(45_000_000);
+    act(&mut world, &format!("start:ctrl{first}"));
+    world.run_until(45 * SECOND);
     assert!(world.active_controller().is_some());
 }
 
@@ -323,20 +311,18 @@ proptest! {
         three: bool,
         actions in prop::collection::vec((0..8_000_000_u64, any_action()), 1..25),
     ) {
-        let mut setup = setup(seed);
+        let mut setup = ten_keys(seed);
         setup.combined = combined;
         setup.controllers = if three { 3 } else { 1 };
         let actions: Vec<(Micros, &str)> = actions.iter().map(|(at, text)| (*at, text.as_str())).collect();
-        let mut world = World::new(&setup);
-        for (at, text) in &actions {
-            world.schedule(*at, action(text));
-        }
+        let setup = setup.actions(&actions).without_validation();
+        let mut world = setup.start();
         for moment in 1..=20 {
             world.run_until(moment * 500_000);
             let view = world.first().view();
             prop_assert!(view.replicas.iter().all(|replica| replica.last.len() <= 8));
         }
-        let again = play(&setup, &actions, 10_000_000);
+        let again = setup.play(10 * SECOND);
         prop_assert_eq!(world.trace().digest(), again.trace().digest());
     }
 }
@@ -345,32 +331,29 @@ proptest! {
 /// sender, which then notices the timeout.
 #[test]
 fn a_busy_producer_notices_a_frozen_leader_after_the_request_timeout() {
-    let settings = [
-        ("partitions", "1"),
-        ("replica.assignment", "1:2:3"),
-        ("replication.factor", "3"),
-        ("rate", "10"),
-    ];
-    let world = crate::played::play(3, &settings, &[(10_000, "pause:b1")], 70_000);
-    let longest_ms = crate::played::metric(&world, "longest_ack_ms");
+    let world = one_partition(3)
+        .set("partitions=1 replica.assignment=1:2:3 replication.factor=3 rate=10")
+        .at(10 * SECOND, "pause:b1")
+        .play(70 * SECOND);
+    let longest_ms = metric(&world, "longest_ack_ms");
     assert!((30_000..31_500).contains(&longest_ms), "{longest_ms}");
 }
 
 #[test]
 fn a_service_that_writes_to_kafka_itself_uses_the_acks_of_its_topic() {
     let lost = |acks| {
-        let settings = [
-            ("topic", "orders"),
-            ("service.topic", "orders"),
-            ("service.rate", "20"),
-            ("rate", "0"),
-            ("partitions", "1"),
-            ("replica.assignment", "1:2:3"),
-            ("replication.factor", "3"),
-            ("acks", acks),
+        let faults = [
+            (10 * SECOND, "cut:b1:b2"),
+            (10 * SECOND, "cut:b1:b3"),
+            (15 * SECOND, "crash:b1"),
         ];
-        let faults = [(10_000, "cut:b1:b2"), (10_000, "cut:b1:b3"), (15_000, "crash:b1")];
-        crate::played::metric(&crate::played::play(3, &settings, &faults, 60_000), "lost")
+        let world = one_partition(3)
+            .set("topic=orders service.topic=orders service.rate=20 rate=0 partitions=1 replica.assignment=1:2:3")
+            .set("replication.factor=3")
+            .settings(&[("acks", acks)])
+            .actions(&faults)
+            .play(60 * SECOND);
+        metric(&world, "lost")
     };
     assert_eq!(lost("all"), 0);
     assert!(lost("1") > 80);
@@ -378,13 +361,10 @@ fn a_service_that_writes_to_kafka_itself_uses_the_acks_of_its_topic() {
 
 #[test]
 fn followers_do_not_diverge_from_a_leader_that_has_lost_power() {
-    let settings = [
-        ("partitions", "1"),
-        ("replica.assignment", "1:2:3"),
-        ("replication.factor", "3"),
-        ("rate", "10"),
-    ];
-    let world = crate::played::play(3, &settings, &[(10_000, "power-cut:b1")], 12_000);
+    let world = one_partition(3)
+        .set("partitions=1 replica.assignment=1:2:3 replication.factor=3 rate=10")
+        .at(10 * SECOND, "power-cut:b1")
+        .play(12 * SECOND);
     let replicas = world.first().view().replicas;
     assert!(replicas[0].log_end < replicas[1].log_end);
     assert!(replicas.iter().all(|replica| replica.diverges_at == replica.log_end));
@@ -392,15 +372,12 @@ fn followers_do_not_diverge_from_a_leader_that_has_lost_power() {
 
 #[test]
 fn the_backlog_does_not_jump_while_a_new_owner_looks_up_its_offset() {
-    let settings = [
-        ("partitions", "1"),
-        ("consumers", "1"),
-        ("rate", "10"),
-        ("network.latency.ms", "5"),
-    ];
-    let mut world = crate::played::play(3, &settings, &[(30_000, "consumers:2")], 30_000);
+    let mut world = one_partition(3)
+        .set("partitions=1 consumers=1 rate=10 network.latency.ms=5")
+        .at(30 * SECOND, "consumers:2")
+        .play(30 * SECOND);
     for ms in 30_000..34_000 {
-        world.run_until(ms * 1_000);
+        world.run_until(ms * MS);
         let view = world.first().view();
         let mut owned = view.consumers.iter().flat_map(|consumer| &consumer.owned);
         assert!(
@@ -417,15 +394,12 @@ fn the_backlog_does_not_jump_while_a_new_owner_looks_up_its_offset() {
 #[test]
 fn a_producer_leaves_a_deposed_leader_sooner_if_its_batches_fill() {
     for (bytes, expected_ms) in [("30", 60_000..61_000), ("100", 30_000..31_000)] {
-        let settings = [
-            ("process.roles", "controller"),
-            ("replication.factor", "3"),
-            ("min.insync.replicas", "2"),
-            ("rate", "5"),
-            ("value.bytes", bytes),
-        ];
-        let world = crate::played::play(3, &settings, &[(10_000, "cut:b1:ctrl")], 80_000);
-        let longest_ms = crate::played::metric(&world, "longest_ack_ms");
+        let world = one_partition(3)
+            .set("process.roles=controller replication.factor=3 min.insync.replicas=2 rate=5")
+            .settings(&[("value.bytes", bytes)])
+            .at(10 * SECOND, "cut:b1:ctrl")
+            .play(80 * SECOND);
+        let longest_ms = metric(&world, "longest_ack_ms");
         assert!(expected_ms.contains(&longest_ms), "{bytes} bytes: {longest_ms}");
     }
 }

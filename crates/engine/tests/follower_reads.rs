@@ -1,23 +1,28 @@
 //! Reading from a follower in the consumer's rack (KIP-392).
 
-use crate::client_ids::{act, world_with};
-use partitura_engine::observe::{Metric, Readings};
+use crate::fixtures::four_keys;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
+use partitura_harness::{TestSetup, act, act_at, metric, partition_metric};
 
 /// One partition, led by broker 2. Its consumer runs in rack a, with broker 1.
-fn zones(settings: &str) -> World {
+fn zones() -> TestSetup {
     let common = "racks=3 partitions=1 replica.assignment=2:1:3 producers=1 consumers=1 value.bytes=1000 \
         min.insync.replicas=2 replica.lag.time.max.ms=2000";
-    world_with("orders", &format!("{common} {settings}")).unwrap()
+    four_keys("orders").set(common)
 }
 
 const RACK_AWARE: &str = "replica.selector.class=RackAwareReplicaSelector client.rack=own";
 
-fn at(world: &mut World, second: u64, metric: &str) -> u64 {
-    world.run_until(second * 1_000_000);
-    let partition = (metric == "read_replica").then_some(0);
-    Readings::new(world.first()).value(Metric::named(metric).unwrap(), partition)
+/// Plays until `time`, and returns a metric.
+fn metric_at(world: &mut World, time: Micros, name: &str) -> u64 {
+    world.run_until(time);
+    if name == "read_replica" {
+        partition_metric(world, 0, name)
+    } else {
+        metric(world, name)
+    }
 }
 
 #[test]
@@ -29,13 +34,13 @@ fn it_needs_the_selector_and_the_rack_of_the_consumer() {
         ("replica.selector.class=RackAwareReplicaSelector client.rack=b", 2),
         ("replica.selector.class=RackAwareReplicaSelector client.rack=c", 3),
     ] {
-        let mut world = zones(&format!("rate=20 {settings}"));
-        assert_eq!(at(&mut world, 10, "read_replica"), broker, "{settings}");
-        assert!(at(&mut world, 10, "processed") > 120, "{settings}");
-        let crossed = at(&mut world, 10, "cross_zone_read_bytes");
+        let mut world = zones().set("rate=20").set(settings).start();
+        assert_eq!(metric_at(&mut world, 10 * SECOND, "read_replica"), broker, "{settings}");
+        assert!(metric_at(&mut world, 10 * SECOND, "processed") > 120, "{settings}");
+        let crossed = metric_at(&mut world, 10 * SECOND, "cross_zone_read_bytes");
         assert_eq!(crossed > 100_000, broker != 1, "{settings}: {crossed}");
         assert!(
-            at(&mut world, 10, "cross_zone_bytes") > crossed + 400_000,
+            metric_at(&mut world, 10 * SECOND, "cross_zone_bytes") > crossed + 400_000,
             "a write and two copies"
         );
     }
@@ -44,8 +49,7 @@ fn it_needs_the_selector_and_the_rack_of_the_consumer() {
 #[test]
 fn a_lone_record_waits_until_the_next_fetch_of_the_follower_ends() {
     let latency_ms = |settings: &str| {
-        let mut world = zones(settings);
-        world.run_until(8_000_000);
+        let mut world = zones().set(settings).play(8 * SECOND);
         let key = Some("ida".to_owned());
         let value = "paid".to_owned();
         world.command(&partitura_engine::sim::Command::Send {
@@ -53,7 +57,7 @@ fn a_lone_record_waits_until_the_next_fetch_of_the_follower_ends() {
             value,
             partition: None,
         });
-        at(&mut world, 10, "latency_us") / 1_000
+        metric_at(&mut world, 10 * SECOND, "latency_us") / 1_000
     };
     assert!((1..50).contains(&latency_ms("")));
     assert!((500..550).contains(&latency_ms(RACK_AWARE)));
@@ -62,39 +66,39 @@ fn a_lone_record_waits_until_the_next_fetch_of_the_follower_ends() {
 
 #[test]
 fn a_consumer_stays_with_a_follower_outside_the_isr_until_its_lease_ends() {
-    let mut world = zones(&format!("rate=20 metadata.max.age.ms=20000 {RACK_AWARE}"));
-    act(&mut world, 6, "fall-behind:0:b1");
-    let processed = at(&mut world, 8, "processed");
-    assert_eq!(at(&mut world, 18, "in_sync"), 2);
-    assert_eq!(at(&mut world, 18, "processed"), processed);
-    assert_eq!(at(&mut world, 28, "read_replica"), 2);
-    assert!(at(&mut world, 28, "lag") < 10);
+    let mut world = zones().set("rate=20 metadata.max.age.ms=20000").set(RACK_AWARE).start();
+    act_at(&mut world, 6 * SECOND, "fall-behind:0:b1");
+    let processed = metric_at(&mut world, 8 * SECOND, "processed");
+    assert_eq!(metric_at(&mut world, 18 * SECOND, "in_sync"), 2);
+    assert_eq!(metric_at(&mut world, 18 * SECOND, "processed"), processed);
+    assert_eq!(metric_at(&mut world, 28 * SECOND, "read_replica"), 2);
+    assert!(metric_at(&mut world, 28 * SECOND, "lag") < 10);
 }
 
 #[test]
 fn a_consumer_leaves_a_dead_follower_and_returns_when_it_is_in_sync() {
-    let mut world = zones(&format!("rate=20 {RACK_AWARE}"));
-    act(&mut world, 6, "crash:b1");
-    assert_eq!(at(&mut world, 20, "read_replica"), 2);
-    assert!(at(&mut world, 20, "unprocessed") < 10);
-    act(&mut world, 20, "start:b1");
-    assert_eq!(at(&mut world, 30, "read_replica"), 1);
-    assert_eq!(at(&mut world, 30, "lost_by_group"), 0);
+    let mut world = zones().set("rate=20").set(RACK_AWARE).start();
+    act_at(&mut world, 6 * SECOND, "crash:b1");
+    assert_eq!(metric_at(&mut world, 20 * SECOND, "read_replica"), 2);
+    assert!(metric_at(&mut world, 20 * SECOND, "unprocessed") < 10);
+    act_at(&mut world, 20 * SECOND, "start:b1");
+    assert_eq!(metric_at(&mut world, 30 * SECOND, "read_replica"), 1);
+    assert_eq!(metric_at(&mut world, 30 * SECOND, "lost_by_group"), 0);
 }
 
 #[test]
 fn an_offset_that_the_follower_lacks_is_read_from_the_leader_without_a_reset() {
-    let mut world = zones(&format!("rate=20 auto.offset.reset=latest {RACK_AWARE}"));
-    act(&mut world, 6, "fall-behind:0:b1");
-    act(&mut world, 14, "seek:c1:0:150");
-    assert_eq!(at(&mut world, 16, "read_replica"), 2);
+    let mut world = zones().set("rate=20 auto.offset.reset=latest").set(RACK_AWARE).start();
+    act_at(&mut world, 6 * SECOND, "fall-behind:0:b1");
+    act_at(&mut world, 14 * SECOND, "seek:c1:0:150");
+    assert_eq!(metric_at(&mut world, 16 * SECOND, "read_replica"), 2);
     let mut events = world.trace().since(0);
     assert!(events.any(|event| matches!(event.fact, Fact::RecordProcessed { offset: 150, .. })));
 }
 
 #[test]
 fn settings_that_need_racks_are_refused_without_them() {
-    let refusal = |settings| world_with("orders", settings).err().unwrap();
+    let refusal = |settings| four_keys("orders").set(settings).refusal();
     assert!(refusal("client.rack=own").contains("no racks"));
     assert!(refusal("replica.selector.class=RackAwareReplicaSelector").contains("no racks"));
     assert!(refusal("racks=2 client.rack=c").contains("one of a, b"));
@@ -104,8 +108,7 @@ fn settings_that_need_racks_are_refused_without_them() {
 /// watermark back. Later only the producer's retries reach the leader.
 #[test]
 fn a_repeated_batch_moves_a_high_watermark_that_has_waited_for_a_follower() {
-    let mut world = zones("rate=20 request.timeout.ms=3000");
-    world.run_until(6_000_000);
+    let mut world = zones().set("rate=20 request.timeout.ms=3000").play(6 * SECOND);
     let copied = |world: &World| {
         let replica = world.brokers().next().and_then(|broker| broker.replicas().next());
         replica.map(|(_, replica)| replica.log().end())
@@ -114,7 +117,7 @@ fn a_repeated_batch_moves_a_high_watermark_that_has_waited_for_a_follower() {
     while copied(&world) == before {
         world.step();
     }
-    world.command(&partitura_engine::setup::parse_action("fall-behind:0:b1").unwrap());
-    assert_eq!(at(&mut world, 8, "uncommitted"), 1);
-    assert!(at(&mut world, 15, "acknowledged") > 220);
+    act(&mut world, "fall-behind:0:b1");
+    assert_eq!(metric_at(&mut world, 8 * SECOND, "uncommitted"), 1);
+    assert!(metric_at(&mut world, 15 * SECOND, "acknowledged") > 220);
 }

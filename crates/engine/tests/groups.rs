@@ -1,16 +1,17 @@
 //! Several groups on one topic, slow or stalled consumers, and changes of committed offsets.
 
 use partitura_engine::apps::workload::Rate;
-use partitura_engine::base::{ErrorCode, Micros, NodeId};
+use partitura_engine::base::{ErrorCode, MS, NodeId, SECOND};
 use partitura_engine::client::consumer::Protocol;
-use partitura_engine::observe::{GroupView, Metric};
-use partitura_engine::setup::{Setting, Setup, check_command, parse_action, write_action};
+use partitura_engine::observe::GroupView;
+use partitura_engine::setup::{check_command, parse_action, write_action};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, MemberActivity, PositionWhy};
+use partitura_harness::{TestSetup, metric};
 
 /// Two consumers on four partitions. One record is sent every ten milliseconds.
-fn setup(seed: u64) -> Setup {
-    let mut setup = Setup::new(seed, "orders");
+fn two_consumers(seed: u64) -> TestSetup {
+    let mut setup = TestSetup::new(seed, "orders");
     setup.groups[0].consumers = 2;
     setup.broker.groups.initial_rebalance_delay_us = 0;
     setup.broker.groups.min_session_timeout_us = 1_000_000;
@@ -25,18 +26,6 @@ fn setup(seed: u64) -> Setup {
         bursts: Vec::new(),
     };
     setup
-}
-
-fn play(setup: &Setup, actions: &[(Micros, &str)], until: Micros) -> World {
-    let mut world = World::new(setup);
-    for (at, text) in actions {
-        let command = parse_action(text).unwrap();
-        check_command(&command).unwrap();
-        assert_eq!(write_action(&command).as_deref(), Some(*text));
-        world.schedule(*at, command);
-    }
-    world.run_until(until);
-    world
 }
 
 fn group(world: &World, name: &str) -> GroupView {
@@ -61,12 +50,8 @@ fn happened(world: &World, is: impl Fn(&Fact) -> bool) -> bool {
 
 #[test]
 fn every_group_reads_all_records_and_only_the_main_one_is_counted() {
-    let mut setup = setup(1);
-    Setting::named("more.groups")
-        .unwrap()
-        .apply("billing:3,audit:1:0.5", &mut setup)
-        .unwrap();
-    let world = play(&setup, &[(4_000_000, "rate:0")], 8_000_000);
+    let setup = two_consumers(1).set("more.groups=billing:3,audit:1:0.5");
+    let world = setup.at(4 * SECOND, "rate:0").play(8 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert!(writes.sent > 200);
@@ -89,13 +74,9 @@ fn every_group_reads_all_records_and_only_the_main_one_is_counted() {
 
 #[test]
 fn a_further_group_does_not_affect_the_metrics_of_the_main_group() {
-    let alone = play(&setup(1), &[(4_000_000, "rate:0")], 8_000_000);
-    let mut setup = setup(1);
-    Setting::named("more.groups")
-        .unwrap()
-        .apply("billing:2", &mut setup)
-        .unwrap();
-    let beside = play(&setup, &[(4_000_000, "rate:0")], 8_000_000);
+    let alone = two_consumers(1).at(4 * SECOND, "rate:0").play(8 * SECOND);
+    let setup = two_consumers(1).set("more.groups=billing:2");
+    let beside = setup.at(4 * SECOND, "rate:0").play(8 * SECOND);
     let metrics = |world: &World| {
         let reads = world.first().reads();
         (
@@ -110,11 +91,11 @@ fn a_further_group_does_not_affect_the_metrics_of_the_main_group() {
 #[test]
 fn a_group_added_during_the_run_reads_from_the_beginning() {
     let actions = [
-        (3_000_000, "group:billing:2"),
-        (4_000_000, "rate:0"),
-        (6_000_000, "group:billing:1"),
+        (3 * SECOND, "group:billing:2"),
+        (4 * SECOND, "rate:0"),
+        (6 * SECOND, "group:billing:1"),
     ];
-    let world = play(&setup(2), &actions, 9_000_000);
+    let world = two_consumers(2).actions(&actions).play(9 * SECOND);
     let billing = group(&world, "billing");
     assert_eq!((billing.member_list.len(), billing.state), (1, "Stable"));
     assert_eq!(billing.processed, world.trace().counters().sent);
@@ -126,16 +107,14 @@ fn a_group_added_during_the_run_reads_from_the_beginning() {
 
 #[test]
 fn a_stalled_consumer_stays_a_member_until_max_poll_interval_is_over() {
-    let mut world = play(
-        &setup(3),
-        &[(3_000_000, "stall:c1"), (12_000_000, "go-on:c1")],
-        5_500_000,
-    );
+    let mut world = two_consumers(3)
+        .actions(&[(3 * SECOND, "stall:c1"), (12 * SECOND, "go-on:c1")])
+        .play(5_500 * MS);
     assert_eq!(world.first().view().group.members, 2, "its heartbeats go on");
     assert!(world.first().view().consumers[0].stalled);
-    world.run_until(11_000_000);
+    world.run_until(11 * SECOND);
     assert_eq!(world.first().view().group.members, 1, "max.poll.interval.ms is over");
-    world.run_until(16_000_000);
+    world.run_until(16 * SECOND);
     let owned: Vec<usize> = world
         .first()
         .view()
@@ -154,7 +133,7 @@ fn a_stalled_consumer_stays_a_member_until_max_poll_interval_is_over() {
 
 #[test]
 fn a_slow_consumer_builds_up_lag_and_a_fast_one_does_not() {
-    let world = play(&setup(4), &[(2_000_000, "slow:c1:200")], 6_000_000);
+    let world = two_consumers(4).at(2 * SECOND, "slow:c1:200").play(6 * SECOND);
     let consumers = world.first().view().consumers;
     assert!(
         consumers[0].lag > 50 && consumers[1].lag < 20,
@@ -176,11 +155,11 @@ fn a_slow_consumer_builds_up_lag_and_a_fast_one_does_not() {
 #[test]
 fn after_a_seek_committed_records_are_read_again() {
     let actions = [
-        (4_000_000, "rate:0"),
-        (6_000_000, "seek:c1:earliest"),
-        (6_000_000, "seek:c2:3:2"),
+        (4 * SECOND, "rate:0"),
+        (6 * SECOND, "seek:c1:earliest"),
+        (6 * SECOND, "seek:c2:3:2"),
     ];
-    let world = play(&setup(5), &actions, 10_000_000);
+    let world = two_consumers(5).actions(&actions).play(10 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert!(reads.processed > writes.sent, "some are processed again");
@@ -200,7 +179,7 @@ fn after_a_seek_committed_records_are_read_again() {
             |fact: &Fact| matches!(*fact, Fact::PositionSet { offset, why: PositionWhy::Seek, .. } if offset == sought);
         assert!(happened(&world, is_seek), "the trace names the seek, and no reset");
     }
-    let refused = play(&setup(5), &[(5_000_000, "seek:c1:3:2")], 6_000_000);
+    let refused = two_consumers(5).at(5 * SECOND, "seek:c1:3:2").play(6 * SECOND);
     assert!(
         happened(&refused, |fact| matches!(fact, Fact::SeekRefused { partition: 3 })),
         "c2 has it"
@@ -209,7 +188,9 @@ fn after_a_seek_committed_records_are_read_again() {
 
 #[test]
 fn the_offsets_of_a_group_with_members_cannot_be_reset() {
-    let world = play(&setup(6), &[(4_000_000, "reset-offsets:readers:earliest")], 5_000_000);
+    let world = two_consumers(6)
+        .at(4 * SECOND, "reset-offsets:readers:earliest")
+        .play(5 * SECOND);
     let refused = |fact: &Fact| {
         matches!(
             fact,
@@ -225,11 +206,11 @@ fn the_offsets_of_a_group_with_members_cannot_be_reset() {
 
 #[test]
 fn an_empty_group_can_be_reset_to_the_beginning_to_an_offset_and_to_a_time() {
-    let empty = [(4_000_000, "rate:0"), (6_000_000, "consumers:0")];
+    let empty = [(4 * SECOND, "rate:0"), (6 * SECOND, "consumers:0")];
     let reset = |to: &'static str| {
         let mut actions = empty.to_vec();
-        actions.push((8_000_000, to));
-        play(&setup(7), &actions, 9_000_000)
+        actions.push((8 * SECOND, to));
+        two_consumers(7).actions(&actions).play(9 * SECOND)
     };
     let ends: Vec<u64> = group(&reset("heal"), "readers")
         .partitions
@@ -252,12 +233,12 @@ fn an_empty_group_can_be_reset_to_the_beginning_to_an_offset_and_to_a_time() {
 #[test]
 fn a_group_reset_to_the_beginning_reads_everything_again() {
     let actions = [
-        (4_000_000, "rate:0"),
-        (6_000_000, "consumers:0"),
-        (8_000_000, "reset-offsets:readers:earliest"),
-        (9_000_000, "consumers:1"),
+        (4 * SECOND, "rate:0"),
+        (6 * SECOND, "consumers:0"),
+        (8 * SECOND, "reset-offsets:readers:earliest"),
+        (9 * SECOND, "consumers:1"),
     ];
-    let world = play(&setup(8), &actions, 16_000_000);
+    let world = two_consumers(8).actions(&actions).play(16 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert_eq!(reads.processed, 2 * writes.sent);
@@ -266,11 +247,11 @@ fn a_group_reset_to_the_beginning_reads_everything_again() {
 #[test]
 fn a_deleted_group_is_dead_and_later_starts_from_scratch() {
     let empty = [
-        (4_000_000, "rate:0"),
-        (6_000_000, "consumers:0"),
-        (8_000_000, "delete-group:readers"),
+        (4 * SECOND, "rate:0"),
+        (6 * SECOND, "consumers:0"),
+        (8 * SECOND, "delete-group:readers"),
     ];
-    let dead = play(&setup(8), &empty, 9_000_000);
+    let dead = two_consumers(8).actions(&empty).play(9 * SECOND);
     assert_eq!(group(&dead, "readers").state, "Dead");
     assert!(
         group(&dead, "readers")
@@ -279,8 +260,8 @@ fn a_deleted_group_is_dead_and_later_starts_from_scratch() {
             .all(|partition| partition.committed.is_none())
     );
     let mut again = empty.to_vec();
-    again.push((9_000_000, "consumers:1"));
-    let again = play(&setup(8), &again, 16_000_000);
+    again.push((9 * SECOND, "consumers:1"));
+    let again = two_consumers(8).actions(&again).play(16 * SECOND);
     let writes = again.first().writes();
     let reads = again.first().reads();
     assert_eq!(reads.processed, 2 * writes.sent, "auto.offset.reset is earliest here");
@@ -291,7 +272,7 @@ fn a_deleted_group_is_dead_and_later_starts_from_scratch() {
 #[test]
 fn a_group_with_members_or_an_unknown_group_cannot_be_deleted() {
     let refused = |name: &'static str, why: ErrorCode| {
-        let world = play(&setup(6), &[(4_000_000, name)], 5_000_000);
+        let world = two_consumers(6).at(4 * SECOND, name).play(5 * SECOND);
         happened(
             &world,
             |fact| matches!(fact, Fact::GroupDeletionRefused { error, .. } if *error == why),
@@ -303,7 +284,7 @@ fn a_group_with_members_or_an_unknown_group_cannot_be_deleted() {
 
 #[test]
 fn a_rebalance_is_recorded_with_its_reason_and_cost() {
-    let world = play(&setup(9), &[(4_000_000, "crash:c1")], 9_000_000);
+    let world = two_consumers(9).at(4 * SECOND, "crash:c1").play(9 * SECOND);
     let history = world.first().history().unwrap();
     let last = history.rebalances().last().unwrap();
     let reason = world.trace().get(last.reason).unwrap();
@@ -313,7 +294,7 @@ fn a_rebalance_is_recorded_with_its_reason_and_cost() {
     };
     assert_eq!(reason.fact, removed);
     assert_eq!((last.members, last.moved), (1, 2));
-    let unowned = Metric::named("unowned_ms").unwrap().read(world.first(), None, None);
+    let unowned = metric(&world, "unowned_ms");
     assert!(
         (1_400..2_600).contains(&unowned),
         "from the crash to the new owner: {unowned}"
@@ -323,21 +304,36 @@ fn a_rebalance_is_recorded_with_its_reason_and_cost() {
 #[test]
 fn a_group_reads_its_other_topics_while_one_is_deleted() {
     for protocol in [Protocol::Classic, Protocol::Consumer] {
-        let mut setup = setup(1);
+        // The consumers keep their session.timeout.ms, which a user cannot set with the consumer protocol.
+        let mut setup = two_consumers(1).without_validation();
         setup.topics.add("refunds").workload.rate.per_second = 0;
         setup.broker.groups.consumer_heartbeat_interval_us = 500_000;
         let group = &mut setup.groups[0];
         (group.consumer.protocol, group.consumer.topics) = (protocol, vec!["orders".into(), "refunds".into()]);
         let actions = [
-            (3_000_000, "delete-topic:refunds"),
-            (8_000_000, "create-topic:refunds:partitions=2"),
+            (3 * SECOND, "delete-topic:refunds"),
+            (8 * SECOND, "create-topic:refunds:partitions=2"),
         ];
-        let mut world = play(&setup, &actions, 7_900_000);
+        let mut world = setup.actions(&actions).play(7_900 * MS);
         assert!(world.first().reads().processed > 650, "{protocol:?}");
-        world.run_until(14_000_000);
+        world.run_until(14 * SECOND);
         let (again, _) = world.authoritative_image().topic("refunds").unwrap();
         let is_assigned =
             |fact: &Fact| matches!(fact, Fact::PartitionAssigned { partition, .. } if partition.topic == again);
         assert!(happened(&world, is_assigned), "{protocol:?}");
+    }
+}
+
+#[test]
+fn the_actions_of_these_tests_are_valid_and_are_written_as_they_were_read() {
+    let actions = "rate:0 group:billing:2 group:billing:1 stall:c1 go-on:c1 slow:c1:200 seek:c1:earliest seek:c2:3:2 \
+        seek:c1:3:2 reset-offsets:readers:earliest consumers:0 heal reset-offsets:readers:latest \
+        reset-offsets:readers:1:7 reset-offsets:readers:1:99999 reset-offsets:readers:time:3000 \
+        consumers:1 delete-group:readers delete-group:nobody crash:c1 delete-topic:refunds \
+        create-topic:refunds:partitions=2";
+    for action in actions.split(' ') {
+        let command = parse_action(action).unwrap();
+        check_command(&command).unwrap();
+        assert_eq!(write_action(&command).as_deref(), Some(action));
     }
 }

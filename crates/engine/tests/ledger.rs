@@ -1,15 +1,15 @@
 //! Compares the ledger with runs whose outcome is known.
 
 use partitura_engine::apps::workload::Rate;
-use partitura_engine::base::{Micros, NodeId, NodeSet};
+use partitura_engine::base::{MS, Micros, NodeId, NodeSet, SECOND};
 use partitura_engine::command::ProcessFault;
-use partitura_engine::setup::Setup;
-use partitura_engine::sim::{Command, World};
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, LedgerColumn};
 use partitura_engine::wire::Acks;
+use partitura_harness::TestSetup;
 
-fn setup(acks: Acks) -> Setup {
-    let mut setup = Setup::new(11, "orders");
+fn one_producer(acks: Acks) -> TestSetup {
+    let mut setup = TestSetup::new(11, "orders");
     setup.topics[0].partitions = 1;
     setup.topics[0].producers = 1;
     setup.groups[0].consumers = 0;
@@ -23,9 +23,8 @@ fn setup(acks: Acks) -> Setup {
     setup
 }
 
-fn leader(setup: &Setup) -> NodeId {
-    let mut world = World::new(setup);
-    world.run_until(3_000_000);
+fn leader(setup: &TestSetup) -> NodeId {
+    let world = setup.play(3 * SECOND);
     NodeId::from(world.first().view().partitions[0].leader.expect("it has one"))
 }
 
@@ -36,8 +35,7 @@ fn process(at: Micros, node: NodeId, fault: ProcessFault) -> (Micros, Command) {
 #[test]
 fn without_faults_every_record_is_acknowledged_and_none_is_lost_or_duplicated() {
     for acks in [Acks::None, Acks::Leader, Acks::All] {
-        let mut world = World::new(&setup(acks));
-        world.run_until(4_000_000);
+        let mut world = one_producer(acks).play(4 * SECOND);
         let under_way = world.first().ledger();
         assert_eq!(
             (under_way.outcomes.lost, under_way.outcomes.stored_twice),
@@ -45,7 +43,7 @@ fn without_faults_every_record_is_acknowledged_and_none_is_lost_or_duplicated() 
             "{acks:?}"
         );
         world.command(&Command::Rate(0));
-        world.run_until(6_000_000);
+        world.run_until(6 * SECOND);
         let metrics = world.first().ledger();
         assert!(metrics.sent > 500);
         assert_eq!(metrics.acknowledged, metrics.sent, "{acks:?}");
@@ -61,8 +59,7 @@ fn without_faults_every_record_is_acknowledged_and_none_is_lost_or_duplicated() 
 
 #[test]
 fn a_ledger_line_names_its_record_its_place_and_its_cause() {
-    let mut world = World::new(&setup(Acks::All));
-    world.run_until(4_000_000);
+    let world = one_producer(Acks::All).play(4 * SECOND);
     let lines = world.first().ledger_lines(LedgerColumn::Acknowledged, 20);
     assert_eq!(lines.len(), 20);
     for line in lines {
@@ -81,7 +78,7 @@ fn a_ledger_line_names_its_record_its_place_and_its_cause() {
 
 #[test]
 fn acks_1_loses_records_that_only_the_dead_leader_had_and_the_election_is_the_cause() {
-    let mut setup = setup(Acks::Leader);
+    let mut setup = one_producer(Acks::Leader);
     let leader = leader(&setup);
     // The leader accepts records that do not reach the followers, and crashes.
     let followers: NodeSet = (1..=3).map(NodeId::Broker).filter(|node| *node != leader).collect();
@@ -91,10 +88,9 @@ fn acks_1_loses_records_that_only_the_dead_leader_had_and_the_election_is_the_ca
         both_ways: true,
     };
     setup.commands = vec![(4_000_000, cut), process(4_300_000, leader, ProcessFault::Crash)];
-    let mut world = World::new(&setup);
-    world.run_until(4_400_000);
+    let mut world = setup.play(4_400 * MS);
     assert_eq!(world.first().ledger().outcomes.lost, 0, "nobody else leads yet");
-    world.run_until(30_000_000);
+    world.run_until(30 * SECOND);
     let metrics = world.first().ledger();
     assert!(metrics.outcomes.lost > 20, "{metrics:?}");
     let lost = world.first().ledger_lines(LedgerColumn::Lost, 1_000);
@@ -109,7 +105,7 @@ fn acks_1_loses_records_that_only_the_dead_leader_had_and_the_election_is_the_ca
 #[test]
 fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
     for (idempotent, duplicates) in [(false, true), (true, false)] {
-        let mut setup = setup(Acks::All);
+        let mut setup = one_producer(Acks::All);
         setup.topics[0].producer.enable_idempotence = idempotent;
         setup.topics[0].producer.request_timeout_us = 1_000_000;
         let leader = leader(&setup);
@@ -124,8 +120,7 @@ fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
             (4_600_000, Command::Rate(0)),
         ];
         setup.commands[1].0 = 6_000_000;
-        let mut world = World::new(&setup);
-        world.run_until(20_000_000);
+        let world = setup.play(20 * SECOND);
         let metrics = world.first().ledger();
         assert!(metrics.retried > 0, "{metrics:?}");
         assert_eq!(metrics.outcomes.stored_twice > 0, duplicates, "{metrics:?}");

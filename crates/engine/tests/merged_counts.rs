@@ -1,9 +1,11 @@
 //! A count of salted keys, and the second step that merges it.
 
-use crate::played::{committed, group, play, refusal};
+use crate::fixtures::one_partition;
 use partitura_engine::apps::consumer_app::Windows;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::log::Timestamp;
 use partitura_engine::sim::World;
+use partitura_harness::{TestSetup, committed, group};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// `orders` → `counter` (c1, c2) → `counts` → `merger` (c3, c4) → `totals`.
@@ -31,9 +33,12 @@ const STEPS: [(&str, &str); 21] = [
     ("merger/output.topic", "totals"),
 ];
 
-fn played(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> World {
-    let actions = [actions, &[(15_000, "rate:0")]].concat();
-    play(3, &[&STEPS, settings].concat(), &actions, 35_000)
+/// The time at which both steps have processed all records.
+const END: Micros = 35 * SECOND;
+
+/// Both steps, with orders until 15 s.
+fn two_steps() -> TestSetup {
+    one_partition(3).settings(&STEPS).at(15 * SECOND, "rate:0")
 }
 
 /// Checks the last total of each window and subject, with that many counts of each order. Returns their number.
@@ -57,7 +62,7 @@ fn assert_exact(world: &World, counts: u32) -> usize {
 
 #[test]
 fn the_counts_of_a_subject_meet_in_one_partition_and_add_up() {
-    let world = played(&[], &[]);
+    let world = two_steps().play(END);
     assert_eq!(assert_exact(&world, 1), 3);
     let mut counts = committed(&world, "counts");
     counts.retain(|count| count.subject.starts_with("ad-1"));
@@ -69,15 +74,15 @@ fn the_counts_of_a_subject_meet_in_one_partition_and_add_up() {
 #[test]
 fn totals_stay_exact_when_both_steps_crash() {
     let crashes = [
-        (7_000, "crash-after:c1:send"),
-        (8_000, "crash-after:c3:send"),
-        (8_000, "crash-after:c4:send-offsets"),
-        (10_000, "start:c1"),
-        (11_000, "start:c3"),
+        (7 * SECOND, "crash-after:c1:send"),
+        (8 * SECOND, "crash-after:c3:send"),
+        (8 * SECOND, "crash-after:c4:send-offsets"),
+        (10 * SECOND, "start:c1"),
+        (11 * SECOND, "start:c3"),
     ];
     let at_least_once = [("processing.guarantee", "at_least_once"), ("commit.interval.ms", "500")];
     for settings in [&[][..], &[("merger/state.restore", "changelog")], &at_least_once] {
-        let world = played(settings, &crashes);
+        let world = two_steps().settings(settings).actions(&crashes).play(END);
         assert_exact(&world, 1);
         assert!(group(&world, "merger").stream().restored > 0, "{settings:?}");
     }
@@ -85,9 +90,9 @@ fn totals_stay_exact_when_both_steps_crash() {
 
 #[test]
 fn a_count_with_an_internal_changelog_is_exact_only_with_transactions() {
-    let crash = [(7_000, "crash-after:c1:send"), (10_000, "start:c1")];
+    let crash = [(7 * SECOND, "crash-after:c1:send"), (10 * SECOND, "start:c1")];
     let internal = ("counter/state.restore", "internal");
-    let world = played(&[internal], &crash);
+    let world = two_steps().settings(&[internal]).actions(&crash).play(END);
     assert_exact(&world, 1);
     assert!(group(&world, "counter").stream().restored > 0);
 
@@ -96,7 +101,7 @@ fn a_count_with_an_internal_changelog_is_exact_only_with_transactions() {
         ("processing.guarantee", "at_least_once"),
         ("commit.interval.ms", "500"),
     ];
-    let world = played(&at_least_once, &crash);
+    let world = two_steps().settings(&at_least_once).actions(&crash).play(END);
     let counted: u64 = group(&world, "counter").counts(None).sum();
     assert!(
         counted > committed(&world, "orders").len() as u64,
@@ -107,25 +112,34 @@ fn a_count_with_an_internal_changelog_is_exact_only_with_transactions() {
 #[test]
 fn a_merge_has_the_windows_of_its_count() {
     let windows = [("counter/window.size.ms", "2000"), ("counter/window.grace.ms", "60000")];
-    let world = played(&windows, &[(7_000, "crash:c1"), (9_000, "crash:c3")]);
+    let world = two_steps()
+        .settings(&windows)
+        .actions(&[(7 * SECOND, "crash:c1"), (9 * SECOND, "crash:c3")])
+        .play(END);
     assert!(assert_exact(&world, 1) > 15);
 }
 
 #[test]
 fn a_key_that_several_tasks_count_adds_up_too() {
-    assert_exact(&played(&[("counter/kafka.streams", "false")], &[]), 1);
+    assert_exact(&two_steps().set("counter/kafka.streams=false").play(END), 1);
     let compound = [("key", "compound:region:3"), ("metadata.max.age.ms", "1000")];
-    assert_exact(&played(&compound, &[(6_000, "add-partitions:4")]), 1);
+    assert_exact(
+        &two_steps()
+            .settings(&compound)
+            .at(6 * SECOND, "add-partitions:4")
+            .play(END),
+        1,
+    );
 }
 
 #[test]
 fn a_merge_adds_up_several_counts() {
-    let second = [
-        ("more.groups", "merger:2,second:1"),
-        ("second/stream.operation", "count"),
-        ("second/output.topic", "counts"),
-    ];
-    assert_exact(&played(&second, &[]), 2);
+    assert_exact(
+        &two_steps()
+            .set("more.groups=merger:2,second:1 second/stream.operation=count second/output.topic=counts")
+            .play(END),
+        2,
+    );
 }
 
 #[test]
@@ -144,10 +158,10 @@ fn a_merge_that_cannot_be_exact_is_refused() {
         (("merger/window.size.ms", "1000"), "but counter has 0, not 1000"),
         (("merger/window.emit", "suppress"), "set window.emit for the count"),
     ] {
-        let told = refusal(&[&STEPS[..], &[setting]].concat(), &[]);
+        let told = one_partition(1).settings(&STEPS).settings(&[setting]).refusal();
         assert!(told.contains(why), "{setting:?}: {told}");
     }
     let changelog = [("counts/partitions", "3"), ("counter/state.restore", "changelog")];
-    let told = refusal(&[&STEPS[..], &changelog].concat(), &[]);
+    let told = one_partition(1).settings(&STEPS).settings(&changelog).refusal();
     assert!(told.contains("counts is the changelog of counter"), "{told}");
 }

@@ -1,8 +1,10 @@
 //! Applications that write topics: with retries, beside other writers, and to several topics.
 
-use crate::played::{committed, group, play, refusal};
+use crate::fixtures::one_partition;
+use partitura_engine::base::{MS, Micros, SECOND};
 use partitura_engine::sim::World;
 use partitura_engine::trace::FatalError;
+use partitura_harness::{TestSetup, committed, fatal_errors, group};
 
 /// `orders` → `billing` (c1) → `invoices` → `mail`.
 const BILLING: [(&str, &str); 13] = [
@@ -23,9 +25,13 @@ const BILLING: [(&str, &str); 13] = [
 /// The setting that gives `billing` retry topics. Their consumers are c2 and c3.
 const RETRIES: (&str, &str) = ("billing/failure.policy", "retry-topics");
 
-fn played(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> World {
-    let actions = [actions, &[(12_000, "rate:0")]].concat();
-    play(5, &[&BILLING, settings].concat(), &actions, 35_000)
+/// The time at which all records have passed the pipeline.
+const END: Micros = 35 * SECOND;
+
+/// The pipeline with further settings and actions. The orders stop at 12 s.
+fn billing(settings: &[(&str, &str)], actions: &[(Micros, &str)]) -> TestSetup {
+    let pipeline = one_partition(5).settings(&BILLING).settings(settings);
+    pipeline.actions(actions).at(12 * SECOND, "rate:0")
 }
 
 /// The subject and the sequence number of each record of a topic, ascending.
@@ -49,7 +55,11 @@ fn each_record_gets_its_result_after_retries_and_a_redrive() {
     let guarantee = |name| [("processing.guarantee", name)];
     for own in [&[][..], &guarantee("at_least_once"), &guarantee("outbox"), &by_hand] {
         let settings = [&[RETRIES, ("billing/failure.percent", "50")], own].concat();
-        let world = played(&settings, &[(20_000, "failure.percent:0"), (21_000, "redrive:all")]);
+        let world = billing(
+            &settings,
+            &[(20 * SECOND, "failure.percent:0"), (21 * SECOND, "redrive:all")],
+        )
+        .play(END);
         let retries = group(&world, "billing").retries();
         assert!(
             retries.counters.sent_to_retry > 20 && retries.counters.redriven > 0,
@@ -63,25 +73,26 @@ fn each_record_gets_its_result_after_retries_and_a_redrive() {
 #[test]
 fn a_retry_belongs_to_the_transaction() {
     let actions = [
-        (6_000, "downstream:down"),
-        (6_100, "crash-after:c1:send"),
-        (7_000, "downstream:up"),
-        (8_000, "start:c1"),
+        (6 * SECOND, "downstream:down"),
+        (6_100 * MS, "crash-after:c1:send"),
+        (7 * SECOND, "downstream:up"),
+        (8 * SECOND, "start:c1"),
     ];
     let slow = ("retry.delays.ms", "3000");
-    let world = played(&[RETRIES, slow], &actions);
+    let world = billing(&[RETRIES, slow], &actions).play(END);
     assert_eq!(ids(&world, "invoices"), ids(&world, "orders"));
-    let world = played(&[RETRIES, slow, ("processing.guarantee", "at_least_once")], &actions);
+    let world = billing(&[RETRIES, slow, ("processing.guarantee", "at_least_once")], &actions).play(END);
     assert!(ids(&world, "invoices").len() > ids(&world, "orders").len());
 }
 
 #[test]
 fn a_broken_record_becomes_a_dead_letter_and_has_no_result() {
     for policy in ["retry-topics", "in-place", "seek-back"] {
-        let world = played(
+        let world = billing(
             &[("billing/failure.policy", policy), ("billing/poison", "offset:0:3")],
             &[],
-        );
+        )
+        .play(END);
         assert_eq!(group(&world, "billing").retries().dead, 1, "{policy}");
         assert_eq!(
             ids(&world, "invoices").len() + 1,
@@ -98,18 +109,22 @@ fn a_copy_that_is_too_large_for_its_transaction_ends_the_application() {
         ("billing/poison", "offset:0:3"),
         ("billing/retry.max.message.bytes", "200"),
     ];
-    let world = played(&settings, &[]);
-    let errors: Vec<FatalError> = world.fatal_errors().iter().map(|errors| errors.error).collect();
+    let world = billing(&settings, &[]).play(END);
+    let errors = fatal_errors(&world);
     assert!(matches!(errors[..], [FatalError::ResultRefused(_)]), "{errors:?}");
 }
 
 #[test]
 fn several_outputs_get_all_results_of_a_transaction_or_none() {
     let both = ("billing/output.topic", "invoices, audit");
-    let killed = played(&[both], &[(8_000, "crash-after:c1:send-offsets")]);
+    let killed = billing(&[both], &[(8 * SECOND, "crash-after:c1:send-offsets")]).play(END);
     assert_eq!(ids(&killed, "invoices"), ids(&killed, "audit"));
     assert!(group(&killed, "mail").writes().relayed > ids(&killed, "invoices").len() as u64);
-    let restarted = played(&[both], &[(8_000, "crash-after:c1:send-offsets"), (9_000, "start:c1")]);
+    let restarted = billing(
+        &[both],
+        &[(8 * SECOND, "crash-after:c1:send-offsets"), (9 * SECOND, "start:c1")],
+    )
+    .play(END);
     for topic in ["invoices", "audit"] {
         assert_eq!(ids(&restarted, topic), ids(&restarted, "orders"));
     }
@@ -123,7 +138,7 @@ fn the_records_of_several_writers_stay_apart_and_keep_their_keys_together() {
         ("invoices/producers", "1"),
         ("invoices/partitions", "5"),
     ];
-    let world = played(&settings, &[(12_000, "invoices/rate:0")]);
+    let world = billing(&settings, &[(12 * SECOND, "invoices/rate:0")]).play(END);
     let orders = ids(&world, "orders");
     let invoices = committed(&world, "invoices");
     for source in [" via billing", " via shipping"] {
@@ -152,7 +167,7 @@ fn a_poison_key_fails_whichever_source_it_comes_from() {
         ("mail/poison", "key:anna"),
         ("mail/failure.policy", "skip"),
     ];
-    let world = played(&settings, &[(12_000, "invoices/rate:0")]);
+    let world = billing(&settings, &[(12 * SECOND, "invoices/rate:0")]).play(END);
     let of_anna = committed(&world, "invoices")
         .iter()
         .filter(|one| one.key == "anna")
@@ -168,7 +183,7 @@ fn an_application_passes_on_the_records_of_several_topics() {
             ("billing/group.topics", "orders,audit"),
             ("processing.guarantee", guarantee),
         ];
-        let world = played(&settings, &[(12_000, "audit/rate:0")]);
+        let world = billing(&settings, &[(12 * SECOND, "audit/rate:0")]).play(END);
         let named = |topic: &'static str| {
             let ids = ids(&world, topic).into_iter();
             ids.map(move |(subject, sequence)| (format!("{subject} via {topic}/billing"), sequence))
@@ -189,7 +204,7 @@ fn a_join_writes_the_records_that_have_a_row() {
         ("billing/join.table", "audit"),
         ("orders/start.producers.ms", "6000"),
     ];
-    let world = played(&settings, &[(2_000, "audit/send-to:0:anna:gold")]);
+    let world = billing(&settings, &[(2 * SECOND, "audit/send-to:0:anna:gold")]).play(END);
     let mut of_anna = ids(&world, "orders");
     of_anna.retain(|(subject, _)| subject == "anna");
     assert!(!of_anna.is_empty());
@@ -220,7 +235,7 @@ fn what_cannot_work_is_refused_with_its_reason() {
             "only the application itself",
         ),
     ] {
-        let told = refusal(&[&BILLING, settings].concat(), &[]);
+        let told = one_partition(1).settings(&BILLING).settings(settings).refusal();
         assert!(told.contains(why), "{settings:?}: {told}");
     }
 }

@@ -1,13 +1,13 @@
 //! A quorum of three controllers instead of one.
 
 use partitura_engine::apps::workload::{KeyDistribution, Rate};
-use partitura_engine::setup::Setup;
-use partitura_engine::sim::World;
+use partitura_engine::base::SECOND;
 use partitura_engine::trace::Fact;
 use partitura_engine::wire::QuorumRole;
+use partitura_harness::TestSetup;
 
-fn setup(seed: u64) -> Setup {
-    let mut setup = Setup::new(seed, "orders");
+fn three_controllers(seed: u64) -> TestSetup {
+    let mut setup = TestSetup::new(seed, "orders");
     setup.controllers = 3;
     setup.topics[0].workload.rate = Rate {
         per_second: 100,
@@ -21,8 +21,7 @@ fn setup(seed: u64) -> Setup {
 #[test]
 fn three_controllers_elect_one_leader_and_create_the_topic_once() {
     for seed in 1..=5 {
-        let mut world = World::new(&setup(seed));
-        world.run_until(15_000_000);
+        let world = three_controllers(seed).play(15 * SECOND);
         let count = |wanted: fn(&Fact) -> bool| world.trace().since(0).filter(|e| wanted(&e.fact)).count();
         let leads = |fact: &Fact| {
             matches!(

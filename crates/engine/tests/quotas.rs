@@ -1,9 +1,10 @@
 //! Which quota counts, and who shares it, as recorded with Kafka 4.4.0.
 
-use crate::client_ids::{act, world_with};
-use partitura_engine::base::{NodeId, TopicIndex};
+use crate::fixtures::four_keys;
+use partitura_engine::base::{NodeId, SECOND, TopicIndex};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::Fact;
+use partitura_harness::act_at;
 use serde_json::Value;
 
 /// The action that sets a recorded quota.
@@ -26,11 +27,11 @@ fn throttles_ms(quotas: &[Value], writes: &[Value]) -> Vec<u64> {
         let own = format!("sasl.username={user} client.id={id}");
         settings.extend(own.split(' ').map(|setting| format!(" t{topic}/{setting}")));
     }
-    let mut world = world_with("t0", &settings).unwrap();
+    let mut world = four_keys("t0").set(&settings).start();
     for quota in quotas {
-        act(&mut world, 1, &action(quota));
+        act_at(&mut world, SECOND, &action(quota));
     }
-    world.run_until(4_000_000);
+    world.run_until(4 * SECOND);
     for topic in 0..writes.len() {
         let key = None;
         let value = "v".repeat(200_000);

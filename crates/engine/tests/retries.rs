@@ -2,44 +2,17 @@
 //! spring-kafka 4.2.1 on Kafka 4.4.0.
 
 use partitura_engine::base::{Micros, SECOND};
-use partitura_engine::observe::Metric;
-use partitura_engine::setup::{Setting, Setup, parse_action, validate};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
+use partitura_harness::{TestSetup, metric, metrics};
 
 /// One partition with one consumer. It gets 20 records in the first 4 s, and the one at offset 3 always fails.
-const BASE: &str = "brokers=1 offsets.topic.replication.factor=1 offsets.topic.num.partitions=1 replication.factor=1 \
-                    group.initial.rebalance.delay.ms=0 partitions=1 producers=1 consumers=1 own.keys=a,b \
-                    start.producers.ms=2000 rate=10 poison=offset:0:3 4@rate:0";
-
-/// Reads `name=value` and `second@action`, with spaces between.
-fn setup(settings: &str) -> Result<Setup, String> {
-    let mut setup = Setup::new(7, "orders");
-    for word in BASE.split_whitespace().chain(settings.split_whitespace()) {
-        match (word.split_once('@'), word.split_once('=')) {
-            (Some((at, action)), _) => {
-                let at_us = at.parse::<Micros>().unwrap() * SECOND;
-                setup.commands.push((at_us, parse_action(action).unwrap()));
-            }
-            (None, setting) => {
-                let (name, value) = setting.unwrap();
-                Setting::named(name)?.apply(value, &mut setup)?;
-            }
-        }
-    }
-    setup.commands.sort_by_key(|(at, _)| *at);
-    validate(&setup).map_err(|problem| problem.message)?;
-    Ok(setup)
-}
-
-fn run(settings: &str, until_s: Micros) -> World {
-    let mut world = World::new(&setup(settings).unwrap());
-    world.run_until(until_s * SECOND);
-    world
-}
-
-fn metrics<const N: usize>(world: &World, names: [&str; N]) -> [u64; N] {
-    names.map(|name| Metric::named(name).unwrap().read(world.first(), None, None))
+fn one_poison_record() -> TestSetup {
+    TestSetup::new(7, "orders")
+        .set("brokers=1 offsets.topic.replication.factor=1 offsets.topic.num.partitions=1 replication.factor=1")
+        .set("group.initial.rebalance.delay.ms=0 partitions=1 producers=1 consumers=1 own.keys=a,b")
+        .set("start.producers.ms=2000 rate=10 poison=offset:0:3")
+        .at(4 * SECOND, "rate:0")
 }
 
 /// The time and the number of each failed attempt.
@@ -57,7 +30,9 @@ fn count(world: &World, is_it: fn(&Fact) -> bool) -> usize {
 
 #[test]
 fn springs_default_makes_ten_attempts_in_about_five_seconds_and_commits_the_record() {
-    let world = run("failure.policy=spring-default start.consumers.ms=5000", 20);
+    let world = one_poison_record()
+        .set("failure.policy=spring-default start.consumers.ms=5000")
+        .play(20 * SECOND);
     let attempts = attempts(&world);
     assert_eq!(attempts.len(), 10);
     assert!((4 * SECOND..6 * SECOND).contains(&(attempts[9].0 - attempts[0].0)));
@@ -68,42 +43,38 @@ fn springs_default_makes_ten_attempts_in_about_five_seconds_and_commits_the_reco
 
 #[test]
 fn only_the_longest_wait_counts_against_the_poll_interval_if_the_consumer_seeks_back() {
-    let waits = "group.initial.rebalance.delay.ms=500 partitions=3 consumers=3 4@rate:30 \
-                 retry.delays.ms=2000,2000,2000,2000,2000 max.poll.interval.ms=5000";
+    let waits = one_poison_record()
+        .set("group.initial.rebalance.delay.ms=500 partitions=3 consumers=3")
+        .set("retry.delays.ms=2000,2000,2000,2000,2000 max.poll.interval.ms=5000")
+        .set("poison=offset:1:3 own.keys=a,b,c,d,e,f")
+        .at(4 * SECOND, "rate:30");
     let is_lost = |fact: &Fact| matches!(fact, Fact::PartitionLost { .. });
-    let world = run(
-        &format!("{waits} poison=offset:1:3 own.keys=a,b,c,d,e,f failure.policy=seek-back"),
-        45,
-    );
+    let world = waits.set("failure.policy=seek-back").play(45 * SECOND);
     assert_eq!(
         metrics(&world, ["failed_attempts", "dead_letters", "effects_repeated"]),
         [6, 1, 0]
     );
     assert_eq!(count(&world, is_lost), 0);
 
-    let world = run(
-        &format!("{waits} poison=offset:1:3 own.keys=a,b,c,d,e,f failure.policy=in-place"),
-        45,
-    );
-    assert!(metrics(&world, ["dead_letters"])[0] > 1 && count(&world, is_lost) > 0);
+    let world = waits.set("failure.policy=in-place").play(45 * SECOND);
+    assert!(metric(&world, "dead_letters") > 1 && count(&world, is_lost) > 0);
 }
 
 #[test]
 fn a_wait_above_the_poll_interval_repeats_nothing_because_the_commit_comes_first() {
-    let world = run(
-        "failure.policy=seek-back retry.delays.ms=6000,6000 max.poll.interval.ms=4000 start.consumers.ms=5000",
-        45,
-    );
+    let world = one_poison_record()
+        .set("failure.policy=seek-back retry.delays.ms=6000,6000 max.poll.interval.ms=4000 start.consumers.ms=5000")
+        .play(45 * SECOND);
     assert!(count(&world, |fact| matches!(fact, Fact::PartitionLost { .. })) > 0);
     assert_eq!(metrics(&world, ["dead_letters", "effects_repeated", "lag"]), [1, 0, 0]);
 }
 
 #[test]
 fn the_wait_of_a_consumer_that_seeks_back_holds_up_its_other_partitions() {
-    let world = run(
-        "partitions=3 own.keys=a,b,c,d,e,f 4@rate:30 failure.policy=seek-back retry.delays.ms=8000",
-        20,
-    );
+    let world = one_poison_record()
+        .set("partitions=3 own.keys=a,b,c,d,e,f failure.policy=seek-back retry.delays.ms=8000")
+        .at(4 * SECOND, "rate:30")
+        .play(20 * SECOND);
     let (from_us, _) = attempts(&world)[0];
     let mut meanwhile = world
         .trace()
@@ -115,10 +86,11 @@ fn the_wait_of_a_consumer_that_seeks_back_holds_up_its_other_partitions() {
 
 #[test]
 fn another_exception_starts_the_count_again() {
-    let world = run(
-        "failure.policy=seek-back retry.delays.ms=2000,2000 downstream=down 5@poison:key:a,key:b 5@downstream:up",
-        12,
-    );
+    let world = one_poison_record()
+        .set("failure.policy=seek-back retry.delays.ms=2000,2000 downstream=down")
+        .at(5 * SECOND, "poison:key:a,key:b")
+        .at(5 * SECOND, "downstream:up")
+        .play(12 * SECOND);
     let numbers: Vec<u32> = attempts(&world).into_iter().map(|(_, number)| number).collect();
     assert_eq!(numbers[..5], [1, 2, 1, 2, 3]);
 }
@@ -131,24 +103,25 @@ fn a_copy_that_is_too_large_stops_its_partition_and_nothing_overtakes_it() {
         "failure.policy=in-place dead.letter.max.message.bytes=200",
         "failure.policy=seek-back dead.letter.max.message.bytes=200",
     ] {
-        let settings = format!("start.consumers.ms=5000 retry.delays.ms=100 {limit}");
-        let world = run(&settings, 15);
+        let setup = one_poison_record()
+            .set("start.consumers.ms=5000 retry.delays.ms=100")
+            .set(limit);
+        let world = setup.play(15 * SECOND);
         let [sent, lag, failed] = metrics(&world, ["sent", "lag", "failed_copies"]);
         assert!(lag == sent - 3 && failed > 3, "{limit}: {lag} {failed}");
         let names = ["processed", "skipped", "dead_letters", "in_retry", "blocked_by_copy"];
         assert_eq!(metrics(&world, names), [3, 0, 0, 0, 1], "{limit}");
 
-        let mended = run(&format!("{settings} 15@poison:none"), 20);
+        let mended = setup.at(15 * SECOND, "poison:none").play(20 * SECOND);
         assert_eq!(metrics(&mended, names), [sent, 0, 0, 0, 0], "{limit}");
     }
 }
 
 #[test]
 fn a_dead_letter_that_is_too_large_stops_the_retry_topic() {
-    let world = run(
-        "failure.policy=retry-topics retry.delays.ms=100 dead.letter.max.message.bytes=200",
-        15,
-    );
+    let world = one_poison_record()
+        .set("failure.policy=retry-topics retry.delays.ms=100 dead.letter.max.message.bytes=200")
+        .play(15 * SECOND);
     let names = ["lag", "in_retry", "dead_letters", "blocked_by_copy"];
     assert_eq!(metrics(&world, names), [0, 1, 0, 1]);
 }
@@ -165,7 +138,7 @@ fn larger_limits_for_the_copies_let_a_large_record_through() {
             1,
         ),
     ] {
-        let world = run(&format!("{large} {limits}"), 10);
+        let world = one_poison_record().set(large).set(limits).play(10 * SECOND);
         assert_eq!(
             metrics(&world, ["dead_letters", "blocked_by_copy"]),
             [dead, 1 - dead],
@@ -176,11 +149,11 @@ fn larger_limits_for_the_copies_let_a_large_record_through() {
 
 #[test]
 fn without_a_dead_letter_topic_the_attempts_start_again() {
-    let world = run(
-        "failure.policy=seek-back retry.delays.ms=100 retry.producer=max.block.ms:1000 start.consumers.ms=5000 \
-         3@delete-topic:orders-dlq",
-        15,
-    );
+    let world = one_poison_record()
+        .set("failure.policy=seek-back retry.delays.ms=100 retry.producer=max.block.ms:1000")
+        .set("start.consumers.ms=5000")
+        .at(3 * SECOND, "delete-topic:orders-dlq")
+        .play(15 * SECOND);
     let numbers: Vec<u32> = attempts(&world).into_iter().map(|(_, number)| number).collect();
     assert_eq!(numbers[..6], [1, 2, 1, 2, 1, 2]);
     assert_eq!(metrics(&world, ["processed", "skipped", "blocked_by_copy"]), [3, 0, 1]);
@@ -215,7 +188,7 @@ fn settings_for_copies_are_refused_without_copies() {
             "at most 6 retry topics",
         ),
     ] {
-        let refusal = setup(settings).err().unwrap_or_default();
+        let refusal = one_poison_record().set(settings).refusal();
         assert!(refusal.contains(message), "{settings}: {refusal}");
     }
 }

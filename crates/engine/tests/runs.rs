@@ -1,17 +1,17 @@
 //! Complete runs, and properties that hold with any settings.
 
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule, ListedEvent, Rate, ZipfExponent};
-use partitura_engine::base::NodeId;
+use partitura_engine::base::{NodeId, SECOND};
 use partitura_engine::observe::ClusterView;
-use partitura_engine::setup::Setup;
-use partitura_engine::sim::{Command, World};
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, readable};
 use partitura_engine::wire::Acks;
+use partitura_harness::{TestSetup, drain};
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-fn setup(seed: u64, rate: u32) -> Setup {
-    let mut setup = Setup::new(seed, "orders");
+fn forty_keys(seed: u64, rate: u32) -> TestSetup {
+    let mut setup = TestSetup::new(seed, "orders");
     setup.broker.groups.initial_rebalance_delay_us = 0;
     setup.topics[0].producers_start_us = 500_000;
     setup.topics[0].workload.keys = (1..=40).map(|number| format!("key-{number}")).collect();
@@ -22,21 +22,13 @@ fn setup(seed: u64, rate: u32) -> Setup {
     setup
 }
 
-/// Stops the traffic, and runs until all records are read.
-fn run_to_the_end(setup: &Setup) -> World {
-    let mut world = World::new(setup);
-    world.run_until(4_000_000);
-    world.command(&Command::Rate(0));
-    world.run_until(30_000_000);
-    world
-}
-
 #[test]
 fn every_record_is_acknowledged_and_processed_once() {
     for acks in [Acks::None, Acks::Leader, Acks::All] {
-        let mut setup = setup(3, 500);
+        let mut setup = forty_keys(3, 500);
         setup.topics[0].producer.acks = acks;
-        let world = run_to_the_end(&setup);
+        let mut world = setup.play(4 * SECOND);
+        drain(&mut world, 26 * SECOND);
         let writes = world.first().writes();
         let reads = world.first().reads();
         assert!(writes.sent > 1_500, "{acks:?}");
@@ -56,9 +48,10 @@ fn every_record_is_acknowledged_and_processed_once() {
 
 #[test]
 fn records_with_the_same_key_stay_in_order_and_in_one_partition() {
-    let mut setup = setup(5, 3_000);
+    let mut setup = forty_keys(5, 3_000);
     setup.groups[0].application.processing_us = 600;
-    let world = run_to_the_end(&setup);
+    let mut world = setup.play(4 * SECOND);
+    drain(&mut world, 26 * SECOND);
     assert_eq!(world.first().reads().out_of_order, 0);
     assert!(
         world
@@ -72,10 +65,11 @@ fn records_with_the_same_key_stay_in_order_and_in_one_partition() {
 
 #[test]
 fn without_keys_records_of_a_subject_lose_their_order() {
-    let mut setup = setup(5, 3_000);
+    let mut setup = forty_keys(5, 3_000);
     setup.groups[0].application.processing_us = 600;
     setup.topics[0].workload.key = KeyRule::None;
-    let world = run_to_the_end(&setup);
+    let mut world = setup.play(4 * SECOND);
+    drain(&mut world, 26 * SECOND);
     assert!(world.first().reads().out_of_order > 0);
     assert!(
         world
@@ -89,10 +83,9 @@ fn without_keys_records_of_a_subject_lose_their_order() {
 
 #[test]
 fn at_the_record_limit_the_producers_stop_and_the_trace_has_an_event() {
-    let mut setup = setup(1, 10_000);
+    let mut setup = forty_keys(1, 10_000);
     setup.limits.records = 2_000;
-    let mut world = World::new(&setup);
-    world.run_until(10_000_000);
+    let mut world = setup.play(10 * SECOND);
     let writes = world.first().writes();
     let reads = world.first().reads();
     assert_eq!((writes.sent, reads.processed), (2_000, 2_000));
@@ -107,13 +100,13 @@ fn at_the_record_limit_the_producers_stop_and_the_trace_has_an_event() {
         value: "one more".to_owned(),
         partition: None,
     });
-    world.run_until(12_000_000);
+    world.run_until(12 * SECOND);
     assert_eq!(world.trace().counters().sent, 2_000, "the limit holds whatever is done");
 }
 
 #[test]
 fn a_blocked_producer_gives_up_after_max_block_ms() {
-    let mut setup = setup(1, 0);
+    let mut setup = forty_keys(1, 0);
     setup.topics[0].producer.max_block_us = 50_000;
     setup.topics[0].producer.retry_backoff_us = 1_000_000;
     setup.topics[0].producers_start_us = 0;
@@ -123,17 +116,15 @@ fn a_blocked_producer_gives_up_after_max_block_ms() {
         value: "v".to_owned(),
         timestamp_ms: None,
     }];
-    let mut world = World::new(&setup);
-    world.run_until(5_000_000);
+    let world = setup.play(5 * SECOND);
     assert_eq!((world.trace().counters().sent, world.first().writes().failed), (0, 1));
 }
 
 #[test]
 fn the_number_of_pending_timers_and_messages_stays_bounded() {
-    let mut world = World::new(&setup(9, 2_000));
-    world.run_until(5_000_000);
+    let mut world = forty_keys(9, 2_000).play(5 * SECOND);
     let early = world.pending();
-    world.run_until(60_000_000);
+    world.run_until(60 * SECOND);
     assert!(
         world.pending() < early + 100,
         "{early} entries of the queue have become {}",
@@ -144,11 +135,10 @@ fn the_number_of_pending_timers_and_messages_stays_bounded() {
 #[test]
 fn another_producer_does_not_change_the_random_numbers_of_the_first() {
     let moments = |producers: u8| {
-        let mut setup = setup(11, 200);
+        let mut setup = forty_keys(11, 200);
         setup.topics[0].producers = producers;
         setup.topics[0].workload.distribution = KeyDistribution::Hot { percent: 100 }; // all from the second producer
-        let mut world = World::new(&setup);
-        world.run_until(2_000_000);
+        let world = setup.play(2 * SECOND);
         let sends = world
             .trace()
             .since(0)
@@ -164,28 +154,23 @@ fn another_producer_does_not_change_the_random_numbers_of_the_first() {
 
 #[test]
 fn bursts_start_and_end_on_time() {
-    let mut setup = setup(2, 100);
+    let mut setup = forty_keys(2, 100);
     setup.topics[0].workload.rate.bursts = vec![partitura_engine::apps::workload::Burst {
         from_us: 2_000_000,
         until_us: 3_000_000,
         per_second: 2_000,
     }];
-    let sent = |until| {
-        let mut world = World::new(&setup);
-        world.run_until(until);
-        world.trace().counters().sent
-    };
-    let before = sent(2_000_000);
-    let after = sent(3_000_000);
-    let later = sent(4_000_000);
+    let sent = |until| setup.play(until).trace().counters().sent;
+    let before = sent(2 * SECOND);
+    let after = sent(3 * SECOND);
+    let later = sent(4 * SECOND);
     assert!((1_900..2_100).contains(&(after - before)), "{before} {after}");
     assert!((80..120).contains(&(later - after)), "{after} {later}");
 }
 
 #[test]
 fn every_event_has_an_earlier_cause_and_a_readable_line() {
-    let mut world = World::new(&setup(4, 300));
-    world.run_until(2_000_000);
+    let world = forty_keys(4, 300).play(2 * SECOND);
     let names = world.names();
     for event in world.trace().since(0) {
         assert!(event.cause < event.id, "{event:?}");
@@ -257,8 +242,8 @@ prop_compose! {
             Just(KeyDistribution::Zipf(ZipfExponent::One)),
             Just(KeyDistribution::Hot { percent: 70 }),
         ],
-    ) -> Setup {
-        let mut setup = setup(seed, rate);
+    ) -> TestSetup {
+        let mut setup = forty_keys(seed, rate).without_validation();
         setup.brokers = brokers;
         setup.topics[0].partitions = partitions;
         setup.topics[0].replication_factor = factor;
@@ -277,14 +262,14 @@ proptest! {
 
     #[test]
     fn a_run_is_consistent_with_any_settings(setup in any_setup()) {
-        let mut world = World::new(&setup);
+        let mut world = setup.start();
         for moment in 1..=20 {
             world.run_until(moment * 150_000);
             assert_consistent(&world.first().view());
         }
         prop_assert_eq!(world.first().writes().failed, 0);
         world.command(&Command::Consumers(3));
-        world.run_until(8_000_000);
+        world.run_until(8 * SECOND);
         assert_consistent(&world.first().view());
     }
 }

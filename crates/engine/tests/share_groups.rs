@@ -2,44 +2,16 @@
 //! and the outcome of each record.
 
 use partitura_engine::base::{NodeId, SECOND};
-use partitura_engine::observe::Metric;
-use partitura_engine::setup::{Setting, Setup, parse_action, validate};
-use partitura_engine::sim::{Command, World};
+use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, ShareStep};
+use partitura_harness::{TestSetup, act, drain, metric};
 use std::collections::BTreeSet;
 
-fn setup(settings: &[(&str, &str)]) -> Setup {
-    let mut setup = Setup::new(7, "orders");
-    let few = [
-        ("own.keys", "anna,ben,cleo"),
-        ("rate", "50"),
-        ("processing.ms", "10"),
-        ("partitions", "1"),
-        ("share.groups", "workers:3"),
-        ("share.auto.offset.reset", "earliest"),
-    ];
-    for (name, value) in few.iter().chain(settings) {
-        Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
-    }
-    validate(&setup).unwrap();
-    setup
-}
-
-fn world(settings: &[(&str, &str)]) -> World {
-    World::new(&setup(settings))
-}
-
-fn observe(world: &World, name: &str) -> u64 {
-    Metric::named(name).unwrap().read(world.first(), None, None)
-}
-
-fn act(world: &mut World, action: &str) {
-    world.command(&parse_action(action).unwrap());
-}
-
-fn finish(world: &mut World) {
-    world.command(&Command::Rate(0));
-    world.run_until(world.now() + 20 * SECOND);
+/// One partition that gets 50 records a second, and a share group with three members.
+fn three_workers() -> TestSetup {
+    TestSetup::new(7, "orders")
+        .set("own.keys=anna,ben,cleo rate=50 processing.ms=10 partitions=1")
+        .set("share.groups=workers:3 share.auto.offset.reset=earliest")
 }
 
 fn workers(world: &World) -> BTreeSet<NodeId> {
@@ -52,14 +24,13 @@ fn workers(world: &World) -> BTreeSet<NodeId> {
 
 #[test]
 fn three_consumers_share_one_partition_and_each_record_is_processed_once() {
-    let mut world = world(&[]);
-    world.run_until(10 * SECOND);
-    assert_eq!(observe(&world, "share_members"), 3);
-    finish(&mut world);
-    let sent = observe(&world, "sent");
+    let mut world = three_workers().play(10 * SECOND);
+    assert_eq!(metric(&world, "share_members"), 3);
+    drain(&mut world, 20 * SECOND);
+    let sent = metric(&world, "sent");
     assert!(sent > 300, "{sent}");
     for name in ["share_acquired", "share_accepted", "share_processed", "processed"] {
-        assert_eq!(observe(&world, name), sent, "{name}");
+        assert_eq!(metric(&world, name), sent, "{name}");
     }
     for name in [
         "share_acquired_again",
@@ -68,7 +39,7 @@ fn three_consumers_share_one_partition_and_each_record_is_processed_once() {
         "share_refused",
         "share_processed_again",
     ] {
-        assert_eq!(observe(&world, name), 0, "{name}");
+        assert_eq!(metric(&world, name), 0, "{name}");
     }
     assert_eq!(workers(&world).len(), 3, "more consumers than partitions are of use");
     let group = &world.first().share_groups()[0];
@@ -80,12 +51,11 @@ fn three_consumers_share_one_partition_and_each_record_is_processed_once() {
 #[test]
 fn a_share_group_starts_at_the_end_unless_configured_otherwise() {
     let processed = |reset: &str| {
-        let mut setup = setup(&[("share.auto.offset.reset", reset)]);
+        let mut setup = three_workers().settings(&[("share.auto.offset.reset", reset)]);
         setup.groups[0].consumers_start_us = 5 * SECOND;
-        let mut world = World::new(&setup);
-        world.run_until(20 * SECOND); // The group starts with its second heartbeat, at 10 s.
-        finish(&mut world);
-        (observe(&world, "share_processed"), observe(&world, "sent"))
+        let mut world = setup.play(20 * SECOND); // The group starts with its second heartbeat, at 10 s.
+        drain(&mut world, 20 * SECOND);
+        (metric(&world, "share_processed"), metric(&world, "sent"))
     };
     let (earliest, sent) = processed("earliest");
     assert_eq!(earliest, sent);
@@ -97,12 +67,13 @@ fn a_share_group_starts_at_the_end_unless_configured_otherwise() {
 
 #[test]
 fn two_share_groups_each_receive_all_records() {
-    let mut world = world(&[("share.groups", "workers:2,audit:1"), ("partitions", "3")]);
-    world.run_until(10 * SECOND);
-    finish(&mut world);
-    let sent = observe(&world, "sent");
-    assert_eq!(observe(&world, "share_accepted"), 2 * sent);
-    assert_eq!(observe(&world, "share_processed_again"), 0);
+    let mut world = three_workers()
+        .set("share.groups=workers:2,audit:1 partitions=3")
+        .play(10 * SECOND);
+    drain(&mut world, 20 * SECOND);
+    let sent = metric(&world, "sent");
+    assert_eq!(metric(&world, "share_accepted"), 2 * sent);
+    assert_eq!(metric(&world, "share_processed_again"), 0);
     let names: Vec<String> = world.first().share_groups().into_iter().map(|group| group.id).collect();
     assert_eq!(names, ["workers", "audit"]);
 }
@@ -111,28 +82,26 @@ fn two_share_groups_each_receive_all_records() {
 /// acknowledgement is rejected.
 #[test]
 fn an_acquisition_lock_that_is_too_short_causes_repeated_work() {
-    let mut world = world(&[
-        ("processing.ms", "300"),
-        ("rate", "2"),
-        ("group.share.record.lock.duration.ms", "100"),
-    ]);
-    world.run_until(20 * SECOND);
-    finish(&mut world);
-    assert!(observe(&world, "share_lock_expired") > 0);
-    assert!(observe(&world, "share_refused") > 0);
-    assert!(observe(&world, "share_processed_again") > 0);
+    let mut world = three_workers()
+        .set("processing.ms=300 rate=2 group.share.record.lock.duration.ms=100")
+        .play(20 * SECOND);
+    drain(&mut world, 20 * SECOND);
+    assert!(metric(&world, "share_lock_expired") > 0);
+    assert!(metric(&world, "share_refused") > 0);
+    assert!(metric(&world, "share_processed_again") > 0);
     assert!(
-        observe(&world, "share_archived") > 0,
+        metric(&world, "share_archived") > 0,
         "each delivery counts, so records are given up that were done"
     );
-    assert_eq!(observe(&world, "share_lag"), 0);
+    assert_eq!(metric(&world, "share_lag"), 0);
 }
 
 /// A member behind a network cut keeps its records until the acquisition lock expires, but not longer.
 #[test]
 fn a_disconnected_member_loses_its_records_when_the_lock_expires() {
-    let mut world = world(&[("processing.ms", "200"), ("rate", "6"), ("partitions", "1")]);
-    world.run_until(5 * SECOND);
+    let mut world = three_workers()
+        .set("processing.ms=200 rate=6 partitions=1")
+        .play(5 * SECOND);
     while !world.first().share_groups()[0].members[0].busy {
         assert!(world.step());
     }
@@ -147,18 +116,18 @@ fn a_disconnected_member_loses_its_records_when_the_lock_expires() {
     assert_eq!(member, NodeId::ShareConsumer(1));
     assert!(at > cut + 25 * SECOND && at <= cut + 30 * SECOND, "{}", at - cut);
     world.run_until(cut + 60 * SECOND);
-    assert_eq!(observe(&world, "share_members"), 2, "and its session has run out");
+    assert_eq!(metric(&world, "share_members"), 2, "and its session has run out");
     act(&mut world, "heal");
     world.run_until(cut + 80 * SECOND);
-    assert_eq!(observe(&world, "share_members"), 3, "it has joined again");
-    finish(&mut world);
-    assert_eq!(observe(&world, "share_lag"), 0);
+    assert_eq!(metric(&world, "share_members"), 3, "it has joined again");
+    drain(&mut world, 20 * SECOND);
+    assert_eq!(metric(&world, "share_lag"), 0);
 }
 
 #[test]
 fn reading_the_state_of_a_run_does_not_change_it() {
     let run = |looks: bool| {
-        let mut world = world(&[]);
+        let mut world = three_workers().start();
         for second in 1..=10 {
             world.run_until(second * SECOND);
             if looks {
@@ -173,78 +142,70 @@ fn reading_the_state_of_a_run_does_not_change_it() {
 /// A killed process closes its connections. Its records are released at once, before the locks expire.
 #[test]
 fn the_records_of_a_killed_member_are_released_at_once() {
-    let mut world = world(&[("processing.ms", "200"), ("rate", "20")]);
-    world.run_until(5 * SECOND);
+    let mut world = three_workers().set("processing.ms=200 rate=20").play(5 * SECOND);
     while !world.first().share_groups()[0].members[0].busy {
         assert!(world.step());
     }
     act(&mut world, "crash:s1");
     let crashed = world.now();
     world.run_until(crashed + SECOND);
-    assert!(observe(&world, "share_session_ended") > 0);
+    assert!(metric(&world, "share_session_ended") > 0);
     act(&mut world, "start:s1");
     world.run_until(crashed + 5 * SECOND);
     let members = &world.first().share_groups()[0].members;
     assert!(members[0].is_member && members[0].busy, "{members:?}");
-    finish(&mut world);
-    assert_eq!(observe(&world, "share_lag"), 0);
-    assert_eq!(observe(&world, "share_accepted"), observe(&world, "sent"));
+    drain(&mut world, 20 * SECOND);
+    assert_eq!(metric(&world, "share_lag"), 0);
+    assert_eq!(metric(&world, "share_accepted"), metric(&world, "sent"));
 }
 
 #[test]
 fn in_explicit_mode_randomly_failed_records_are_released_and_delivered_again() {
-    let mut world = world(&[
-        ("failure.percent", "20"),
-        ("share.acknowledgement.mode", "explicit"),
-        ("rate", "200"),
-    ]);
-    world.run_until(10 * SECOND);
-    finish(&mut world);
-    let sent = observe(&world, "sent");
-    let failed = observe(&world, "share_failed");
-    let released = observe(&world, "share_released");
+    let mut world = three_workers()
+        .set("failure.percent=20 share.acknowledgement.mode=explicit rate=200")
+        .play(10 * SECOND);
+    drain(&mut world, 20 * SECOND);
+    let sent = metric(&world, "sent");
+    let failed = metric(&world, "share_failed");
+    let released = metric(&world, "share_released");
     assert!(failed > sent / 10 && failed == released, "{failed} {released} {sent}");
     assert_eq!(
-        observe(&world, "share_accepted") + observe(&world, "share_archived"),
+        metric(&world, "share_accepted") + metric(&world, "share_archived"),
         sent
     );
-    assert_eq!(observe(&world, "share_processed"), observe(&world, "share_accepted"));
-    assert!(observe(&world, "share_out_of_order") > 0, "there is no order");
+    assert_eq!(metric(&world, "share_processed"), metric(&world, "share_accepted"));
+    assert!(metric(&world, "share_out_of_order") > 0, "there is no order");
 }
 
 /// The next `poll()` accepts all records of the previous one, including the failed ones.
 #[test]
 fn in_implicit_mode_failed_records_are_accepted_and_lost() {
-    let mut world = world(&[("failure.percent", "20"), ("rate", "20")]);
-    world.run_until(10 * SECOND);
-    finish(&mut world);
-    let sent = observe(&world, "sent");
-    let failed = observe(&world, "share_failed");
+    let mut world = three_workers().set("failure.percent=20 rate=20").play(10 * SECOND);
+    drain(&mut world, 20 * SECOND);
+    let sent = metric(&world, "sent");
+    let failed = metric(&world, "share_failed");
     assert!(failed > 0);
-    assert_eq!(observe(&world, "share_accepted"), sent);
-    assert_eq!(observe(&world, "share_processed"), sent - failed);
+    assert_eq!(metric(&world, "share_accepted"), sent);
+    assert_eq!(metric(&world, "share_processed"), sent - failed);
 }
 
 #[test]
 fn a_record_that_cannot_be_processed_is_rejected_and_delays_no_other_record() {
-    let mut world = world(&[
-        ("poison", "key:ben"),
-        ("share.acknowledgement.mode", "explicit"),
-        ("rate", "20"),
-    ]);
-    world.run_until(10 * SECOND);
-    finish(&mut world);
-    let rejected = observe(&world, "share_rejected");
-    assert!(rejected > 0 && rejected == observe(&world, "share_failed"));
-    assert_eq!(rejected + observe(&world, "share_accepted"), observe(&world, "sent"));
-    assert_eq!(observe(&world, "share_lag"), 0);
+    let mut world = three_workers()
+        .set("poison=key:ben share.acknowledgement.mode=explicit rate=20")
+        .play(10 * SECOND);
+    drain(&mut world, 20 * SECOND);
+    let rejected = metric(&world, "share_rejected");
+    assert!(rejected > 0 && rejected == metric(&world, "share_failed"));
+    assert_eq!(rejected + metric(&world, "share_accepted"), metric(&world, "sent"));
+    assert_eq!(metric(&world, "share_lag"), 0);
 }
 
 /// Acquisition locks are not persisted, but finished records are. The next leader therefore delivers only
 /// the acquired records again.
 #[test]
 fn a_new_leader_knows_which_records_are_finished() {
-    let mut world = world(&[("processing.ms", "20"), ("rate", "40"), ("partitions", "2")]);
+    let mut world = three_workers().set("processing.ms=20 rate=40 partitions=2").start();
     // The first polls return the records from before the start of the group. These are finished by now.
     world.run_until(24 * SECOND);
     let busiest = world.first().share_groups()[0]
@@ -259,8 +220,8 @@ fn a_new_leader_knows_which_records_are_finished() {
     act(&mut world, &format!("crash:{leader}"));
     world.run_until(46 * SECOND);
     assert_ne!(world.first().view().partitions[index].leader, Some(leader));
-    finish(&mut world);
-    let again = observe(&world, "share_processed_again");
+    drain(&mut world, 20 * SECOND);
+    let again = metric(&world, "share_processed_again");
     assert!(again < 20, "only what was out: {again}");
     let stored: u64 = world
         .first()
@@ -270,8 +231,8 @@ fn a_new_leader_knows_which_records_are_finished() {
         .filter(|replica| replica.is_leader)
         .map(|r| r.high_watermark)
         .sum();
-    assert_eq!(observe(&world, "share_lag"), 0, "of {stored}");
-    assert_eq!(observe(&world, "share_members"), 3);
+    assert_eq!(metric(&world, "share_lag"), 0, "of {stored}");
+    assert_eq!(metric(&world, "share_members"), 3);
 }
 
 #[test]
@@ -285,7 +246,7 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
         (&[("share.auto.offset.reset", "latest")], [false, false, true]),
     ];
     for (settings, has_classes) in cases {
-        let mut world = world(settings);
+        let mut world = three_workers().settings(settings).start();
         for tenths in 1..150 {
             world.run_until(tenths * SECOND / 10);
             let balance = world.first().share_outcome(0).balance;
@@ -297,7 +258,7 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
                 "{settings:?} at {tenths}: {balance:?}"
             );
         }
-        finish(&mut world);
+        drain(&mut world, 20 * SECOND);
         let balance = world.first().share_outcome(0).balance;
         let classes = [balance.skipped, balance.in_dlq, balance.never_read];
         assert_eq!(
@@ -311,34 +272,28 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
 
 #[test]
 fn aborted_records_are_counted_in_the_balance_and_as_a_metric() {
-    let mut world = world(&[
-        ("transactional.id", "writer"),
-        ("transaction.abort.percent", "50"),
-        ("share.isolation.level", "read_committed"),
-    ]);
-    world.run_until(10 * SECOND);
-    finish(&mut world);
+    let mut world = three_workers()
+        .set("transactional.id=writer transaction.abort.percent=50 share.isolation.level=read_committed")
+        .play(10 * SECOND);
+    drain(&mut world, 20 * SECOND);
     let balance = world.first().share_outcome(0).balance;
     assert!(balance.aborted > 0 && balance.processed > 0, "{balance:?}");
-    assert_eq!(balance.processed + balance.aborted, observe(&world, "stored"));
-    assert_eq!(observe(&world, "aborted_records"), balance.aborted);
+    assert_eq!(balance.processed + balance.aborted, metric(&world, "stored"));
+    assert_eq!(metric(&world, "aborted_records"), balance.aborted);
 }
 
 #[test]
 fn records_that_retention_removes_are_counted() {
-    let mut world = world(&[
-        ("retention.ms", "2000"),
-        ("segment.ms", "1000"),
-        ("log.retention.check.interval.ms", "1000"),
-    ]);
-    world.run_until(40 * SECOND);
-    finish(&mut world);
-    let removed = observe(&world, "removed");
+    let mut world = three_workers()
+        .set("retention.ms=2000 segment.ms=1000 log.retention.check.interval.ms=1000")
+        .play(40 * SECOND);
+    drain(&mut world, 20 * SECOND);
+    let removed = metric(&world, "removed");
     assert!(removed > 0);
-    assert_eq!(removed + observe(&world, "stored"), observe(&world, "acknowledged"));
+    assert_eq!(removed + metric(&world, "stored"), metric(&world, "acknowledged"));
     let balance = world.first().share_outcome(0).balance;
     assert!(balance.processed > 0, "{balance:?}");
-    assert_eq!(balance.processed + balance.removed, observe(&world, "acknowledged"));
+    assert_eq!(balance.processed + balance.removed, metric(&world, "acknowledged"));
 }
 
 /// Retention overtakes the members, which are too slow and reject each record about ben.
@@ -355,12 +310,14 @@ const OVERTAKEN: [(&str, &str); 8] = [
 
 #[test]
 fn a_rejected_record_that_has_left_the_log_is_still_accounted_for() {
-    for (dlq, metric) in [("dlq.orders", "share_dead_lettered"), ("", "share_skipped")] {
-        let mut world = world(&[&OVERTAKEN[..], &[("errors.deadletterqueue.topic.name", dlq)]].concat());
-        world.run_until(30 * SECOND);
-        finish(&mut world);
-        assert!(observe(&world, "share_rejected") > 20);
-        assert_eq!(observe(&world, metric), observe(&world, "share_rejected"));
+    for (dlq, name) in [("dlq.orders", "share_dead_lettered"), ("", "share_skipped")] {
+        let mut world = three_workers()
+            .settings(&OVERTAKEN)
+            .settings(&[("errors.deadletterqueue.topic.name", dlq)])
+            .play(30 * SECOND);
+        drain(&mut world, 20 * SECOND);
+        assert!(metric(&world, "share_rejected") > 20);
+        assert_eq!(metric(&world, name), metric(&world, "share_rejected"));
     }
 }
 
@@ -368,13 +325,13 @@ fn a_rejected_record_that_has_left_the_log_is_still_accounted_for() {
 fn the_page_counts_the_same_unread_records_as_the_report() {
     let cases: [&[(&str, &str)]; 2] = [&OVERTAKEN, &[("share.auto.offset.reset", "latest")]];
     for settings in cases {
-        let mut world = world(settings);
+        let mut world = three_workers().settings(settings).start();
         for second in 1..=30 {
             world.run_until(second * SECOND);
             let by_partition = world.first().share_outcome(0).never_read;
             let in_report: u64 = by_partition.iter().map(|missed| missed.records).sum();
-            assert_eq!(observe(&world, "share_never_read"), in_report, "at {second} s");
+            assert_eq!(metric(&world, "share_never_read"), in_report, "at {second} s");
         }
-        assert!(observe(&world, "share_never_read") > 100);
+        assert!(metric(&world, "share_never_read") > 100);
     }
 }

@@ -1,14 +1,19 @@
 //! A lock that all consumers of a group share, such as that of one row in their database.
 
-use crate::played::{metric, play};
+use crate::fixtures::one_partition;
+use partitura_engine::base::{Micros, SECOND};
+use partitura_harness::metric;
 
 /// Returns how many records a group has processed in the 20 s after its calls began to hold a lock for 50 ms. It gets
 /// 100 records a second.
-fn processed(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> u64 {
+fn processed(settings: &[(&str, &str)], actions: &[(Micros, &str)]) -> u64 {
     let keys = "anna\nbella\ncarla\ndan\neva\nfred";
-    let settings = [&[("rate", "100"), ("partitions", "4"), ("own.keys", keys)], settings].concat();
-    let actions = [&[(10_000, "sink.lock.ms:50")], actions].concat();
-    let [before, after] = [10_000, 30_000].map(|ms| metric(&play(1, &settings, &actions, ms), "processed"));
+    let busy = one_partition(1).settings(&[("rate", "100"), ("partitions", "4"), ("own.keys", keys)]);
+    let setup = busy
+        .settings(settings)
+        .at(10 * SECOND, "sink.lock.ms:50")
+        .actions(actions);
+    let [before, after] = [10 * SECOND, 30 * SECOND].map(|until| metric(&setup.play(until), "processed"));
     after - before
 }
 
@@ -27,19 +32,16 @@ fn neither_consumers_nor_workers_get_past_the_lock() {
 #[test]
 fn the_group_keeps_up_with_batches_or_once_the_lock_is_gone() {
     assert!(processed(&[("consumers", "2"), ("processing.batch.size", "50")], &[]) > 1_900);
-    assert!(processed(&[("consumers", "2")], &[(20_000, "sink.lock.ms:0")]) > 1_900);
+    assert!(processed(&[("consumers", "2")], &[(20 * SECOND, "sink.lock.ms:0")]) > 1_900);
 }
 
 #[test]
 fn no_consumer_stays_busy_after_the_lock_is_gone() {
-    let settings = [
-        ("rate", "100"),
-        ("consumers", "1"),
-        ("processing.ms", "0"),
-        ("sink.lock.ms", "20"),
-    ];
-    let times = [19_000, 59_000].map(|ms| {
-        let world = play(1, &settings, &[(20_000, "sink.lock.ms:0")], ms);
+    let times = [19 * SECOND, 59 * SECOND].map(|until| {
+        let world = one_partition(1)
+            .set("rate=100 consumers=1 processing.ms=0 sink.lock.ms=20")
+            .at(20 * SECOND, "sink.lock.ms:0")
+            .play(until);
         world.consumer_app(1).unwrap().processing_us()
     });
     assert!(times[0] >= 19_000 && times[1] == 0, "{times:?}");

@@ -1,10 +1,10 @@
 //! Tiered storage (KIP-405) with a steady producer. The recordings compare single steps with a real cluster.
 
-use crate::played::{play, refusal};
-use partitura_engine::base::BrokerId;
+use crate::fixtures::one_partition;
+use partitura_engine::base::{BrokerId, MS, SECOND};
 use partitura_engine::log::Log;
-use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::sim::World;
+use partitura_harness::{TestSetup, committed, metric, partition_metric};
 
 /// Segments of five records. The disks keep two seconds.
 const TIERED: [(&str, &str); 7] = [
@@ -17,13 +17,8 @@ const TIERED: [(&str, &str); 7] = [
     ("log.initial.task.delay.ms", "500"),
 ];
 
-fn tiered(settings: &[(&str, &str)], actions: &[(u64, &str)], until_ms: u64) -> World {
-    play(1, &[&TIERED[..], settings].concat(), actions, until_ms)
-}
-
-fn metric(world: &World, name: &str) -> u64 {
-    let partition = ["log_start", "local_start", "log_end", "leader"].contains(&name);
-    Readings::new(world.first()).value(Metric::named(name).unwrap(), partition.then_some(0))
+fn tiered() -> TestSetup {
+    one_partition(1).settings(&TIERED)
 }
 
 fn log_at(world: &World, broker: u8) -> &Log {
@@ -33,10 +28,16 @@ fn log_at(world: &World, broker: u8) -> &Log {
 
 #[test]
 fn a_record_that_is_only_in_the_store_is_not_lost() {
-    let world = tiered(&[], &[(8_000, "rate:0"), (12_000, "consumers:1")], 25_000);
-    let written = metric(&world, "log_end");
+    let world = tiered()
+        .actions(&[(8 * SECOND, "rate:0"), (12 * SECOND, "consumers:1")])
+        .play(25 * SECOND);
+    let written = partition_metric(&world, 0, "log_end");
     assert!(written > 60);
-    assert_eq!(metric(&world, "local_start"), written, "an idle topic moves out whole");
+    assert_eq!(
+        partition_metric(&world, 0, "local_start"),
+        written,
+        "an idle topic moves out whole"
+    );
     assert_eq!((metric(&world, "local_bytes"), metric(&world, "lost")), (0, 0));
     assert_eq!(
         (metric(&world, "stored"), metric(&world, "processed")),
@@ -46,16 +47,22 @@ fn a_record_that_is_only_in_the_store_is_not_lost() {
 
 #[test]
 fn a_record_that_expires_in_the_store_is_not_lost() {
-    let world = tiered(&[("retention.ms", "5000")], &[], 15_000);
-    assert!(metric(&world, "log_start") > 50);
-    assert!(metric(&world, "local_start") > metric(&world, "log_start") + 20);
+    let world = tiered().set("retention.ms=5000").play(15 * SECOND);
+    assert!(partition_metric(&world, 0, "log_start") > 50);
+    assert!(partition_metric(&world, 0, "local_start") > partition_metric(&world, 0, "log_start") + 20);
     assert_eq!(metric(&world, "lost"), 0);
 }
 
 #[test]
 fn local_retention_does_nothing_on_a_plain_topic() {
-    let world = tiered(&[("remote.storage.enable", "false")], &[], 10_000);
-    assert_eq!((metric(&world, "local_start"), metric(&world, "remote_bytes")), (0, 0));
+    let world = tiered().set("remote.storage.enable=false").play(10 * SECOND);
+    assert_eq!(
+        (
+            partition_metric(&world, 0, "local_start"),
+            metric(&world, "remote_bytes")
+        ),
+        (0, 0)
+    );
 }
 
 #[test]
@@ -66,7 +73,7 @@ fn a_lag_of_bytes_counts_only_with_a_lag_of_time() {
             ("remote.copy.lag.ms", lag_ms),
             ("remote.copy.lag.bytes", "5000"),
         ];
-        metric(&tiered(&lags, &[], 10_000), "remote_bytes")
+        metric(&tiered().settings(&lags).play(10 * SECOND), "remote_bytes")
     };
     let at_once = copied("0");
     let later = copied("-1");
@@ -79,46 +86,48 @@ fn a_lag_of_bytes_counts_only_with_a_lag_of_time() {
 #[test]
 fn a_wiped_follower_copies_only_the_disk_and_serves_all_as_leader() {
     let actions = [
-        (8_000, "lose-disk:b2"),
-        (20_000, "start:b2"),
-        (30_000, "rate:0"),
-        (31_000, "stop:b1"),
-        (33_000, "consumers:1"),
+        (8 * SECOND, "lose-disk:b2"),
+        (20 * SECOND, "start:b2"),
+        (30 * SECOND, "rate:0"),
+        (31 * SECOND, "stop:b1"),
+        (33 * SECOND, "consumers:1"),
     ];
-    let world = tiered(&[], &actions, 25_500);
+    let world = tiered().actions(&actions).play(25_500 * MS);
     assert!(log_at(&world, 2).local_start() > 100);
-    let world = tiered(&[], &actions, 50_000);
-    assert_eq!((metric(&world, "leader"), metric(&world, "lost")), (2, 0));
-    assert_eq!(metric(&world, "processed"), metric(&world, "log_end"));
+    let world = tiered().actions(&actions).play(50 * SECOND);
+    assert_eq!((partition_metric(&world, 0, "leader"), metric(&world, "lost")), (2, 0));
+    assert_eq!(metric(&world, "processed"), partition_metric(&world, 0, "log_end"));
 }
 
 #[test]
 fn read_committed_skips_aborted_records_in_the_store() {
-    let settings = [
-        ("transactional.id", "t"),
-        ("transaction.interval.ms", "1200"),
-        ("transaction.abort.percent", "50"),
-        ("isolation.level", "read_committed"),
-    ];
-    let world = tiered(&settings, &[(15_000, "rate:0"), (22_000, "consumers:1")], 35_000);
-    let valid = crate::played::committed(&world, "orders").len() as u64;
+    let world = tiered()
+        .set("transactional.id=t transaction.interval.ms=1200 transaction.abort.percent=50")
+        .set("isolation.level=read_committed")
+        .actions(&[(15 * SECOND, "rate:0"), (22 * SECOND, "consumers:1")])
+        .play(35 * SECOND);
+    let valid = committed(&world, "orders").len() as u64;
     assert!(valid > 0 && valid < metric(&world, "stored"));
     assert_eq!((metric(&world, "local_bytes"), metric(&world, "processed")), (0, valid));
 }
 
 #[test]
 fn only_deleting_records_frees_the_disk_while_the_store_refuses() {
-    let actions = [(0, "store:no-writes"), (10_000, "delete-records:0:40")];
-    let at = |ms| log_at(&tiered(&[("retention.ms", "3000")], &actions, ms), 1).segments()[0].base;
-    assert_eq!(at(9_900), 0);
-    assert!((35..=40).contains(&at(12_000)));
+    let actions = [(0, "store:no-writes"), (10 * SECOND, "delete-records:0:40")];
+    let at = |until| log_at(&tiered().set("retention.ms=3000").actions(&actions).play(until), 1).segments()[0].base;
+    assert_eq!(at(9_900 * MS), 0);
+    assert!((35..=40).contains(&at(12 * SECOND)));
 }
 
 #[test]
 fn a_topic_that_is_deleted_while_the_store_refuses_leaves_its_segments() {
     let left = |fault| {
-        let actions = [(5_000, fault), (6_000, "delete-topic:orders"), (8_000, "store:up")];
-        let world = tiered(&[], &actions, 15_000);
+        let actions = [
+            (5 * SECOND, fault),
+            (6 * SECOND, "delete-topic:orders"),
+            (8 * SECOND, "store:up"),
+        ];
+        let world = tiered().actions(&actions).play(15 * SECOND);
         world
             .remote_store()
             .bytes(world.first().topic_id().unwrap().partition_at(0))
@@ -129,13 +138,11 @@ fn a_topic_that_is_deleted_while_the_store_refuses_leaves_its_segments() {
 
 #[test]
 fn records_from_the_future_stay_on_the_disk() {
-    let world = tiered(
-        &[("retention.ms", "3000"), ("producer.clock", "ahead:1800000")],
-        &[],
-        10_000,
-    );
+    let world = tiered()
+        .set("retention.ms=3000 producer.clock=ahead:1800000")
+        .play(10 * SECOND);
     assert!(metric(&world, "remote_bytes") > 0);
-    assert_eq!(metric(&world, "local_start"), 0);
+    assert_eq!(partition_metric(&world, 0, "local_start"), 0);
 }
 
 #[test]
@@ -151,7 +158,7 @@ fn a_setup_that_kafka_refuses_is_refused() {
         ),
         (("retention.ms", "1000"), "must not be more than retention.ms"),
     ] {
-        let message = refusal(&[&TIERED[..], &[setting]].concat(), &[]);
+        let message = tiered().settings(&[setting]).refusal();
         assert!(message.contains(expected), "{message}");
     }
 }

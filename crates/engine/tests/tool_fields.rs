@@ -1,8 +1,9 @@
 //! An action of a tool is refused if it has a field or a value that would be ignored.
 
-use crate::played::{play, refusal};
-use partitura_engine::base::ErrorCode;
+use crate::fixtures::one_partition;
+use partitura_engine::base::{ErrorCode, SECOND};
 use partitura_engine::trace::FatalError;
+use partitura_harness::fatal_errors;
 
 #[test]
 fn an_unknown_field_or_value_is_refused_by_name() {
@@ -38,7 +39,7 @@ fn an_unknown_field_or_value_is_refused_by_name() {
         ("delete-topic:orders:force", "there is no field force"),
         ("elect-leaders:dirty", "preferred or unclean, not dirty"),
     ] {
-        let message = refusal(&[], &[(5_000, action)]);
+        let message = one_partition(1).at(5 * SECOND, action).refusal();
         let (tool, _) = action.split_once(':').unwrap();
         assert!(
             message.starts_with(tool) && message.contains(expected),
@@ -53,8 +54,11 @@ fn an_assignor_counts_by_the_name_of_its_class() {
     let action = "console-consumer:readers:topic=orders,\
                   partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
     let settings = [("consumers", "2"), ("partition.assignment.strategy", "range")];
-    let world = play(1, &settings, &[(10_000, action)], 20_000);
-    let errors: Vec<FatalError> = world.fatal_errors().iter().map(|ended| ended.error).collect();
+    let world = one_partition(1)
+        .settings(&settings)
+        .at(10 * SECOND, action)
+        .play(20 * SECOND);
+    let errors = fatal_errors(&world);
     assert_eq!(errors, [FatalError::Refused(ErrorCode::InconsistentGroupProtocol)]);
     assert_eq!(world.first().view().group.members, 2);
 }

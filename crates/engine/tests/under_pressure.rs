@@ -1,14 +1,14 @@
 //! Producers without enough memory or time, and workloads that change during the run.
 
 use partitura_engine::apps::workload::{Burst, KeyDistribution, ListedEvent, Rate};
-use partitura_engine::base::{ErrorCode, NodeId};
-use partitura_engine::setup::Setup;
+use partitura_engine::base::{ErrorCode, NodeId, SECOND};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{Acks, Api};
+use partitura_harness::TestSetup;
 
-fn setup(rate: u32) -> Setup {
-    let mut setup = Setup::new(7, "orders");
+fn only_producers(rate: u32) -> TestSetup {
+    let mut setup = TestSetup::new(7, "orders");
     setup.groups[0].consumers = 0;
     setup.topics[0].producers_start_us = 500_000;
     setup.topics[0].workload.keys = (1..=40).map(|number| format!("key-{number}")).collect();
@@ -19,22 +19,16 @@ fn setup(rate: u32) -> Setup {
     setup
 }
 
-fn run(setup: &Setup, until_s: u64) -> World {
-    let mut world = World::new(setup);
-    world.run_until(until_s * 1_000_000);
-    world
-}
-
 fn chain_has(world: &World, event: &Event, wanted: impl Fn(&Event) -> bool) -> bool {
     world.trace().chain(event.id).iter().any(wanted)
 }
 
 #[test]
 fn with_a_full_buffer_batches_are_sent_before_linger_ms() {
-    let mut setup = setup(2_000);
+    let mut setup = only_producers(2_000);
     setup.topics[0].producer.buffer_memory = 2 * 16_384;
     setup.topics[0].producer.linger_us = 20_000_000;
-    let world = run(&setup, 15);
+    let world = setup.play(15 * SECOND);
     assert!(
         world.first().writes().acknowledged > 10_000,
         "{:?}",
@@ -45,10 +39,10 @@ fn with_a_full_buffer_batches_are_sent_before_linger_ms() {
 
 #[test]
 fn with_acks_0_a_blocked_send_gets_memory_back() {
-    let mut setup = setup(2_000);
+    let mut setup = only_producers(2_000);
     setup.topics[0].producer.acks = Acks::None;
     setup.topics[0].producer.buffer_memory = 2 * 16_384;
-    let world = run(&setup, 15);
+    let world = setup.play(15 * SECOND);
     assert!(
         world.trace().counters().sent > 15_000,
         "{}",
@@ -59,7 +53,7 @@ fn with_acks_0_a_blocked_send_gets_memory_back() {
 
 #[test]
 fn each_blocked_send_has_its_own_max_block_ms_timeout() {
-    let mut setup = setup(0);
+    let mut setup = only_producers(0);
     setup.brokers = 1;
     setup.broker.groups.offsets_topic_replication_factor = 1;
     setup.topics[0].replication_factor = 1;
@@ -72,22 +66,22 @@ fn each_blocked_send_has_its_own_max_block_ms_timeout() {
         timestamp_ms: None,
     };
     setup.topics[0].workload.listed = vec![listed(0, "too early"), listed(50_000, "in time")];
-    let world = run(&setup, 1);
+    let world = setup.play(SECOND);
     assert_eq!((world.first().writes().failed, world.trace().counters().sent), (1, 1));
 }
 
 #[test]
 fn records_that_are_too_large_fail_at_once() {
-    let mut setup = setup(100);
+    let mut setup = only_producers(100);
     setup.topics[0].producer.max_request_size = 100;
-    let world = run(&setup, 2);
+    let world = setup.play(2 * SECOND);
     assert_eq!(world.trace().counters().sent, 0);
     assert!(world.first().writes().failed > 100);
 }
 
 #[test]
 fn the_record_limit_applies_to_listed_records_too() {
-    let mut setup = setup(0);
+    let mut setup = only_producers(0);
     setup.limits.records = 10;
     setup.topics[0].workload.listed = (0..50)
         .map(|n| ListedEvent {
@@ -97,18 +91,18 @@ fn the_record_limit_applies_to_listed_records_too() {
             timestamp_ms: None,
         })
         .collect();
-    assert_eq!(run(&setup, 3).trace().counters().sent, 10);
+    assert_eq!(setup.play(3 * SECOND).trace().counters().sent, 10);
 }
 
 #[test]
 fn after_a_request_timeout_the_client_disconnects_and_the_broker_drops_its_requests() {
-    let mut setup = setup(100);
+    let mut setup = only_producers(100);
     setup.limits.records = 200;
     setup.topics[0].producer.request_timeout_us = 5_000;
     setup.topics[0].producer.retry_backoff_us = 1_000;
     setup.topics[0].producer.delivery_timeout_us = Some(2_000_000);
     setup.network.broker.latency_us = 60_000_000; // acks=all waits for followers that are far away
-    let world = run(&setup, 30);
+    let world = setup.without_validation().play(30 * SECOND);
     let view = world.first().view();
     assert!(
         view.brokers
@@ -136,7 +130,7 @@ fn after_a_request_timeout_the_client_disconnects_and_the_broker_drops_its_reque
 
 #[test]
 fn delivery_timeout_ms_applies_to_sent_and_queued_records() {
-    let mut setup = setup(0);
+    let mut setup = only_producers(0);
     setup.topics[0].workload.listed = vec![ListedEvent {
         at_us: 2_000_000,
         key: "k".to_owned(),
@@ -146,7 +140,7 @@ fn delivery_timeout_ms_applies_to_sent_and_queued_records() {
     setup.network.broker.latency_us = 400_000;
     setup.topics[0].producer.delivery_timeout_us = Some(100_000);
     setup.topics[0].producer.request_timeout_us = 90_000;
-    let world = run(&setup, 5);
+    let world = setup.play(5 * SECOND);
     let failed = world
         .trace()
         .since(0)
@@ -160,7 +154,7 @@ fn delivery_timeout_ms_applies_to_sent_and_queued_records() {
 
 #[test]
 fn one_fetch_response_contains_records_of_several_partitions() {
-    let mut setup = setup(0);
+    let mut setup = only_producers(0);
     setup.brokers = 1;
     setup.broker.groups.offsets_topic_replication_factor = 1;
     setup.topics[0].replication_factor = 1;
@@ -174,7 +168,7 @@ fn one_fetch_response_contains_records_of_several_partitions() {
         timestamp_ms: None,
     });
     setup.topics[0].workload.listed = texts.collect();
-    let world = run(&setup, 4);
+    let world = setup.play(4 * SECOND);
     let carries = |e: &&Event| matches!(e.fact, Fact::Sent(s) if s.api == Api::Fetch && s.response && s.records > 0);
     let answers: Vec<u32> = world
         .trace()
@@ -194,7 +188,7 @@ fn one_fetch_response_contains_records_of_several_partitions() {
 
 #[test]
 fn bursts_can_overlap_and_other_commands_do_not_end_them() {
-    let mut setup = setup(100);
+    let mut setup = only_producers(100);
     let burst = |from: u64, until: u64, per_second| Burst {
         from_us: from * 1_000_000,
         until_us: until * 1_000_000,
@@ -202,7 +196,7 @@ fn bursts_can_overlap_and_other_commands_do_not_end_them() {
     };
     setup.topics[0].workload.rate.bursts = vec![burst(2, 6, 1_000), burst(3, 4, 3_000)];
     setup.commands = vec![(2_500_000, Command::Distribution(KeyDistribution::Hot { percent: 50 }))];
-    let mut world = World::new(&setup);
+    let mut world = setup.start();
     let mut sent = Vec::new();
     for second in 2..=7 {
         world.run_until(second * 1_000_000);
@@ -216,7 +210,7 @@ fn bursts_can_overlap_and_other_commands_do_not_end_them() {
 
 #[test]
 fn commands_before_the_start_time_take_effect_at_the_start() {
-    let mut setup = setup(100);
+    let mut setup = only_producers(100);
     setup.topics[0].producers_start_us = 3_000_000;
     setup.groups[0].consumers_start_us = 3_000_000;
     setup.groups[0].consumers = 1;
@@ -224,16 +218,16 @@ fn commands_before_the_start_time_take_effect_at_the_start() {
         (1_000_000, Command::Distribution(KeyDistribution::Hot { percent: 50 })),
         (1_000_000, Command::Consumers(2)),
     ];
-    let early = run(&setup, 2);
+    let early = setup.play(2 * SECOND);
     let acted = |e: &&Event| matches!(e.node, NodeId::Producer(_) | NodeId::Consumer(_));
     assert_eq!(early.trace().since(0).filter(acted).count(), 0);
-    let later = run(&setup, 8);
+    let later = setup.play(8 * SECOND);
     assert!(later.trace().counters().sent > 300 && later.first().view().consumers.len() == 2);
 }
 
 #[test]
 fn keys_keep_their_producer_when_the_list_of_keys_changes() {
-    let mut setup = setup(2_000);
+    let mut setup = only_producers(2_000);
     setup.groups[0].consumers = 2;
     setup.broker.groups.initial_rebalance_delay_us = 0;
     let keys: Vec<String> = setup.topics[0].workload.keys.clone();
@@ -244,34 +238,34 @@ fn keys_keep_their_producer_when_the_list_of_keys_changes() {
             (1_000_000 + n as u64 * 100_000, Command::Keys(keys))
         })
         .collect();
-    let world = run(&setup, 8);
+    let world = setup.play(8 * SECOND);
     assert!(world.first().reads().processed > 8_000);
     assert_eq!(world.first().reads().out_of_order, 0);
 }
 
 #[test]
 fn many_rate_changes_leave_no_timers_behind() {
-    let mut setup = setup(10);
+    let mut setup = only_producers(10);
     setup.topics[0].workload.listed = vec![ListedEvent {
         at_us: 50_000_000,
         key: "k".to_owned(),
         value: "v".to_owned(),
         timestamp_ms: None,
     }];
-    let mut world = run(&setup, 2);
+    let mut world = setup.play(2 * SECOND);
     let before = world.pending();
     for rate in 0..1_000 {
         world.command(&Command::Rate(10 + rate % 7));
     }
-    world.run_until(4_000_000);
+    world.run_until(4 * SECOND);
     assert!(world.pending() < before + 20, "{before} became {}", world.pending());
 }
 
 #[test]
 fn consumers_can_be_added_and_removed_any_number_of_times() {
-    let mut setup = setup(0);
+    let mut setup = only_producers(0);
     setup.groups[0].consumers = 0;
-    let mut world = run(&setup, 1);
+    let mut world = setup.play(SECOND);
     for round in 1..=30u64 {
         world.command(&Command::Consumers(12));
         world.run_until(1_000_000 + round * 20_000);
@@ -282,11 +276,11 @@ fn consumers_can_be_added_and_removed_any_number_of_times() {
 
 #[test]
 fn causes_lead_back_to_the_triggering_event() {
-    let mut setup = setup(200);
+    let mut setup = only_producers(200);
     setup.groups[0].consumers = 1;
     setup.broker.groups.initial_rebalance_delay_us = 0;
     setup.commands = vec![(4_000_000, Command::Consumers(2))];
-    let world = run(&setup, 9);
+    let world = setup.play(9 * SECOND);
     for event in world.trace().since(0) {
         match event.fact {
             Fact::BecameLeader { partition, .. } => assert!(

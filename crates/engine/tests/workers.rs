@@ -1,32 +1,22 @@
 //! Workers behind one consumer: what they make faster, what they keep in order, and what a crash costs.
 
-use crate::played::{metric, play, refusal};
-use partitura_engine::sim::World;
+use crate::fixtures::one_partition;
+use partitura_engine::base::{Micros, SECOND};
+use partitura_harness::{TestSetup, metric, metrics};
 
 /// One consumer with eight workers. Its partition gets 40 records a second of 100 ms each, until 40 s.
-fn working(settings: &[(&str, &str)], actions: &[(u64, &str)], until_ms: u64) -> World {
-    let usual = [
-        ("own.keys", "ida\njon\nkai\nlea\nmax\nnoa\noli\npia"),
-        ("rate", "40"),
-        ("consumers", "1"),
-        ("workers", "8"),
-        ("processing.ms", "100"),
-        ("session.timeout.ms", "6000"),
-        ("group.initial.rebalance.delay.ms", "0"),
-    ];
-    let own = |(name, _): &&(&str, &str)| settings.iter().all(|(other, _)| other != name);
-    let settings: Vec<_> = usual.iter().filter(own).chain(settings).copied().collect();
-    play(1, &settings, &[actions, &[(40_000, "rate:0")]].concat(), until_ms)
-}
-
-fn metrics<const N: usize>(world: &World, names: [&str; N]) -> [u64; N] {
-    names.map(|name| metric(world, name))
+fn eight_workers() -> TestSetup {
+    one_partition(1)
+        .settings(&[("own.keys", "ida\njon\nkai\nlea\nmax\nnoa\noli\npia")])
+        .set("rate=40 consumers=1 workers=8 processing.ms=100 session.timeout.ms=6000")
+        .set("group.initial.rebalance.delay.ms=0")
+        .at(40 * SECOND, "rate:0")
 }
 
 #[test]
 fn the_order_decides_how_many_workers_a_partition_can_use() {
     let processed = |settings: &[(&str, &str)]| {
-        let world = working(settings, &[], 39_000);
+        let world = eight_workers().settings(settings).play(39 * SECOND);
         (metric(&world, "unprocessed") < 30, metric(&world, "out_of_order") == 0)
     };
     assert_eq!(processed(&[]), (true, true));
@@ -39,10 +29,10 @@ fn the_order_decides_how_many_workers_a_partition_can_use() {
 #[test]
 fn only_workers_without_order_keep_up_with_one_hot_key() {
     let waiting = |order| {
-        metric(
-            &working(&[("keys", "hot:90"), ("worker.order", order)], &[], 39_000),
-            "unprocessed",
-        )
+        let world = eight_workers()
+            .settings(&[("keys", "hot:90"), ("worker.order", order)])
+            .play(39 * SECOND);
+        metric(&world, "unprocessed")
     };
     assert!(waiting("key") > 800);
     assert!(waiting("none") < 30);
@@ -52,20 +42,21 @@ fn only_workers_without_order_keep_up_with_one_hot_key() {
 fn a_failing_record_is_overtaken_only_without_order() {
     let failing = [("failure.percent", "10"), ("retry.delays.ms", "300")];
     let overtaken = |order| {
-        metric(
-            &working(&[&failing[..], &[("worker.order", order)]].concat(), &[], 60_000),
-            "out_of_order",
-        )
+        let world = eight_workers()
+            .settings(&failing)
+            .settings(&[("worker.order", order)])
+            .play(60 * SECOND);
+        metric(&world, "out_of_order")
     };
     assert_eq!(overtaken("key"), 0);
     assert!(overtaken("none") > 0);
 }
 
-const CRASH: [(u64, &str); 2] = [(20_000, "crash:c1"), (21_000, "start:c1")];
+const CRASH: [(Micros, &str); 2] = [(20 * SECOND, "crash:c1"), (21 * SECOND, "start:c1")];
 
 #[test]
 fn a_crash_repeats_records_beyond_the_finished_prefix_and_loses_none() {
-    let world = working(&[("keys", "hot:30")], &CRASH, 120_000);
+    let world = eight_workers().set("keys=hot:30").actions(&CRASH).play(120 * SECOND);
     let [sent, effects, lost, repeated, lag] =
         metrics(&world, ["sent", "effects", "lost_by_group", "redelivered", "lag"]);
     assert_eq!((effects, lost, lag), (sent, 0, 0));
@@ -80,7 +71,7 @@ fn an_automatic_commit_loses_what_the_workers_had() {
             ("enable.auto.commit", "true"),
             ("enable.auto.offset.store", store),
         ];
-        let world = working(&automatic, &CRASH, 160_000);
+        let world = eight_workers().settings(&automatic).actions(&CRASH).play(160 * SECOND);
         let [sent, effects, lost] = metrics(&world, ["sent", "effects", "lost_by_group"]);
         assert_eq!(effects + lost, sent);
         lost
@@ -91,19 +82,19 @@ fn an_automatic_commit_loses_what_the_workers_had() {
 
 #[test]
 fn long_work_does_not_cost_the_membership() {
-    let slow = [
-        ("processing.ms", "20000"),
-        ("rate", "1"),
-        ("max.poll.interval.ms", "10000"),
-    ];
-    let [processed, rebalances] = metrics(&working(&slow, &[], 50_000), ["processed", "rebalances"]);
+    let world = eight_workers()
+        .set("processing.ms=20000 rate=1 max.poll.interval.ms=10000")
+        .play(50 * SECOND);
+    let [processed, rebalances] = metrics(&world, ["processed", "rebalances"]);
     assert!(processed >= 8 && rebalances == 1, "{processed}, {rebalances}");
 }
 
 #[test]
 fn a_record_that_always_fails_holds_the_commit_and_its_key() {
     let left = |order| {
-        let world = working(&[("poison", "offset:0:100"), ("worker.order", order)], &[], 60_000);
+        let world = eight_workers()
+            .settings(&[("poison", "offset:0:100"), ("worker.order", order)])
+            .play(60 * SECOND);
         assert_eq!(world.first().view().partitions[0].committed, Some(100));
         let [sent, processed, unprocessed] = metrics(&world, ["sent", "processed", "unprocessed"]);
         assert_eq!(processed + unprocessed, sent);
@@ -121,7 +112,7 @@ fn a_worker_sends_a_record_on_before_it_is_committed() {
             ("failure.policy", policy),
             ("retry.delays.ms", "200"),
         ];
-        let world = working(&settings, &[], 60_000);
+        let world = eight_workers().settings(&settings).play(60 * SECOND);
         let [sent, processed, lag] = metrics(&world, ["sent", "processed", "lag"]);
         assert_eq!(
             (processed + 1, world.first().retries().dead, lag),
@@ -139,7 +130,10 @@ fn a_rebalance_loses_nothing() {
             ("group.protocol", protocol),
             ("session.timeout.ms", "45000"),
         ];
-        let world = working(&settings, &[(15_000, "consumers:3"), (30_000, "consumers:2")], 70_000);
+        let world = eight_workers()
+            .settings(&settings)
+            .actions(&[(15 * SECOND, "consumers:3"), (30 * SECOND, "consumers:2")])
+            .play(70 * SECOND);
         let [sent, effects, lag] = metrics(&world, ["sent", "effects", "lag"]);
         assert_eq!((effects, lag), (sent, 0), "{protocol}");
     }
@@ -148,7 +142,7 @@ fn a_rebalance_loses_nothing() {
 #[test]
 fn what_workers_cannot_do_is_refused() {
     for (name, value) in [("commit", "each-record"), ("failure.policy", "seek-back")] {
-        let message = refusal(&[("workers", "4"), (name, value)], &[]);
+        let message = one_partition(1).settings(&[("workers", "4"), (name, value)]).refusal();
         assert!(
             message.starts_with(&format!("workers do not go with this {name}")),
             "{message}"

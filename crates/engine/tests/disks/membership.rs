@@ -1,8 +1,9 @@
 //! Brokers that are added and removed.
 
-use super::{SECOND, metric, play, refusal};
-use partitura_engine::base::BrokerId;
+use super::three_brokers;
+use partitura_engine::base::{BrokerId, SECOND};
 use partitura_engine::sim::{ProcessState, World};
+use partitura_harness::{metric, metrics};
 
 /// The number of a topic's replicas on each broker.
 fn replica_counts(world: &World, topic: &str) -> Vec<usize> {
@@ -17,11 +18,11 @@ fn replica_counts(world: &World, topic: &str) -> Vec<usize> {
 #[test]
 fn a_new_broker_gets_only_new_topics_until_a_reassignment() {
     let actions = [
-        (5, "add-broker"),
-        (9, "create-topic:new:partitions=4,replication.factor=3"),
-        (20, "reassign-topic:1,2,3,4"),
+        (5 * SECOND, "add-broker"),
+        (9 * SECOND, "create-topic:new:partitions=4,replication.factor=3"),
+        (20 * SECOND, "reassign-topic:1,2,3,4"),
     ];
-    let mut world = play("partitions=4", &actions, 19);
+    let mut world = three_brokers().set("partitions=4").actions(&actions).play(19 * SECOND);
     assert_eq!(
         (replica_counts(&world, "orders"), replica_counts(&world, "new")),
         (vec![4, 4, 4, 0], vec![3; 4])
@@ -32,38 +33,35 @@ fn a_new_broker_gets_only_new_topics_until_a_reassignment() {
     );
     world.run_until(30 * SECOND);
     assert_eq!(replica_counts(&world, "orders"), [3; 4]);
-    assert_eq!(
-        ["lost", "reassigning", "under_replicated"].map(|name| metric(&world, name)),
-        [0; 3]
-    );
+    assert_eq!(metrics(&world, ["lost", "reassigning", "under_replicated"]), [0; 3]);
 }
 
 #[test]
 fn a_broker_leaves_only_without_replicas_and_a_rolling_restart_leaves_it_out() {
     let actions = [
-        (5, "add-broker"),
-        (6, "remove-broker:b1"),
-        (9, "reassign-topic:2,3,4"),
-        (12, "remove-broker:b1"),
-        (13, "reassign-all:2,3,4"),
-        (18, "remove-broker:b1"),
-        (25, "rolling-restart"),
+        (5 * SECOND, "add-broker"),
+        (6 * SECOND, "remove-broker:b1"),
+        (9 * SECOND, "reassign-topic:2,3,4"),
+        (12 * SECOND, "remove-broker:b1"),
+        (13 * SECOND, "reassign-all:2,3,4"),
+        (18 * SECOND, "remove-broker:b1"),
+        (25 * SECOND, "rolling-restart"),
     ];
-    let world = play("", &actions, 90);
+    let world = three_brokers().actions(&actions).play(90 * SECOND);
     let whys: Vec<&str> = world.not_done().iter().map(|one| &*one.why).collect();
     assert!(matches!(whys[..], [first, second] if first.contains("reassign them") && second.contains("own topics")));
     assert_eq!(world.first().view().brokers[0].process, ProcessState::Removed);
     assert!(!world.metadata().brokers.contains_key(&BrokerId(1)));
     assert!(world.rolling().unwrap().is_done);
-    assert_eq!(
-        ["lost", "failed", "restarted_brokers"].map(|name| metric(&world, name)),
-        [0, 0, 3]
-    );
+    assert_eq!(metrics(&world, ["lost", "failed", "restarted_brokers"]), [0, 0, 3]);
 }
 
 #[test]
 fn a_new_broker_joins_the_smallest_rack_unless_one_is_named() {
-    let world = play("racks=2", &[(2, "add-broker"), (3, "add-broker:x")], 7);
+    let world = three_brokers()
+        .set("racks=2")
+        .actions(&[(2 * SECOND, "add-broker"), (3 * SECOND, "add-broker:x")])
+        .play(7 * SECOND);
     let racks = world
         .metadata()
         .brokers
@@ -74,16 +72,17 @@ fn a_new_broker_joins_the_smallest_rack_unless_one_is_named() {
 
 #[test]
 fn an_action_may_name_only_a_broker_that_is_there_or_is_added() {
-    assert!(refusal("", &[(2, "add-broker"), (3, "crash:b5")]).ends_with("there is no b5, only b1 to b4"));
-    let early = play(
-        "",
-        &[
-            (2, "reassign-topic:2,3,4"),
-            (2, "reassign-topic:2,3"),
-            (3, "add-broker"),
-        ],
-        4,
-    );
+    let message = three_brokers()
+        .actions(&[(2 * SECOND, "add-broker"), (3 * SECOND, "crash:b5")])
+        .refusal();
+    assert!(message.ends_with("there is no b5, only b1 to b4"));
+    let early = three_brokers()
+        .actions(&[
+            (2 * SECOND, "reassign-topic:2,3,4"),
+            (2 * SECOND, "reassign-topic:2,3"),
+            (3 * SECOND, "add-broker"),
+        ])
+        .play(4 * SECOND);
     assert_eq!(
         (early.refused_requests(), replica_counts(&early, "orders")),
         (2, vec![1, 1, 1, 0])
