@@ -4,6 +4,7 @@
 
 mod answers;
 mod broker_ids;
+mod fixtures;
 mod identity;
 mod incidents;
 mod index;
@@ -12,7 +13,6 @@ mod logs;
 mod mirror;
 mod no_effect;
 mod other_brokers;
-mod played;
 mod prefetch;
 mod redeployments;
 mod scenario_files;

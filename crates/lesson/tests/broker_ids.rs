@@ -1,7 +1,8 @@
 //! Brokers with ids of their own.
 
-use partitura_engine::sim::World;
+use partitura_engine::base::{MS, SECOND};
 use partitura_engine::trace::readable;
+use partitura_harness::TestSetup;
 use partitura_lesson::Scenario;
 
 /// The scenario file of these tests, with these ids for its three brokers.
@@ -47,8 +48,7 @@ fn other_ids_change_no_run() {
 
 #[test]
 fn the_trace_names_brokers_only_by_their_ids() {
-    let mut world = World::new(&Scenario::parse(&file([70, 80, 90])).unwrap().setup);
-    world.run_until(20_000_000);
+    let world = TestSetup::from(Scenario::parse(&file([70, 80, 90])).unwrap().setup).play(20 * SECOND);
     let trace: String = world
         .trace()
         .since(0)
@@ -81,8 +81,7 @@ fn replicas_can_be_placed_by_their_ids_unless_the_list_does_not_fit() {
             "[settings]\npartitions = {partitions}\nreplication.factor = 2\nreplica.assignment = \"16:11,12:16\""
         );
         let scenario = Scenario::parse(&file([11, 12, 16]).replace("[settings]", &settings)).unwrap();
-        let mut world = World::new(&scenario.setup);
-        world.run_until(900_000);
+        let world = TestSetup::from(scenario.setup.clone()).play(900 * MS);
         let (topic, _) = world.metadata().topic(&scenario.setup.topics[0].name).unwrap();
         let ids = |replicas: &[_]| scenario.setup.broker_ids.list(&mut replicas.iter().copied());
         world

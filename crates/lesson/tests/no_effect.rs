@@ -1,11 +1,10 @@
 //! A setting that is refused as without effect really has none.
 
+use partitura_engine::base::SECOND;
 use partitura_engine::setup::{ScopedSetting, Setting, SettingKind, Setup, settings_without_effect, validate};
-use partitura_engine::sim::World;
+use partitura_harness::TestSetup;
 use partitura_lesson::{BUILT_IN, Scenario};
 use rayon::prelude::*;
-
-const PLAYED_US: u64 = 15_000_000;
 
 /// Values to try, of which the first valid one is taken.
 fn other_values(setting: &Setting) -> Vec<String> {
@@ -34,8 +33,7 @@ fn with_idle_settings_changed(mut setup: Setup) -> (Setup, usize) {
 }
 
 fn digest(setup: &Setup) -> String {
-    let mut world = World::new(setup);
-    world.run_until(PLAYED_US);
+    let world = TestSetup::from(setup.clone()).play(15 * SECOND);
     format!("{:?}", world.trace().digest())
 }
 

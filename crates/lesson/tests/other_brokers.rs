@@ -1,9 +1,10 @@
 //! The models of RabbitMQ and Pulsar in a run, in cases that neither their lessons nor the recordings play.
 
-use crate::played::Played;
-use partitura_engine::base::{KeyId, NodeId, System};
-use partitura_engine::setup::{Setup, notes, validate};
+use partitura_engine::base::{KeyId, MS, NodeId, SECOND, System};
+use partitura_engine::setup::notes;
+use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
+use partitura_harness::{TestSetup, metric, metrics};
 use partitura_lesson::Scenario;
 use std::collections::BTreeMap;
 
@@ -26,41 +27,27 @@ const JOBS: &str = "
     max.poll.records = 1
 ";
 
-fn setup(own: &[(&str, &str)], settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
-    Played::changed(Scenario::parse(JOBS).unwrap().setup, &[own, settings].concat(), actions)
+fn jobs() -> TestSetup {
+    TestSetup::from(Scenario::parse(JOBS).unwrap().setup)
 }
 
 /// A quorum queue with one consumer, and no load.
-fn rabbitmq(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
-    let own = [
-        ("consumers", "1"),
-        ("start.producers.ms", "2000"),
-        ("own.keys", "job.a,job.b,job.c"),
-        ("processing.ms", "200"),
-        ("rabbitmq.queue", "on"),
-        ("rabbitmq.type", "quorum"),
-        ("rabbitmq.prefetch", "1"),
-        ("rabbitmq.priority.key", "urgent"),
-    ];
-    setup(&own, settings, actions)
+fn rabbitmq() -> TestSetup {
+    jobs()
+        .set("consumers=1 start.producers.ms=2000 own.keys=job.a,job.b,job.c processing.ms=200")
+        .set("rabbitmq.queue=on rabbitmq.type=quorum rabbitmq.prefetch=1 rabbitmq.priority.key=urgent")
 }
 
 /// This subscription with two consumers, and three jobs a second.
-fn pulsar(subscription: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Played {
-    let own = [
-        ("consumers", "2"),
-        ("start.producers.ms", "3000"),
-        ("own.keys", "anna,cleo,hugo"),
-        ("processing.ms", "100"),
-        ("rate", "3"),
-        ("pulsar.subscription", subscription),
-    ];
-    Played::start(&setup(&own, settings, actions))
+fn pulsar(subscription: &str) -> TestSetup {
+    jobs()
+        .set("consumers=2 start.producers.ms=3000 own.keys=anna,cleo,hugo processing.ms=100 rate=3")
+        .settings(&[("pulsar.subscription", subscription)])
 }
 
 /// Each processing of a message: its time in milliseconds, its key, and its consumer.
-fn processed(run: &Played, product: System) -> Vec<(u64, KeyId, u8)> {
-    let events = run.0.trace().since(0);
+fn processed(world: &World, product: System) -> Vec<(u64, KeyId, u8)> {
+    let events = world.trace().since(0);
     let own = events.filter(|event| event.node == NodeId::System(product));
     own.filter_map(|event| match event.fact {
         Fact::MessageProcessed { subject, consumer, .. } => Some((event.at / 1_000, subject, consumer)),
@@ -69,8 +56,8 @@ fn processed(run: &Played, product: System) -> Vec<(u64, KeyId, u8)> {
     .collect()
 }
 
-fn first_by(run: &Played, consumer: u8) -> Option<u64> {
-    let all = processed(run, System::Pulsar);
+fn first_by(world: &World, consumer: u8) -> Option<u64> {
+    let all = processed(world, System::Pulsar);
     all.iter().find(|(.., by)| *by == consumer).map(|(ms, ..)| *ms)
 }
 
@@ -89,10 +76,13 @@ fn a_binding_matches_whole_words() {
         ("*", false),
         ("job.*.*", false),
     ] {
-        let run = Played::start(&rabbitmq(&[("rabbitmq.binding.key", binding)], &[(3_000, "rate:5")])).until(5);
-        let dropped = run.read("workers", "rabbitmq_dropped");
+        let world = rabbitmq()
+            .settings(&[("rabbitmq.binding.key", binding)])
+            .at(3 * SECOND, "rate:5")
+            .play(5 * SECOND);
+        let dropped = metric(&world, "rabbitmq_dropped");
         assert_eq!(dropped == 0, is_routed, "{binding}");
-        assert_eq!(run.read("workers", "rabbitmq_processed") > 0, is_routed, "{binding}");
+        assert_eq!(metric(&world, "rabbitmq_processed") > 0, is_routed, "{binding}");
     }
 }
 
@@ -100,8 +90,11 @@ fn a_binding_matches_whole_words() {
 fn a_prefetch_of_0_has_a_limit_only_in_a_quorum_queue() {
     let held = |queue_type| {
         let settings = [("rabbitmq.type", queue_type), ("rabbitmq.prefetch", "0")];
-        let run = Played::start(&rabbitmq(&settings, &[(3_000, "rate:2500")])).until(4);
-        run.0.other_broker(System::RabbitMq).unwrap().in_flight()
+        let world = rabbitmq()
+            .settings(&settings)
+            .at(3 * SECOND, "rate:2500")
+            .play(4 * SECOND);
+        world.other_broker(System::RabbitMq).unwrap().in_flight()
     };
     assert_eq!(held("quorum"), 2_000);
     assert!(held("classic") > 2_400);
@@ -117,53 +110,62 @@ fn each_type_of_queue_refuses_the_arguments_of_the_other() {
         ),
         (&[("rabbitmq.max.priority", "9")], "always has two priorities"),
     ] {
-        let problem = validate(&rabbitmq(settings, &[])).unwrap_err();
-        assert!(problem.message.contains(reason), "{}", problem.message);
+        let message = rabbitmq().settings(settings).refusal();
+        assert!(message.contains(reason), "{message}");
     }
-    assert!(notes(&rabbitmq(&[classic], &[]))[0].contains("ignores priorities"));
+    assert!(notes(&rabbitmq().settings(&[classic]))[0].contains("ignores priorities"));
 }
 
 #[test]
 fn a_frozen_consumer_keeps_its_messages_until_its_heartbeats_are_missed() {
     let settings = [("rabbitmq.queue", "on"), ("rabbitmq.prefetch", "1")];
-    let mut run = pulsar("shared", &settings, &[(4_000, "pause:c1"), (8_000, "rate:0")]);
+    let mut world = pulsar("shared")
+        .settings(&settings)
+        .actions(&[(4 * SECOND, "pause:c1"), (8 * SECOND, "rate:0")])
+        .start();
     for (seconds, has_them) in [
         (59, [true, true]),
         (63, [true, false]),
         (179, [true, false]),
         (183, [false; 2]),
     ] {
-        run = run.until(seconds);
-        let waits = ["rabbitmq_waiting", "pulsar_waiting"].map(|metric| run.read("workers", metric) > 0);
+        world.run_until(seconds * SECOND);
+        let waits = ["rabbitmq_waiting", "pulsar_waiting"].map(|name| metric(&world, name) > 0);
         assert_eq!(waits, has_them, "at {seconds} s");
     }
 }
 
 #[test]
 fn a_consumer_that_hangs_keeps_its_messages_and_then_continues() {
-    let actions = [(4_000, "stall:c1"), (8_000, "rate:0"), (70_000, "go-on:c1")];
-    let run = pulsar("shared", &[], &actions).until(69);
-    assert!(run.read("workers", "pulsar_waiting") >= 5);
-    let run = run.until(72);
-    assert_eq!(
-        ["pulsar_waiting", "pulsar_repeated"].map(|one| run.read("workers", one)),
-        [0, 0]
-    );
+    let actions = [
+        (4 * SECOND, "stall:c1"),
+        (8 * SECOND, "rate:0"),
+        (70 * SECOND, "go-on:c1"),
+    ];
+    let mut world = pulsar("shared").actions(&actions).play(69 * SECOND);
+    assert!(metric(&world, "pulsar_waiting") >= 5);
+    world.run_until(72 * SECOND);
+    assert_eq!(metrics(&world, ["pulsar_waiting", "pulsar_repeated"]), [0, 0]);
 }
 
 #[test]
 fn a_failover_takes_a_second_and_its_way_back_does_work_twice() {
-    let actions = [(4_000, "crash:c1"), (12_000, "start:c1")];
-    let run = pulsar("failover", &[("processing.ms", "1000")], &actions).until(22);
-    assert_eq!(first_by(&run, 2), Some(6_000));
-    assert!(run.read("workers", "pulsar_repeated") >= 5);
+    let actions = [(4 * SECOND, "crash:c1"), (12 * SECOND, "start:c1")];
+    let world = pulsar("failover")
+        .set("processing.ms=1000")
+        .actions(&actions)
+        .play(22 * SECOND);
+    assert_eq!(first_by(&world, 2), Some(6_000));
+    assert!(metric(&world, "pulsar_repeated") >= 5);
 }
 
 #[test]
 fn a_refused_consumer_takes_an_exclusive_subscription_over() {
-    let run = pulsar("exclusive", &[], &[(10_500, "crash:c1"), (14_000, "rate:0")]).until(16);
-    assert!(first_by(&run, 2).is_some_and(|ms| (10_500..12_000).contains(&ms)));
-    assert_eq!(run.read("workers", "pulsar_waiting"), 0);
+    let world = pulsar("exclusive")
+        .actions(&[(10_500 * MS, "crash:c1"), (14 * SECOND, "rate:0")])
+        .play(16 * SECOND);
+    assert!(first_by(&world, 2).is_some_and(|ms| (10_500..12_000).contains(&ms)));
+    assert_eq!(metric(&world, "pulsar_waiting"), 0);
 }
 
 #[test]
@@ -176,10 +178,13 @@ fn only_the_keys_of_a_dead_consumer_move() {
         ("rate", "60"),
         ("processing.ms", "1"),
     ];
-    let run = pulsar("key_shared", &settings, &[(6_000, "crash:c1")]).until(9);
+    let world = pulsar("key_shared")
+        .settings(&settings)
+        .at(6 * SECOND, "crash:c1")
+        .play(9 * SECOND);
     let mut owners = BTreeMap::new();
     let mut moved = 0;
-    for (_, key, consumer) in processed(&run, System::Pulsar) {
+    for (_, key, consumer) in processed(&world, System::Pulsar) {
         if let Some(old) = owners.insert(key, consumer).filter(|old| *old != consumer) {
             assert_eq!(old, 1);
             moved += 1;
@@ -191,17 +196,20 @@ fn only_the_keys_of_a_dead_consumer_move() {
 #[test]
 fn a_dead_broker_of_pulsar_closes_the_ledger_and_costs_51_seconds() {
     let actions = [
-        (6_000, "rate:0"),
-        (7_000, "crash:pulsar"),
-        (50_000, "rate:1"),
-        (52_500, "rate:0"),
+        (6 * SECOND, "rate:0"),
+        (7 * SECOND, "crash:pulsar"),
+        (50 * SECOND, "rate:1"),
+        (52_500 * MS, "rate:0"),
     ];
-    let rewinds = [&actions[..], &[(60_000, "seek:c1:earliest")]].concat();
+    let rewinds = [&actions[..], &[(60 * SECOND, "seek:c1:earliest")]].concat();
     let repeated = |retention| {
-        let run = pulsar("shared", &[("pulsar.retention", retention)], &rewinds).until(63);
-        let times = processed(&run, System::Pulsar).into_iter().map(|(ms, ..)| ms);
+        let world = pulsar("shared")
+            .settings(&[("pulsar.retention", retention)])
+            .actions(&rewinds)
+            .play(63 * SECOND);
+        let times = processed(&world, System::Pulsar).into_iter().map(|(ms, ..)| ms);
         assert_eq!(times.filter(|ms| *ms > 7_000).min(), Some(58_200));
-        ["pulsar_repeated", "pulsar_processed"].map(|metric| run.read("workers", metric))
+        metrics(&world, ["pulsar_repeated", "pulsar_processed"])
     };
     let [kept, all] = repeated("on");
     let [left, _] = repeated("off");

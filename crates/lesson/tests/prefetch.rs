@@ -1,11 +1,11 @@
 //! How client libraries fetch ahead, compared with measurements on one broker of Kafka 4.4.0.
 
-use crate::played::Played;
-use partitura_engine::setup::Setup;
+use partitura_engine::base::{MS, Micros, SECOND};
 use partitura_engine::trace::Fact;
+use partitura_harness::{TestSetup, metric};
 
 /// One consumer of three partitions on one broker.
-fn one_consumer(library: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Played {
+fn one_consumer(library: &str) -> TestSetup {
     let common = [
         ("brokers", "1"),
         ("replication.factor", "1"),
@@ -19,15 +19,11 @@ fn one_consumer(library: &str, settings: &[(&str, &str)], actions: &[(u64, &str)
         ("enable.auto.commit", "true"),
         ("start.consumers.ms", "5000"),
     ];
-    Played::start(&Played::changed(
-        Setup::new(7, "orders"),
-        &[&common, settings].concat(),
-        actions,
-    ))
+    TestSetup::new(7, "orders").settings(&common)
 }
 
 /// Returns the median number of hot records that are processed while a cold one waits. Each takes a millisecond.
-fn cold_wait(library: &str, seconds: u64) -> u64 {
+fn cold_wait(library: &str, until: Micros) -> u64 {
     // The key `user-12` goes to partition 0.
     let settings = [
         ("own.keys", "user-12"),
@@ -35,17 +31,20 @@ fn cold_wait(library: &str, seconds: u64) -> u64 {
         ("value.bytes", "200"),
         ("processing.ms", "1"),
     ];
-    let mut actions = vec![(4_000, "rate:0")];
+    let mut actions = vec![(4 * SECOND, "rate:0")];
     actions.extend((1..30).flat_map(|second| {
         [
-            (second * 1_000, "send-to:1:cold"),
-            (second * 1_000 + 500, "send-to:2:cold"),
+            (second * SECOND, "send-to:1:cold"),
+            (second * SECOND + 500 * MS, "send-to:2:cold"),
         ]
     }));
-    let mut world = one_consumer(library, &settings, &actions).until(6).0;
+    let mut world = one_consumer(library)
+        .settings(&settings)
+        .actions(&actions)
+        .play(6 * SECOND);
 
     let mut waits = Vec::new();
-    while world.now() < seconds * 1_000_000 {
+    while world.now() < until {
         let seen = world.trace().count();
         world.run_until(world.now() + 100_000);
         for event in world.trace().since(seen) {
@@ -74,7 +73,7 @@ fn a_cold_partition_waits_as_long_as_in_the_real_library() {
         ("franz-go", 7_400),
     ];
     for (library, real) in medians {
-        let simulated = cold_wait(library, 40 + real / 1_000);
+        let simulated = cold_wait(library, (40 + real / 1_000) * SECOND);
         assert!(
             (real / 2..=real * 2).contains(&simulated),
             "{library}: {simulated}, and really {real}"
@@ -84,16 +83,12 @@ fn a_cold_partition_waits_as_long_as_in_the_real_library() {
 
 #[test]
 fn idle_partitions_slow_a_busy_one_only_in_aiokafka() {
-    let settings = [
-        ("own.keys", "a"),
-        ("rate", "20000"),
-        ("value.bytes", "1000"),
-        ("processing.ms", "0.4"),
-        ("fetch.max.wait.ms", "5000"),
-    ];
     for (library, real_per_s) in [("java", 2_200), ("confluent-kafka", 3_100), ("aiokafka", 204)] {
-        let played = one_consumer(library, &settings, &[(4_000, "rate:0")]).until(25);
-        let per_s = played.read("readers", "processed") / 20;
+        let world = one_consumer(library)
+            .set("own.keys=a rate=20000 value.bytes=1000 processing.ms=0.4 fetch.max.wait.ms=5000")
+            .at(4 * SECOND, "rate:0")
+            .play(25 * SECOND);
+        let per_s = metric(&world, "processed") / 20;
         assert!(
             (real_per_s / 2..=real_per_s * 2).contains(&per_s),
             "{library}: {per_s} records/s"

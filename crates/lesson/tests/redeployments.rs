@@ -1,105 +1,103 @@
 //! Clients get other settings in the middle of a run.
 
-use crate::played::Played;
-use partitura_engine::base::NodeId;
+use crate::fixtures::scenario;
+use partitura_engine::base::{MS, NodeId, SECOND};
 use partitura_engine::setup::{check_command, parse_action};
+use partitura_harness::{TestSetup, metric, metrics};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
 const RETRY_TOPICS: &str = "redeploy-consumers:failure.policy=retry-topics,retry.delays.ms=500%2C1000";
 
-fn play(actions: &[(u64, &str)], seconds: u64) -> Played {
-    Played::new("empty-cluster", &[("rate", "30"), ("processing.ms", "8")], actions).until(seconds)
-}
-
-fn read<const N: usize>(played: &Played, metrics: [&str; N]) -> [u64; N] {
-    metrics.map(|metric| played.read("app", metric))
+fn steady_traffic() -> TestSetup {
+    scenario("empty-cluster").set("rate=30 processing.ms=8")
 }
 
 #[test]
 fn acks_apply_from_the_redeployment_on() {
-    let lost_with = |redeployed_ms| {
+    let lost_with = |redeployed_at| {
         let actions = [
-            (redeployed_ms, "redeploy-producers:acks=1"),
-            (6_000, "leader:isolate"),
-            (7_000, "leader:crash"),
-            (7_000, "heal"),
+            (redeployed_at, "redeploy-producers:acks=1"),
+            (6 * SECOND, "leader:isolate"),
+            (7 * SECOND, "leader:crash"),
+            (7 * SECOND, "heal"),
         ];
-        play(&actions, 30).read("app", "lost")
+        metric(&steady_traffic().actions(&actions).play(30 * SECOND), "lost")
     };
-    assert!(lost_with(5_000) > 0);
-    assert_eq!(lost_with(8_000), 0);
+    assert!(lost_with(5 * SECOND) > 0);
+    assert_eq!(lost_with(8 * SECOND), 0);
 }
 
 #[test]
 fn a_closing_producer_does_not_linger() {
     let actions = [
-        (5_000, "redeploy-producers:linger.ms=60000"),
-        (7_000, "rate:0"),
-        (8_500, "redeploy-producers:linger.ms=5"),
+        (5 * SECOND, "redeploy-producers:linger.ms=60000"),
+        (7 * SECOND, "rate:0"),
+        (8_500 * MS, "redeploy-producers:linger.ms=5"),
     ];
-    let played = play(&actions, 8);
-    assert!(played.read("app", "waiting") > 30);
-    let [sent, processed] = read(&played.until(9), ["sent", "processed"]);
+    let mut world = steady_traffic().actions(&actions).play(8 * SECOND);
+    assert!(metric(&world, "waiting") > 30);
+    world.run_until(9 * SECOND);
+    let [sent, processed] = metrics(&world, ["sent", "processed"]);
     assert_eq!(processed, sent);
 }
 
 #[test]
 fn a_new_failure_policy_unblocks_a_partition_while_a_broker_is_down() {
     let actions = [
-        (5_000, "crash:b2"),
-        (20_000, "poison:key:x"),
-        (20_000, "send:x:bad"),
-        (25_000, RETRY_TOPICS),
+        (5 * SECOND, "crash:b2"),
+        (20 * SECOND, "poison:key:x"),
+        (20 * SECOND, "send:x:bad"),
+        (25 * SECOND, RETRY_TOPICS),
     ];
-    let played = play(&actions, 24);
-    assert!(played.read("app", "lag") > 20);
+    let mut world = steady_traffic().actions(&actions).play(24 * SECOND);
+    assert!(metric(&world, "lag") > 20);
 
-    let played = played.until(35);
+    world.run_until(35 * SECOND);
     assert_eq!(
-        read(&played, ["dead_letters", "group_members", "lost_in_retry"]),
+        metrics(&world, ["dead_letters", "group_members", "lost_in_retry"]),
         [1, 3, 0]
     );
-    assert!(played.read("app", "lag") < 5);
-    assert!((1..=3).all(|number| played.0.is_alive(NodeId::Consumer(number))));
+    assert!(metric(&world, "lag") < 5);
+    assert!((1..=3).all(|number| world.is_alive(NodeId::Consumer(number))));
 }
 
 #[test]
 fn a_dlq_is_dropped_only_when_it_is_empty() {
     let skip = "redeploy-consumers:failure.policy=skip";
     let actions = [
-        (5_000, RETRY_TOPICS),
-        (6_000, "poison:key:x"),
-        (6_000, "send:x:bad"),
-        (12_000, skip),
-        (13_000, "poison:none"),
-        (13_000, "redrive:all"),
-        (16_000, skip),
+        (5 * SECOND, RETRY_TOPICS),
+        (6 * SECOND, "poison:key:x"),
+        (6 * SECOND, "send:x:bad"),
+        (12 * SECOND, skip),
+        (13 * SECOND, "poison:none"),
+        (13 * SECOND, "redrive:all"),
+        (16 * SECOND, skip),
     ];
-    let played = play(&actions, 20);
-    let refused: Vec<u64> = played.0.not_done().iter().map(|failed| failed.at_us).collect();
-    assert_eq!(refused, [12_000_000]);
-    assert_eq!(read(&played, ["redriven", "lost_in_retry"]), [1, 0]);
-    assert!(played.0.first().redrive_client().is_none());
+    let world = steady_traffic().actions(&actions).play(20 * SECOND);
+    let refused: Vec<u64> = world.not_done().iter().map(|failed| failed.at_us).collect();
+    assert_eq!(refused, [12 * SECOND]);
+    assert_eq!(metrics(&world, ["redriven", "lost_in_retry"]), [1, 0]);
+    assert!(world.first().redrive_client().is_none());
 }
 
 #[test]
 fn redeployed_clients_resume_after_retention_has_deleted_old_records() {
-    let settings = [
-        ("rate", "10"),
-        ("retention.ms", "10000"),
-        ("segment.ms", "5000"),
-        ("log.retention.check.interval.ms", "5000"),
-    ];
     let actions = [
-        (400_000, RETRY_TOPICS),
-        (410_000, "redeploy-producers:linger.ms=50"),
-        (420_000, "rate:0"),
+        (400 * SECOND, RETRY_TOPICS),
+        (410 * SECOND, "redeploy-producers:linger.ms=50"),
+        (420 * SECOND, "rate:0"),
     ];
-    let played = Played::new("empty-cluster", &settings, &actions).until(425);
-    assert_eq!(read(&played, ["lost_by_group", "redelivered", "failed", "lag"]), [0; 4]);
-    assert_eq!(played.read("app", "effects"), played.read("app", "sent"));
+    let world = scenario("empty-cluster")
+        .set("rate=10 retention.ms=10000 segment.ms=5000 log.retention.check.interval.ms=5000")
+        .actions(&actions)
+        .play(425 * SECOND);
+    assert_eq!(
+        metrics(&world, ["lost_by_group", "redelivered", "failed", "lag"]),
+        [0; 4]
+    );
+    assert_eq!(metric(&world, "effects"), metric(&world, "sent"));
 }
 
 #[test]
@@ -155,19 +153,21 @@ proptest! {
         steps in prop::collection::vec((select(&[0_u64, 1, 30, 700, 3_000][..]), select(HARMLESS)), 1..10)
     ) {
         let mut actions = Vec::new();
-        let mut at_ms = 2_000;
+        let mut time = 2 * SECOND;
         for (gap_ms, action) in steps {
-            at_ms += gap_ms;
-            actions.push((at_ms, action));
+            time += gap_ms * MS;
+            actions.push((time, action));
         }
         // A member with another assignor is refused until the sessions of the old ones have expired.
         // Those that wait for a crashed group leader expire one session later than it does.
-        actions.extend([(30_000, "recover"), (40_000, "rate:0"), (180_000, "redeploy-consumers:processing.ms=1")]);
+        actions.extend([(30 * SECOND, "recover"), (40 * SECOND, "rate:0")]);
+        actions.push((180 * SECOND, "redeploy-consumers:processing.ms=1"));
         // A static leader assigns new partitions only in a rebalance (findings/static-leader-misses-new-partitions.sh).
-        actions.push((190_000, "consumers:5"));
+        actions.push((190 * SECOND, "consumers:5"));
 
-        let played = play(&actions, 300);
-        prop_assert_eq!(read(&played, ["lost", "duplicated", "failed", "backlog", "lag", "lost_by_group"]), [0; 6]);
-        prop_assert_eq!(played.read("app", "effects"), played.read("app", "sent"));
+        let world = steady_traffic().actions(&actions).play(300 * SECOND);
+        let names = ["lost", "duplicated", "failed", "backlog", "lag", "lost_by_group"];
+        prop_assert_eq!(metrics(&world, names), [0; 6]);
+        prop_assert_eq!(metric(&world, "effects"), metric(&world, "sent"));
     }
 }

@@ -1,18 +1,18 @@
 //! A run on a secured cluster has the permissions for all its clients, also for those that join it later.
 
-use crate::played::Played;
-use partitura_engine::setup::Setup;
-use partitura_engine::sim::World;
+use crate::fixtures::scenario;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::trace::{Fact, readable};
+use partitura_harness::TestSetup;
 use partitura_lesson::Scenario;
 
-/// The first refusal up to that second.
-fn refusal(mut setup: Setup, until_s: u64) -> Option<String> {
+/// The first refusal up to that time.
+fn first_refusal(mut setup: TestSetup, until: Micros) -> Option<String> {
     setup.broker.is_secured = true;
-    let mut world = World::new(&setup);
+    let mut world = setup.start();
     loop {
         let seen = world.trace().count();
-        let is_over = world.run_some(until_s * 1_000_000, 100);
+        let is_over = world.run_some(until, 100);
         let mut events = world.trace().since(seen);
         let refusal = events.find(|event| matches!(event.fact, Fact::Denied { .. } | Fact::ClientRefused { .. }));
         if is_over || refusal.is_some() {
@@ -36,7 +36,8 @@ fn no_client_of_a_lesson_is_refused() {
         "kafka-or-rabbitmq",
         "region-fails",
     ] {
-        assert_eq!(refusal(Scenario::built_in(id).unwrap().setup, 15), None, "{id}");
+        let setup = TestSetup::from(Scenario::built_in(id).unwrap().setup);
+        assert_eq!(first_refusal(setup, 15 * SECOND), None, "{id}");
     }
 }
 
@@ -57,21 +58,23 @@ fn a_client_that_joins_later_gets_its_permissions_first() {
         ("dual-write", &[], &["service.writes:outbox"]),
     ] {
         let actions: Vec<_> = (2..)
-            .map(|second| second * 1_000)
+            .map(|second| second * SECOND)
             .zip(actions.iter().copied())
             .collect();
-        assert_eq!(refusal(Played::setup(id, settings, &actions), 6), None, "{actions:?}");
+        let setup = scenario(id).settings(settings).actions(&actions);
+        assert_eq!(first_refusal(setup, 6 * SECOND), None, "{actions:?}");
     }
 }
 
 #[test]
 fn a_right_that_was_taken_away_stays_away_when_a_consumer_joins() {
     let actions = [
-        (2_000, "remove-acl:app:operation=Read,group=app"),
-        (3_000, "consumers:5"),
+        (2 * SECOND, "remove-acl:app:operation=Read,group=app"),
+        (3 * SECOND, "consumers:5"),
     ];
-    let setup = Played::setup("empty-cluster", &[("security.protocol", "SASL_SSL")], &actions);
-    let Played(mut world) = Played::start(&setup);
-    world.run_until(4_000_000);
+    let setup = scenario("empty-cluster")
+        .set("security.protocol=SASL_SSL")
+        .actions(&actions);
+    let world = setup.play(4 * SECOND);
     assert_eq!(world.authoritative_image().acls.len() + 1, setup.required_acls().len());
 }

@@ -1,27 +1,25 @@
 //! `slow.records`, alone and together with other features.
 
-use crate::played::Played;
-use partitura_engine::setup::{Setting, Setup, notes};
+use partitura_engine::base::SECOND;
+use partitura_engine::setup::{Setting, notes};
+use partitura_harness::{TestSetup, metric};
 
-fn setup(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
-    let common = [
-        ("partitions", "1"),
-        ("producers", "1"),
-        ("consumers", "1"),
-        ("own.keys", "video,click"),
-    ];
-    Played::changed(Setup::new(7, "events"), &[&common, settings].concat(), actions)
+fn videos_and_clicks() -> TestSetup {
+    TestSetup::new(7, "events").set("partitions=1 producers=1 consumers=1 own.keys=video,click")
 }
 
 /// Sends a click, a video that takes 5 s, and another click. Returns a metric after 4 s and after 6 s.
-fn before_and_after(metric: &str, settings: &[(&str, &str)]) -> [u64; 2] {
+fn before_and_after(name: &str, settings: &[(&str, &str)]) -> [u64; 2] {
     let actions = [
-        (10_000, "send:click:1"),
-        (10_000, "send:video:2"),
-        (10_000, "send:click:3"),
+        (10 * SECOND, "send:click:1"),
+        (10 * SECOND, "send:video:2"),
+        (10 * SECOND, "send:click:3"),
     ];
-    let setup = setup(&[&[("slow.records", "key:video:5000")], settings].concat(), &actions);
-    [14, 16].map(|second| Played::start(&setup).until(second).read("readers", metric))
+    let setup = videos_and_clicks()
+        .set("slow.records=key:video:5000")
+        .settings(settings)
+        .actions(&actions);
+    [14 * SECOND, 16 * SECOND].map(|until| metric(&setup.play(until), name))
 }
 
 #[test]
@@ -44,14 +42,15 @@ fn the_utilization_includes_a_share_of_slow_records() {
         ("processing.ms", "1"),
         ("slow.records", "percent:10:51"),
     ];
-    let played = Played::start(&setup(&settings, &[])).until(30);
-    let permille = played.0.first().view().consumers[0].heat_permille.unwrap();
+    let world = videos_and_clicks().settings(&settings).play(30 * SECOND);
+    let permille = world.first().view().consumers[0].heat_permille.unwrap();
     assert!((480..=720).contains(&permille), "{permille}");
 }
 
 #[test]
 fn a_rule_without_effect_gets_a_note() {
-    let notes_for = |rule| notes(&setup(&[("processing.ms", "5"), ("slow.records", rule)], &[])).concat();
+    let notes_for =
+        |rule| notes(&videos_and_clicks().settings(&[("processing.ms", "5"), ("slow.records", rule)])).concat();
     assert_eq!(notes_for("key:video:50"), "");
     assert!(notes_for("key:vidoe:50").contains("no record has the key vidoe"));
     assert!(notes_for("key:video:5").contains("not above processing.ms"));

@@ -1,9 +1,9 @@
 //! Kafka Streams, in cases that its lessons and its recordings do not play.
 
-use crate::played::Played;
+use crate::fixtures::scenario;
 use partitura_engine::apps::application::StreamRefusal;
-use partitura_engine::base::TopicIndex;
-use partitura_engine::setup::validate;
+use partitura_engine::base::{MS, SECOND, TopicIndex};
+use partitura_harness::{group, group_metric, group_metrics};
 use partitura_lesson::Scenario;
 
 const DYNAMIC: (&str, &str) = ("group.instance.id", "");
@@ -11,20 +11,18 @@ const DYNAMIC: (&str, &str) = ("group.instance.id", "");
 #[test]
 fn a_former_owner_overwrites_counts_with_older_ones_unless_it_has_transactions() {
     let actions = [
-        (20_000, "pause:c1"),
-        (21_000, "consumers:2"),
-        (70_000, "rate:0"),
-        (130_000, "resume:c1"),
-        (140_000, "crash:c2"),
+        (20 * SECOND, "pause:c1"),
+        (21 * SECOND, "consumers:2"),
+        (70 * SECOND, "rate:0"),
+        (130 * SECOND, "resume:c1"),
+        (140 * SECOND, "crash:c2"),
     ];
     let missing = |guarantee| {
-        let run = Played::new(
-            "counting-stream",
-            &[DYNAMIC, ("processing.guarantee", guarantee)],
-            &actions,
-        )
-        .until(200);
-        run.read("counter", "sent").cast_signed() - run.read("counter", "counted").cast_signed()
+        let world = scenario("counting-stream")
+            .settings(&[DYNAMIC, ("processing.guarantee", guarantee)])
+            .actions(&actions)
+            .play(200 * SECOND);
+        group_metric(&world, "counter", "sent").cast_signed() - group_metric(&world, "counter", "counted").cast_signed()
     };
     assert!(missing("at_least_once") > 100);
     assert_eq!(missing("exactly_once_v2"), 0);
@@ -32,24 +30,26 @@ fn a_former_owner_overwrites_counts_with_older_ones_unless_it_has_transactions()
 
 #[test]
 fn a_restart_waits_for_the_session_unless_close_leaves_the_group() {
-    let actions = [(10_000, "stop:c1"), (10_500, "start:c1")];
-    let counted = |leaves, seconds| {
-        let run = Played::new(
-            "counting-stream",
-            &[DYNAMIC, ("leave.group.on.close", leaves)],
-            &actions,
-        )
-        .until(seconds);
-        run.read("counter", "counted")
+    let actions = [(10 * SECOND, "stop:c1"), (10_500 * MS, "start:c1")];
+    let counted = |leaves, until| {
+        let world = scenario("counting-stream")
+            .settings(&[DYNAMIC, ("leave.group.on.close", leaves)])
+            .actions(&actions)
+            .play(until);
+        group_metric(&world, "counter", "counted")
     };
-    assert_eq!(counted("false", 50), 0);
-    assert!(counted("false", 58) > 200);
-    assert!(counted("true", 14) > 35);
+    assert_eq!(counted("false", 50 * SECOND), 0);
+    assert!(counted("false", 58 * SECOND) > 200);
+    assert!(counted("true", 14 * SECOND) > 35);
 }
 
 #[test]
 fn a_task_is_committed_before_it_moves() {
-    let actions = [(10_000, "consumers:2"), (20_000, "consumers:3"), (40_000, "rate:0")];
+    let actions = [
+        (10 * SECOND, "consumers:2"),
+        (20 * SECOND, "consumers:3"),
+        (40 * SECOND, "rate:0"),
+    ];
     for protocol in ["classic", "streams"] {
         for guarantee in ["at_least_once", "exactly_once_v2"] {
             let settings = [
@@ -60,8 +60,11 @@ fn a_task_is_committed_before_it_moves() {
                 ("processing.guarantee", guarantee),
                 ("commit.interval.ms", "9000"),
             ];
-            let run = Played::new("counting-stream", &settings, &actions).until(45);
-            let [sent, processed, counted] = ["sent", "processed", "counted"].map(|name| run.read("counter", name));
+            let world = scenario("counting-stream")
+                .settings(&settings)
+                .actions(&actions)
+                .play(45 * SECOND);
+            let [sent, processed, counted] = group_metrics(&world, "counter", ["sent", "processed", "counted"]);
             assert_eq!([processed, counted], [sent, sent], "{protocol}, {guarantee}");
         }
     }
@@ -70,8 +73,10 @@ fn a_task_is_committed_before_it_moves() {
 #[test]
 fn a_full_cache_is_written_before_the_commit() {
     let written = |bytes| {
-        let run = Played::new("counting-stream", &[("statestore.cache.max.bytes", bytes)], &[]).until(25);
-        run.0.on_topic(TopicIndex(1)).leader_of(0).unwrap().log().end()
+        let world = scenario("counting-stream")
+            .settings(&[("statestore.cache.max.bytes", bytes)])
+            .play(25 * SECOND);
+        world.on_topic(TopicIndex(1)).leader_of(0).unwrap().log().end()
     };
     let [none, two_keys, all_keys] = ["0", "200", "300"].map(written);
     assert!(
@@ -82,7 +87,7 @@ fn a_full_cache_is_written_before_the_commit() {
 
 #[test]
 fn a_member_gets_both_sides_of_its_tasks() {
-    let world = Played::new("table-join", &[("enrich/consumers", "2")], &[]).until(10).0;
+    let world = scenario("table-join").set("enrich/consumers=2").play(10 * SECOND);
     let mut tasks: Vec<Vec<u16>> = Vec::new();
     for (_, app) in world.first().own_apps() {
         tasks.push(app.consumer().owned().map(|owned| owned.partition.index).collect());
@@ -94,18 +99,15 @@ fn a_member_gets_both_sides_of_its_tasks() {
 #[test]
 fn a_task_that_waits_finds_a_row_that_is_older_and_comes_later() {
     let joined = |idle_ms: &str| {
-        let mut setup = Played::setup(
-            "table-join",
-            &[("customers/partitions", "3"), ("enrich/max.task.idle.ms", idle_ms)],
-            &[],
-        );
+        let mut setup =
+            scenario("table-join").settings(&[("customers/partitions", "3"), ("enrich/max.task.idle.ms", idle_ms)]);
         let mut order = setup.topics[1].workload.listed[0].clone();
         order.at_us = 6_000_000;
         setup.topics[0].workload.listed = vec![order];
         let row = &mut setup.topics[1].workload.listed[0];
         (row.at_us, row.timestamp_ms) = (8_000_000, Some(partitura_engine::log::START_MS));
-        let run = Played(partitura_engine::sim::World::new(&setup)).until(20);
-        ["joined", "unjoined"].map(|name| run.read("enrich", name))
+        let world = setup.play(20 * SECOND);
+        group_metrics(&world, "enrich", ["joined", "unjoined"])
     };
     assert_eq!(
         ["-1", "0", "1000", "3000"].map(joined),
@@ -123,8 +125,11 @@ fn a_record_that_fails_ends_the_application_without_a_commit_unless_it_is_skippe
                 ("commit.interval.ms", "0"),
                 DYNAMIC,
             ];
-            let run = Played::new(lesson, &settings, &[(5_000, "rate:5"), (10_000, "rate:0")]).until(70);
-            ["consumers", "lag"].map(|name| run.read(group, name) > 0)
+            let world = scenario(lesson)
+                .settings(&settings)
+                .actions(&[(5 * SECOND, "rate:5"), (10 * SECOND, "rate:0")])
+                .play(70 * SECOND);
+            ["consumers", "lag"].map(|name| group_metric(&world, group, name) > 0)
         };
         assert_eq!(
             [after("stop"), after("skip")],
@@ -153,8 +158,8 @@ fn settings_of_kafka_streams_are_refused_without_it() {
         ),
         ("counting-stream", "window.emit", "suppress", "needs a window.size.ms"),
     ] {
-        let problem = validate(&Played::setup(lesson, &[(setting, value)], &[])).unwrap_err();
-        assert!(problem.message.contains(reason), "{setting}: {}", problem.message);
+        let message = scenario(lesson).settings(&[(setting, value)]).refusal();
+        assert!(message.contains(reason), "{setting}: {message}");
     }
 }
 
@@ -173,12 +178,11 @@ fn more_partitions_end_both_steps_around_a_repartition_topic_that_kafka_streams_
     let refusals = |settings: &[(&str, &str)], action| {
         let started = [("rekey/consumers", "1"), ("reshuffle/consumers", "1")];
         let settings = [&started, settings, &[("metadata.max.age.ms", "1000")]].concat();
-        let run = Played::new("table-join", &settings, &[(3_000, action)]).until(10);
-        let is_refused = |group| {
-            let group = run.0.setup().find_group(group).unwrap();
-            let step = run.0.on(run.0.setup().topics_of(group)[0], group);
-            step.stream().refusal == Some(StreamRefusal::Repartition)
-        };
+        let world = scenario("table-join")
+            .settings(&settings)
+            .at(3 * SECOND, action)
+            .play(10 * SECOND);
+        let is_refused = |name| group(&world, name).stream().refusal == Some(StreamRefusal::Repartition);
         ["rekey", "counter", "reshuffle", "enrich-again"].map(is_refused)
     };
     assert_eq!(refusals(&[], "clicks/add-partitions:4"), [true, true, false, false]);

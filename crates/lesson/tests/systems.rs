@@ -1,26 +1,26 @@
 //! The systems around Kafka, in cases that their lessons do not play.
 
-use crate::played::Played;
+use crate::fixtures::{mirrored, scenario};
+use partitura_engine::base::{MS, Micros, SECOND};
 use partitura_engine::command::ProcessFault;
-use partitura_engine::setup::validate;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::Fact;
-
-fn metrics<const N: usize>(run: &Played, group: &str, names: [&str; N]) -> [u64; N] {
-    names.map(|metric| run.read(group, metric))
-}
+use partitura_harness::{group_metric, group_metrics, metric};
 
 #[test]
 fn only_an_outbox_agrees_after_each_kill_between_two_writes() {
-    let mut actions = vec![(22_000, "service.rate:0")];
-    for at in [5_500, 10_500, 15_500] {
-        actions.extend([(at, "crash-between"), (at + 2_000, "start:service")]);
+    let mut actions = vec![(22 * SECOND, "service.rate:0")];
+    for at in [5_500 * MS, 10_500 * MS, 15_500 * MS] {
+        actions.extend([(at, "crash-between"), (at + 2 * SECOND, "start:service")]);
     }
     actions.sort_unstable();
     for (writes, missing) in [("database-first", [3, 0]), ("kafka-first", [0, 3]), ("outbox", [0, 0])] {
-        let run = Played::new("dual-write", &[("service.writes", writes)], &actions).until(25);
+        let world = scenario("dual-write")
+            .settings(&[("service.writes", writes)])
+            .actions(&actions)
+            .play(25 * SECOND);
         assert_eq!(
-            metrics(&run, "shipping", ["only_in_database", "only_in_kafka"]),
+            group_metrics(&world, "shipping", ["only_in_database", "only_in_kafka"]),
             missing,
             "{writes}"
         );
@@ -31,49 +31,50 @@ fn only_an_outbox_agrees_after_each_kill_between_two_writes() {
 fn a_request_ends_in_the_way_in_which_it_has_begun() {
     // Each change comes at the moment of a request, or between its two writes.
     let actions = [
-        (6_000, "service.writes:kafka-first"),
-        (7_070, "service.writes:outbox"),
-        (9_070, "service.writes:database-first"),
-        (10_070, "service.writes:outbox"),
-        (12_500, "service.rate:0"),
+        (6 * SECOND, "service.writes:kafka-first"),
+        (7_070 * MS, "service.writes:outbox"),
+        (9_070 * MS, "service.writes:database-first"),
+        (10_070 * MS, "service.writes:outbox"),
+        (12_500 * MS, "service.rate:0"),
     ];
-    let run = Played::new("dual-write", &[], &actions).until(15);
+    let world = scenario("dual-write").actions(&actions).play(15 * SECOND);
     let names = ["rows", "only_in_database", "only_in_kafka", "events_repeated"];
-    assert_eq!(metrics(&run, "shipping", names), [8, 0, 0, 0]);
-    assert_eq!(run.0.database().unwrap().outbox().len(), 4);
+    assert_eq!(group_metrics(&world, "shipping", names), [8, 0, 0, 0]);
+    assert_eq!(world.database().unwrap().outbox().len(), 4);
 }
 
 #[test]
 fn a_change_of_the_writes_starts_the_systems_that_it_needs_and_leaves_them_running() {
     let actions = [
-        (5_500, "service.writes:outbox"),
-        (6_500, "crash:connect"),
-        (7_500, "service.writes:kafka-only"),
-        (8_500, "start:connect"),
-        (9_500, "service.rate:0"),
+        (5_500 * MS, "service.writes:outbox"),
+        (6_500 * MS, "crash:connect"),
+        (7_500 * MS, "service.writes:kafka-only"),
+        (8_500 * MS, "start:connect"),
+        (9_500 * MS, "service.rate:0"),
     ];
-    let run = Played::new("dual-write", &[("service.writes", "kafka-only")], &actions).until(12);
+    let world = scenario("dual-write")
+        .set("service.writes=kafka-only")
+        .actions(&actions)
+        .play(12 * SECOND);
     let names = ["requests", "rows", "only_in_database", "effects"];
-    assert_eq!(metrics(&run, "shipping", names), [5, 2, 0, 5]);
+    assert_eq!(group_metrics(&world, "shipping", names), [5, 2, 0, 5]);
 }
 
 #[test]
 fn connect_repeats_nothing_after_a_clean_stop_and_its_task_waits_for_the_delay() {
-    let settings = [
-        ("service.writes", "outbox"),
-        ("connect.workers", "several"),
-        ("scheduled.rebalance.max.delay.ms", "10000"),
-    ];
     let actions = [
-        (8_500, "stop:connect"),
-        (10_000, "start:connect"),
-        (20_500, "service.rate:0"),
+        (8_500 * MS, "stop:connect"),
+        (10 * SECOND, "start:connect"),
+        (20_500 * MS, "service.rate:0"),
     ];
-    let waiting = Played::new("dual-write", &settings, &actions).until(21);
-    assert_eq!(waiting.read("shipping", "only_in_database"), 12);
-    let moved = waiting.until(23);
+    let mut world = scenario("dual-write")
+        .set("service.writes=outbox connect.workers=several scheduled.rebalance.max.delay.ms=10000")
+        .actions(&actions)
+        .play(21 * SECOND);
+    assert_eq!(group_metric(&world, "shipping", "only_in_database"), 12);
+    world.run_until(23 * SECOND);
     assert_eq!(
-        metrics(&moved, "shipping", ["only_in_database", "events_repeated"]),
+        group_metrics(&world, "shipping", ["only_in_database", "events_repeated"]),
         [0, 0]
     );
 }
@@ -81,44 +82,48 @@ fn connect_repeats_nothing_after_a_clean_stop_and_its_task_waits_for_the_delay()
 /// Recorded with Debezium 3.7.1 and PostgreSQL 15: one event, a kill of the worker, two events, its restart, and one more.
 #[test]
 fn debezium_loses_deleted_outbox_rows_until_it_has_stored_a_position() {
-    let play = |rows: &str, killed_ms: u64| {
+    let outcome = |rows: &str, killed_at: Micros| {
         let settings = [
             ("service.writes", "outbox"),
             ("outbox.rows", rows),
             ("offset.flush.interval.ms", "60000"),
         ];
         let actions = [
-            (5_500, "service.rate:0"),
-            (killed_ms, "crash:connect"),
-            (killed_ms + 1_000, "service.rate:1"),
-            (killed_ms + 3_500, "service.rate:0"),
-            (killed_ms + 4_000, "start:connect"),
-            (killed_ms + 8_000, "service.rate:1"),
-            (killed_ms + 9_500, "service.rate:0"),
+            (5_500 * MS, "service.rate:0"),
+            (killed_at, "crash:connect"),
+            (killed_at + SECOND, "service.rate:1"),
+            (killed_at + 3_500 * MS, "service.rate:0"),
+            (killed_at + 4 * SECOND, "start:connect"),
+            (killed_at + 8 * SECOND, "service.rate:1"),
+            (killed_at + 9_500 * MS, "service.rate:0"),
         ];
-        let run = Played::new("dual-write", &settings, &actions).until(140);
-        metrics(
-            &run,
+        let world = scenario("dual-write")
+            .settings(&settings)
+            .actions(&actions)
+            .play(140 * SECOND);
+        group_metrics(
+            &world,
             "shipping",
             ["rows", "missing_events", "events_repeated", "effects"],
         )
     };
-    assert_eq!(play("deleted", 10_000), [4, 2, 0, 2]);
-    assert_eq!(play("deleted", 70_000), [4, 0, 0, 4], "the position is stored");
-    assert_eq!(play("kept", 10_000), [4, 0, 1, 4], "the snapshot has all rows");
+    assert_eq!(outcome("deleted", 10 * SECOND), [4, 2, 0, 2]);
+    assert_eq!(outcome("deleted", 70 * SECOND), [4, 0, 0, 4], "the position is stored");
+    assert_eq!(outcome("kept", 10 * SECOND), [4, 0, 1, 4], "the snapshot has all rows");
 }
 
 #[test]
 fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
     let actions = [
-        (50_000, "rate:0"),
-        (70_000, "crash:c1"),
-        (70_000, "crash:c2"),
-        (72_000, "start:c1"),
-        (72_000, "start:c2"),
+        (50 * SECOND, "rate:0"),
+        (70 * SECOND, "crash:c1"),
+        (70 * SECOND, "crash:c2"),
+        (72 * SECOND, "start:c1"),
+        (72 * SECOND, "start:c2"),
     ];
-    let run = Played::new("two-restores", &[], &actions).until(90);
-    let [replay, snapshots] = ["replays", "from-snapshot"].map(|group| metrics(&run, group, ["restore_ms", "counted"]));
+    let world = scenario("two-restores").actions(&actions).play(90 * SECOND);
+    let [replay, snapshots] =
+        ["replays", "from-snapshot"].map(|group| group_metrics(&world, group, ["restore_ms", "counted"]));
     assert_eq!(replay[1], snapshots[1]);
     assert!(
         snapshots[0] > 0 && snapshots[0] * 10 <= replay[0],
@@ -128,11 +133,10 @@ fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
 
 #[test]
 fn a_failover_repeats_fewer_records_the_better_its_offsets_are() {
-    let actions = [(14_300, "region:east:down"), (21_000, "failover:west")];
+    let actions = [(14_300 * MS, "region:east:down"), (21 * SECOND, "failover:west")];
     let repeated = |settings: &[(&str, &str)]| {
-        Played::mirrored(settings, &actions)
-            .until(35)
-            .read("billing", "processed_in_both")
+        let world = mirrored().settings(settings).actions(&actions).play(35 * SECOND);
+        group_metric(&world, "billing", "processed_in_both")
     };
     let none = repeated(&[("sync.group.offsets.enabled", "false")]);
     let usual = repeated(&[]);
@@ -146,7 +150,11 @@ fn a_failover_repeats_fewer_records_the_better_its_offsets_are() {
 
 #[test]
 fn each_alert_leads_to_its_cause() {
-    let actions = [(6_000, "stop:b1"), (15_000, "stop:b2"), (20_000, "crash:b3")];
+    let actions = [
+        (6 * SECOND, "stop:b1"),
+        (15 * SECOND, "stop:b2"),
+        (20 * SECOND, "crash:b3"),
+    ];
     let stop = |broker: u8| Command::Process {
         node: partitura_engine::base::NodeId::Broker(broker),
         fault: if broker == 3 {
@@ -155,8 +163,8 @@ fn each_alert_leads_to_its_cause() {
             ProcessFault::Stop
         },
     };
-    for (seconds, broker) in [(10, 1), (19, 2)] {
-        let world = Played::new("alerts", &[], &actions).until(seconds).0;
+    for (until, broker) in [(10 * SECOND, 1), (19 * SECOND, 2)] {
+        let world = scenario("alerts").actions(&actions).play(until);
         let alert = world.alerts().last().unwrap();
         let event = |id| world.trace().since(id - 1).next().filter(|event| event.id == id);
         let chain = std::iter::successors(event(alert.event), |last| {
@@ -169,13 +177,15 @@ fn each_alert_leads_to_its_cause() {
 
 #[test]
 fn a_second_rolling_restart_waits_for_the_first() {
-    let run = Played::new("upgrade", &[], &[(6_000, "upgrade"), (8_000, "rolling-restart")]).until(40);
+    let world = scenario("upgrade")
+        .actions(&[(6 * SECOND, "upgrade"), (8 * SECOND, "rolling-restart")])
+        .play(40 * SECOND);
     assert!(
-        run.0
+        world
             .rolling()
             .is_some_and(|rolling| rolling.is_upgrade && rolling.is_done)
     );
-    assert_eq!(run.read("billing", "lost"), 0);
+    assert_eq!(metric(&world, "lost"), 0);
 }
 
 #[test]
@@ -211,71 +221,81 @@ fn settings_that_do_not_fit_together_are_refused_with_a_reason() {
         ),
         ("queue-to-kafka", "rabbitmq.queue", "off", "needs the old queue"),
     ] {
-        let problem = validate(&Played::setup(lesson, &[(setting, value)], &[])).unwrap_err();
-        assert!(problem.message.contains(reason), "{setting}: {}", problem.message);
+        let message = scenario(lesson).settings(&[(setting, value)]).refusal();
+        assert!(message.contains(reason), "{setting}: {message}");
     }
 }
 
 #[test]
 fn a_setting_of_the_mirror_to_east_needs_that_mirror() {
-    let settings = [
-        ("mirror.direction", "one-way"),
-        ("west.consumer.isolation.level", "read_committed"),
-    ];
-    let problem = validate(&Played::setup("region-fails", &settings, &[])).unwrap_err();
-    assert!(problem.message.contains("both-ways"), "{}", problem.message);
+    let message = scenario("region-fails")
+        .set("mirror.direction=one-way west.consumer.isolation.level=read_committed")
+        .refusal();
+    assert!(message.contains("both-ways"), "{message}");
 }
 
 #[test]
 fn a_failover_continues_with_the_present_rate() {
     let actions = [
-        (5_000, "rate:10"),
-        (10_000, "region:east:down"),
-        (20_000, "failover:west"),
+        (5 * SECOND, "rate:10"),
+        (10 * SECOND, "region:east:down"),
+        (20 * SECOND, "failover:west"),
     ];
-    let run = Played::mirrored(&[], &actions).until(30);
-    assert!((70..130).contains(&run.read("billing", "written_in_west")));
+    let world = mirrored().actions(&actions).play(30 * SECOND);
+    assert!((70..130).contains(&group_metric(&world, "billing", "written_in_west")));
 }
 
 #[test]
 fn markers_of_transactions_are_not_missing_in_the_other_region() {
-    let run = Played::mirrored(&[("orders/transactional.id", "shop")], &[(10_000, "rate:0")]).until(20);
-    assert_eq!(metrics(&run, "billing", ["not_mirrored", "processed_nowhere"]), [0, 0]);
+    let world = mirrored()
+        .set("orders/transactional.id=shop")
+        .at(10 * SECOND, "rate:0")
+        .play(20 * SECOND);
+    assert_eq!(
+        group_metrics(&world, "billing", ["not_mirrored", "processed_nowhere"]),
+        [0, 0]
+    );
 }
 
 #[test]
 fn an_application_ends_when_its_input_gets_more_partitions_than_its_changelog() {
-    let run = Played::new(
-        "counting-stream",
-        &[("metadata.max.age.ms", "1000")],
-        &[(5_000, "add-partitions:3")],
-    )
-    .until(20);
-    assert!(run.0.trace().since(0).any(|event| event.fact == Fact::NotCopartitioned));
+    let world = scenario("counting-stream")
+        .set("metadata.max.age.ms=1000")
+        .at(5 * SECOND, "add-partitions:3")
+        .play(20 * SECOND);
+    assert!(world.trace().since(0).any(|event| event.fact == Fact::NotCopartitioned));
 }
 
 #[test]
 fn a_restart_keeps_the_counts_of_many_windows_with_late_records() {
-    let settings = [
-        ("window.size.ms", "200"),
-        ("window.grace.ms", "60000"),
-        ("counts-changelog/cleanup.policy", "delete"),
-        ("counter/late.percent", "50"),
+    let actions = [
+        (90 * SECOND, "rate:0"),
+        (95 * SECOND, "stop:c1"),
+        (96 * SECOND, "start:c1"),
     ];
-    let actions = [(90_000, "rate:0"), (95_000, "stop:c1"), (96_000, "start:c1")];
-    let run = Played::new("counting-stream", &settings, &actions).until(130);
-    let [counted, miscounted] = metrics(&run, "counter", ["counted", "miscounted"]);
+    let world = scenario("counting-stream")
+        .set("window.size.ms=200 window.grace.ms=60000 counts-changelog/cleanup.policy=delete")
+        .set("counter/late.percent=50")
+        .actions(&actions)
+        .play(130 * SECOND);
+    let [counted, miscounted] = group_metrics(&world, "counter", ["counted", "miscounted"]);
     assert!(counted > 300 && miscounted == 0, "{counted}, {miscounted}");
 }
 
 #[test]
 fn a_schema_is_cached_for_each_topic() {
     let settings = [("more.topics", "returns"), ("billing/group.topics", "orders,returns")];
-    let waits_for_schema = |actions: &[(u64, &str)]| {
-        let run = Played::new("schema-registry", &settings, actions).until(10);
-        run.0.consumer_app(1).unwrap().waits_for_schema()
+    let waits_for_schema = |actions: &[(Micros, &str)]| {
+        let world = scenario("schema-registry")
+            .settings(&settings)
+            .actions(actions)
+            .play(10 * SECOND);
+        world.consumer_app(1).unwrap().waits_for_schema()
     };
-    let crash = (6_000, "crash:registry");
+    let crash = (6 * SECOND, "crash:registry");
     assert!(!waits_for_schema(&[crash]), "the service goes on writing to orders");
-    assert!(waits_for_schema(&[crash, (7_000, "returns/send-to:0:lamp:schema 1")]));
+    assert!(waits_for_schema(&[
+        crash,
+        (7 * SECOND, "returns/send-to:0:lamp:schema 1")
+    ]));
 }

@@ -1,9 +1,10 @@
 //! Runs with several topics and groups.
 
-use partitura_engine::base::SECOND;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, apply_all, parse_action, validate, write_action};
 use partitura_engine::sim::{Focus, Selection, World};
+use partitura_harness::TestSetup;
 use partitura_lesson::Scenario;
 
 const SHOP: &str = include_str!("../../../examples/shop.toml");
@@ -11,6 +12,7 @@ const SHOP: &str = include_str!("../../../examples/shop.toml");
 const TWO: &str = "own.keys=a,b,c,d,e,f rate=50 partitions=3 more.topics=payments more.groups=billing:2 \
                    billing/group.topics=payments";
 
+/// Chooses settings as a link does. The tests below check the rules of `apply_all`, which the harness does not use.
 fn set(setup: &mut Setup, settings: &str) -> Result<(), String> {
     let pairs = settings.split_whitespace().map(|pair| pair.split_once('=').unwrap());
     let read = pairs.map(|(name, value)| Ok((ScopedSetting::named(name)?, value.to_owned())));
@@ -23,18 +25,16 @@ fn two(settings: &str) -> Result<Setup, String> {
     set(&mut setup, &format!("{TWO} {settings}")).map(|()| setup)
 }
 
-/// Plays the actions at their seconds. The producers stop after 15 s, and the run ends after 30 s.
-fn played(settings: &str, actions: &[(u64, &str)]) -> World {
-    let setup = two(settings).unwrap();
-    let mut world = World::new(&setup);
-    for (second, action) in actions {
-        world.schedule(second * SECOND, parse_action(action).unwrap());
+/// The time at which all records are read.
+const END: Micros = 30 * SECOND;
+
+/// The two topics with further settings and actions. The producers stop after 15 s.
+fn with_traffic(settings: &str, actions: &[(Micros, &str)]) -> TestSetup {
+    let mut setup = TestSetup::from(two(settings).unwrap()).actions(actions);
+    for topic in setup.topic_indexes() {
+        setup = setup.at(15 * SECOND, &format!("{}/rate:0", setup.topics[topic].name));
     }
-    for topic in &setup.topics {
-        world.schedule(15 * SECOND, parse_action("rate:0").unwrap().given_to(&topic.name));
-    }
-    world.run_until(30 * SECOND);
-    world
+    setup
 }
 
 fn on<'w>(world: &'w World, topic: &str, group: &str) -> Focus<'w> {
@@ -66,7 +66,7 @@ fn the_example_keeps_its_checkpoints_and_can_be_written_again() {
 
 #[test]
 fn topics_with_the_same_keys_count_their_records_apart() {
-    let world = played("payments/rate=10 payments/partitions=5 payments/producers=1", &[]);
+    let world = with_traffic("payments/rate=10 payments/partitions=5 payments/producers=1", &[]).play(END);
     let orders = on(&world, "orders", "readers");
     let payments = on(&world, "payments", "billing");
     assert_all_is_read(orders);
@@ -93,10 +93,11 @@ fn a_group_shares_out_the_partitions_of_all_its_topics() {
         ("partition.assignment.strategy=cooperative-sticky", [3, 3]),
         ("group.protocol=consumer", [3, 3]),
     ] {
-        let world = played(
+        let world = with_traffic(
             &format!("billing/group.topics=payments,orders billing/order.repair=on billing/{assignor}"),
             &[],
-        );
+        )
+        .play(END);
         for topic in ["orders", "payments"] {
             let focus = on(&world, topic, "billing");
             assert_all_is_read(focus);
@@ -118,11 +119,11 @@ fn a_group_shares_out_the_partitions_of_all_its_topics() {
 #[test]
 fn an_action_reaches_only_the_topic_or_group_in_front_of_it() {
     let actions = [
-        (8, "payments/add-partitions:7"),
-        (9, "billing/consumers:4"),
-        (10, "payments/group:audit:1"),
+        (8 * SECOND, "payments/add-partitions:7"),
+        (9 * SECOND, "billing/consumers:4"),
+        (10 * SECOND, "payments/group:audit:1"),
     ];
-    let world = played("", &actions);
+    let world = with_traffic("", &actions).play(END);
     let sizes = |focus: Focus| {
         (
             focus.partition_count(),
@@ -140,14 +141,14 @@ fn an_action_reaches_only_the_topic_or_group_in_front_of_it() {
 
 #[test]
 fn a_seek_and_a_reset_of_offsets_can_name_their_topic() {
-    let seek = [(20, "payments/seek:c4:1:0")];
+    let seek = [(20 * SECOND, "payments/seek:c4:1:0")];
     let reset = [
-        (17, "billing/consumers:0"),
-        (19, "payments/reset-offsets:billing:earliest"),
-        (21, "billing/consumers:1"),
+        (17 * SECOND, "billing/consumers:0"),
+        (19 * SECOND, "payments/reset-offsets:billing:earliest"),
+        (21 * SECOND, "billing/consumers:1"),
     ];
-    for actions in [&seek[..], &[(20, "payments/seek:c4:earliest")], &reset] {
-        let world = played("billing/group.topics=orders,payments billing/consumers=1", actions);
+    for actions in [&seek[..], &[(20 * SECOND, "payments/seek:c4:earliest")], &reset] {
+        let world = with_traffic("billing/group.topics=orders,payments billing/consumers=1", actions).play(END);
         assert_all_is_read(on(&world, "orders", "billing"));
         assert!(on(&world, "payments", "billing").effects().repeated > 0);
     }
@@ -155,11 +156,12 @@ fn a_seek_and_a_reset_of_offsets_can_name_their_topic() {
 
 #[test]
 fn each_group_has_its_own_failures_and_dead_letters() {
-    let world = played(
+    let world = with_traffic(
         "billing/group.topics=orders retry.delays.ms=100 failure.policy=retry-topics \
          billing/failure.policy=retry-topics billing/poison=key:a",
         &[],
-    );
+    )
+    .play(END);
     let readers = on(&world, "orders", "readers");
     let billing = on(&world, "orders", "billing");
     assert_all_is_read(readers);
@@ -172,11 +174,12 @@ fn each_group_has_its_own_failures_and_dead_letters() {
 
 #[test]
 fn share_groups_and_other_brokers_read_their_own_topic() {
-    let world = played(
+    let world = with_traffic(
         "payments/rate=10 share.groups=packers:1 payments/share.groups=payers:2 share.auto.offset.reset=earliest \
          sqs.queue=standard queue.topic=payments",
         &[],
-    );
+    )
+    .play(END);
     for (topic, members) in world.topics().zip([1, 2]) {
         assert_eq!(topic.writes().share.processed, topic.writes().sent);
         assert_eq!(
@@ -199,14 +202,9 @@ fn share_groups_and_other_brokers_read_their_own_topic() {
 #[test]
 fn a_busy_topic_slows_the_others_on_its_brokers() {
     let delay = |rate| {
-        played(
-            &format!("broker.records.per.second=500 start.producers.ms=6000 payments/rate={rate}"),
-            &[],
-        )
-        .first()
-        .reads()
-        .latency
-        .percentile_us(500)
+        let settings = format!("broker.records.per.second=500 start.producers.ms=6000 payments/rate={rate}");
+        let world = with_traffic(&settings, &[]).play(END);
+        world.first().reads().latency.percentile_us(500)
     };
     assert!(delay(1_000) > 10 * delay(10));
 }
@@ -215,13 +213,14 @@ fn a_busy_topic_slows_the_others_on_its_brokers() {
 fn the_largest_run_delivers_every_record() {
     let names: Vec<String> = (2..=11).map(|n| format!("t{n}")).collect();
     let names = names.join(",");
-    let world = played(
+    let world = with_traffic(
         &format!(
             "brokers=12 rate=5 partitions=10 orders/partitions=18 consumers=4 billing/consumers=60 \
              more.topics=payments,{names} billing/group.topics=payments,{names}"
         ),
-        &[(16, "add-partitions:19"), (16, "consumers:5")],
-    );
+        &[(16 * SECOND, "add-partitions:19"), (16 * SECOND, "consumers:5")],
+    )
+    .play(END);
     world.topics().for_each(assert_all_is_read);
     assert_eq!(world.topics().map(|topic| topic.partition_count()).sum::<u16>(), 128);
     assert_eq!(world.actions_without_effect(), 2);
@@ -418,6 +417,6 @@ fn a_mistake_in_a_table_is_told_once_at_its_line() {
 
 #[test]
 fn a_new_group_cannot_take_the_name_of_a_share_group() {
-    let world = played("share.groups=packers:1", &[(5, "group:packers:1")]);
+    let world = with_traffic("share.groups=packers:1", &[(5 * SECOND, "group:packers:1")]).play(END);
     assert_eq!((world.actions_without_effect(), world.setup().groups.len()), (1, 2));
 }
