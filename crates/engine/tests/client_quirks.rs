@@ -8,7 +8,7 @@ use partitura_engine::client::defaults::ClientLibrary;
 use partitura_engine::setup::{Setting, notes};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-use partitura_harness::{metric, metrics};
+use partitura_harness::metric;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -130,27 +130,6 @@ fn each_recording_of_a_real_library_ends_the_same_or_has_a_note() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn no_record_is_polled_between_the_last_automatic_commit_and_the_join() {
-    let world = one_partition(1)
-        .set("consumers=1 rate=2 processing.ms=1000 enable.auto.commit=true")
-        .at(10 * SECOND, "consumers:2")
-        .play(60 * SECOND);
-    assert_eq!(metrics(&world, ["group_members", "redelivered"]), [2, 0]);
-}
-
-#[test]
-fn kafka_go_writes_one_record_a_second() {
-    let acknowledged =
-        |settings: &[(&str, &str)]| metric(&one_partition(1).settings(settings).play(31 * SECOND), "acknowledged");
-    let kafka_go = ("producer.client", "kafka-go");
-    assert!((27..=30).contains(&acknowledged(&[kafka_go])));
-    // The real one wrote 9.8 a second with a batch timeout of 100 ms.
-    let faster = acknowledged(&[kafka_go, ("linger.ms", "100"), ("rate", "100")]);
-    assert!((280..=300).contains(&faster), "{faster}");
-    assert!(acknowledged(&[kafka_go, ("send.await", "off")]) > 270);
 }
 
 fn libraries() -> impl Iterator<Item = &'static str> {

@@ -5,7 +5,7 @@ use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{MS, Micros, NodeId, SECOND};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::Fact;
-use partitura_harness::{TestSetup, act, metric};
+use partitura_harness::{TestSetup, act};
 use proptest::prelude::*;
 
 fn ten_keys(seed: u64) -> TestSetup {
@@ -327,38 +327,6 @@ proptest! {
     }
 }
 
-/// Kafka 4.4.0 took 30 to 31 s with steady traffic to one partition. Each record that queues behind a batch wakes the
-/// sender, which then notices the timeout.
-#[test]
-fn a_busy_producer_notices_a_frozen_leader_after_the_request_timeout() {
-    let world = one_partition(3)
-        .set("partitions=1 replica.assignment=1:2:3 replication.factor=3 rate=10")
-        .at(10 * SECOND, "pause:b1")
-        .play(70 * SECOND);
-    let longest_ms = metric(&world, "longest_ack_ms");
-    assert!((30_000..31_500).contains(&longest_ms), "{longest_ms}");
-}
-
-#[test]
-fn a_service_that_writes_to_kafka_itself_uses_the_acks_of_its_topic() {
-    let lost = |acks| {
-        let faults = [
-            (10 * SECOND, "cut:b1:b2"),
-            (10 * SECOND, "cut:b1:b3"),
-            (15 * SECOND, "crash:b1"),
-        ];
-        let world = one_partition(3)
-            .set("topic=orders service.topic=orders service.rate=20 rate=0 partitions=1 replica.assignment=1:2:3")
-            .set("replication.factor=3")
-            .settings(&[("acks", acks)])
-            .actions(&faults)
-            .play(60 * SECOND);
-        metric(&world, "lost")
-    };
-    assert_eq!(lost("all"), 0);
-    assert!(lost("1") > 80);
-}
-
 #[test]
 fn followers_do_not_diverge_from_a_leader_that_has_lost_power() {
     let world = one_partition(3)
@@ -386,20 +354,4 @@ fn the_backlog_does_not_jump_while_a_new_owner_looks_up_its_offset() {
         );
     }
     assert_eq!(world.first().view().group.generation, 2);
-}
-
-/// The leader answers `REQUEST_TIMED_OUT`, which is no reason to leave it. The producer notices its own timeout only if
-/// records queue up behind a full batch, and so wake its sender. With five records a second and a leader that could not
-/// commit, Kafka 4.4.0's producer closed the connection after 60.2 s for values of 30 bytes, and after 30.6 s for 100.
-#[test]
-fn a_producer_leaves_a_deposed_leader_sooner_if_its_batches_fill() {
-    for (bytes, expected_ms) in [("30", 60_000..61_000), ("100", 30_000..31_000)] {
-        let world = one_partition(3)
-            .set("process.roles=controller replication.factor=3 min.insync.replicas=2 rate=5")
-            .settings(&[("value.bytes", bytes)])
-            .at(10 * SECOND, "cut:b1:ctrl")
-            .play(80 * SECOND);
-        let longest_ms = metric(&world, "longest_ack_ms");
-        assert!(expected_ms.contains(&longest_ms), "{bytes} bytes: {longest_ms}");
-    }
 }

@@ -87,15 +87,6 @@ fn a_silent_leader_stops_the_writes_for_about_as_long() {
     }
 }
 
-#[test]
-fn a_setting_beside_the_library_wins() {
-    let world = producing("sarama")
-        .set("retries=200")
-        .at(3 * SECOND, "crash:b1")
-        .play(30 * SECOND);
-    assert_eq!(metric(&world, "failed"), 0);
-}
-
 fn consuming(client: &str) -> TestSetup {
     let usual = [
         ("consumer.client", client),

@@ -118,36 +118,6 @@ fn a_copy_that_is_too_large_stops_its_partition_and_nothing_overtakes_it() {
 }
 
 #[test]
-fn a_dead_letter_that_is_too_large_stops_the_retry_topic() {
-    let world = one_poison_record()
-        .set("failure.policy=retry-topics retry.delays.ms=100 dead.letter.max.message.bytes=200")
-        .play(15 * SECOND);
-    let names = ["lag", "in_retry", "dead_letters", "blocked_by_copy"];
-    assert_eq!(metrics(&world, names), [0, 1, 0, 1]);
-}
-
-#[test]
-fn larger_limits_for_the_copies_let_a_large_record_through() {
-    let large = "failure.policy=seek-back retry.delays.ms=100 value.bytes=900 max.request.size=1000 \
-                 max.message.bytes=1000 batch.size=0";
-    for (limits, dead) in [
-        ("retry.producer=max.request.size:2000", 0),
-        ("dead.letter.max.message.bytes=2000", 0),
-        (
-            "retry.producer=max.request.size:2000 dead.letter.max.message.bytes=2000",
-            1,
-        ),
-    ] {
-        let world = one_poison_record().set(large).set(limits).play(10 * SECOND);
-        assert_eq!(
-            metrics(&world, ["dead_letters", "blocked_by_copy"]),
-            [dead, 1 - dead],
-            "{limits}"
-        );
-    }
-}
-
-#[test]
 fn without_a_dead_letter_topic_the_attempts_start_again() {
     let world = one_poison_record()
         .set("failure.policy=seek-back retry.delays.ms=100 retry.producer=max.block.ms:1000")

@@ -54,18 +54,6 @@ fn a_record_that_expires_in_the_store_is_not_lost() {
 }
 
 #[test]
-fn local_retention_does_nothing_on_a_plain_topic() {
-    let world = tiered().set("remote.storage.enable=false").play(10 * SECOND);
-    assert_eq!(
-        (
-            partition_metric(&world, 0, "local_start"),
-            metric(&world, "remote_bytes")
-        ),
-        (0, 0)
-    );
-}
-
-#[test]
 fn a_lag_of_bytes_counts_only_with_a_lag_of_time() {
     let copied = |lag_ms| {
         let lags = [
@@ -134,15 +122,6 @@ fn a_topic_that_is_deleted_while_the_store_refuses_leaves_its_segments() {
     };
     assert_eq!(left("store:no-reads"), 0);
     assert!(left("store:no-deletes") > 0);
-}
-
-#[test]
-fn records_from_the_future_stay_on_the_disk() {
-    let world = tiered()
-        .set("retention.ms=3000 producer.clock=ahead:1800000")
-        .play(10 * SECOND);
-    assert!(metric(&world, "remote_bytes") > 0);
-    assert_eq!(partition_metric(&world, 0, "local_start"), 0);
 }
 
 #[test]

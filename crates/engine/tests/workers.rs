@@ -81,15 +81,6 @@ fn an_automatic_commit_loses_what_the_workers_had() {
 }
 
 #[test]
-fn long_work_does_not_cost_the_membership() {
-    let world = eight_workers()
-        .set("processing.ms=20000 rate=1 max.poll.interval.ms=10000")
-        .play(50 * SECOND);
-    let [processed, rebalances] = metrics(&world, ["processed", "rebalances"]);
-    assert!(processed >= 8 && rebalances == 1, "{processed}, {rebalances}");
-}
-
-#[test]
 fn a_record_that_always_fails_holds_the_commit_and_its_key() {
     let left = |order| {
         let world = eight_workers()

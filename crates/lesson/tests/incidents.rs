@@ -1,4 +1,5 @@
-//! Public incidents, played small. Each file in `incidents/` has the right outcome at its top, and as checkpoints.
+//! Public incidents, played small, and other tests that are only a scenario and its numbers. Each file in `incidents/`
+//! has the right outcome at its top, and as checkpoints.
 
 use partitura_lesson::Scenario;
 use rayon::prelude::*;

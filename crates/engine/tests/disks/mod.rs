@@ -4,24 +4,13 @@ mod membership;
 mod power;
 
 use partitura_engine::base::SECOND;
-use partitura_harness::{TestSetup, metric};
+use partitura_harness::TestSetup;
 
 /// Three brokers and one partition that gets 10 records a second.
 fn three_brokers() -> TestSetup {
     TestSetup::new(5, "orders")
         .set("partitions=1 producers=1 consumers=1 own.keys=a,b,c,d,e,f,g,h rate=10 start.producers.ms=1000")
         .set("min.insync.replicas=2 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0")
-}
-
-#[test]
-fn a_deleted_topic_keeps_its_space_for_a_minute() {
-    let mut world = three_brokers()
-        .set("consumers=0 value.bytes=1000 disk.bytes=1000000")
-        .at(11 * SECOND, "delete-topic:orders")
-        .play(70 * SECOND);
-    assert_eq!(metric(&world, "disk_percent"), 10);
-    world.run_until(72 * SECOND);
-    assert_eq!(metric(&world, "disk_percent"), 0);
 }
 
 #[test]
