@@ -1,6 +1,6 @@
 //! `partitura challenge ID DESIGN`.
 
-use crate::program::program;
+use crate::program::{json_of, partitura};
 use partitura_run::link::{Link, Origin};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -19,20 +19,13 @@ const DESIGN: &str = "service.writes=outbox;partitions=2;replication.factor=3;or
 
 /// Plays one seed, which is enough for the command line.
 fn challenge(arguments: &[&str]) -> Output {
-    program()
-        .arg("challenge")
-        .args(arguments)
-        .args(["--seeds", "7..8"])
-        .output()
-        .unwrap()
+    partitura(&[&["challenge"], arguments, &["--seeds", "7..8"]].concat())
 }
 
 /// The exit status and the verdict.
 fn verdict(id: &str, design: &str) -> (Option<i32>, Value) {
     let output = challenge(&[id, design, "--json"]);
-    let verdict = serde_json::from_slice(&output.stdout);
-    let verdict = verdict.unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)));
-    (output.status.code(), verdict)
+    (output.status.code(), json_of(&output))
 }
 
 fn passed(verdict: &Value) -> Vec<bool> {

@@ -1,6 +1,6 @@
 //! `partitura keys` on the output files of many tools, compared with the expected results.
 
-use crate::program::{Temporary, program};
+use crate::program::{Temporary, partitura, successful_json};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::Output;
@@ -12,13 +12,11 @@ fn file(name: &str) -> PathBuf {
 }
 
 fn keys(file: &Path, arguments: &[&str]) -> Output {
-    program().arg("keys").arg(file).args(arguments).output().unwrap()
+    partitura(&[&["keys", file.to_str().unwrap()], arguments].concat())
 }
 
 fn report(file: &Path, arguments: &[&str]) -> Value {
-    let output = keys(file, &[&["--json"], arguments].concat());
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    serde_json::from_slice(&output.stdout).unwrap()
+    successful_json(&keys(file, &[&["--json"], arguments].concat()))
 }
 
 #[test]

@@ -1,17 +1,15 @@
 //! `partitura run LINK`.
 
-use crate::program::program;
+use crate::program::{partitura, program, successful_json};
 use serde_json::{Value, json};
 use std::process::Output;
 
 fn run(arguments: &[&str]) -> Output {
-    program().arg("run").args(arguments).output().unwrap()
+    partitura(&[&["run"], arguments].concat())
 }
 
 fn summary(arguments: &[&str]) -> Value {
-    let output = run(&[arguments, &["--json"]].concat());
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    serde_json::from_slice(&output.stdout).unwrap()
+    successful_json(&run(&[arguments, &["--json"]].concat()))
 }
 
 /// The browser tests expect the same digests of the page.

@@ -1,5 +1,6 @@
 //! Starts the program as a user does.
 
+use serde_json::Value;
 use std::fs;
 use std::io::Write as _;
 use std::ops::Deref;
@@ -33,6 +34,25 @@ pub(crate) fn stdout(output: &Output) -> &str {
 
 pub(crate) fn stderr(output: &Output) -> &str {
     std::str::from_utf8(&output.stderr).unwrap()
+}
+
+/// Returns the output of a command that must have succeeded.
+#[track_caller]
+pub(crate) fn success(output: &Output) -> &str {
+    assert!(output.status.success(), "{}", stderr(output));
+    stdout(output)
+}
+
+/// Returns the output as JSON, whatever the exit status.
+#[track_caller]
+pub(crate) fn json_of(output: &Output) -> Value {
+    serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", stderr(output)))
+}
+
+/// Returns the output as JSON, of a command that must have succeeded.
+#[track_caller]
+pub(crate) fn successful_json(output: &Output) -> Value {
+    serde_json::from_str(success(output)).unwrap()
 }
 
 /// Returns the exit status, and the output followed by the errors.

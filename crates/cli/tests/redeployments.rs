@@ -1,7 +1,7 @@
 //! Runs that are changed while they play. The report must explain the past by the settings of that time.
 
 use crate::cases::{partitura, run};
-use crate::program::program;
+use crate::program::{json_of, program};
 use serde_json::{Value, json};
 
 fn balance(report: &Value) -> &Value {
@@ -156,7 +156,7 @@ fn play(settings: &str, actions: &str, until: &str) -> Value {
     command.args(["run", "empty-cluster", "--json", "--set", "rate=50", "--until", until]);
     command.args(settings.split(' ').flat_map(|setting| ["--set", setting]));
     command.args(actions.split(' ').flat_map(|action| ["--do", action]));
-    serde_json::from_slice(&command.output().unwrap().stdout).unwrap()
+    json_of(&command.output().unwrap())
 }
 
 #[test]

@@ -1,14 +1,12 @@
 //! The report of `partitura run` names all that was lost or has died, and nothing else.
 
-use crate::program::program;
+use crate::program::{partitura, success};
 
 /// The report of a file in the repository, with single spaces between its words.
 fn report(file: &str, options: &[&str]) -> String {
     let file = format!("{}/../../{file}.toml", env!("CARGO_MANIFEST_DIR"));
-    let output = program().args(["run", &file]).args(options).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let text = String::from_utf8(output.stdout).unwrap();
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
+    let output = partitura(&[&["run", &file], options].concat());
+    success(&output).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 #[test]

@@ -1,22 +1,15 @@
 //! `partitura size`.
 
-use crate::program::program;
+use crate::program::{partitura, success};
 use partitura_format::THIN_SPACE;
 use partitura_sizing::{ClusterSize, SizingInput, SizingInputs};
 use serde_json::{Value, json};
-use std::process::Output;
 
 /// The example of `docs/handbook/sizing.md`.
 const EXAMPLE: &str = "size --rate 50000 --groups 2 --processing-ms 2";
 
-fn partitura(line: &str) -> Output {
-    program().args(line.split(' ')).output().unwrap()
-}
-
 fn printed(line: &str) -> String {
-    let output = partitura(line);
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    String::from_utf8(output.stdout).unwrap()
+    success(&partitura(&Vec::from_iter(line.split(' ')))).to_owned()
 }
 
 fn object(line: &str) -> Value {
@@ -101,7 +94,7 @@ fn bad_input_is_named_and_ends_with_status_2() {
         ("size --peak NaN", "'NaN' for '--peak <N>'"),
         ("size --json --whiteboard", "cannot be used with"),
     ] {
-        let output = partitura(line);
+        let output = partitura(&Vec::from_iter(line.split(' ')));
         let said = String::from_utf8_lossy(&output.stderr);
         assert_eq!((output.status.code(), output.stdout.len()), (Some(2), 0), "{line}");
         assert!(said.contains(message), "{said}");
