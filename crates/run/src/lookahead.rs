@@ -152,23 +152,17 @@ fn add_arrivals(arrivals: &mut Vec<Arrival>, event: &Event, run: &Run, pause_us:
 mod tests {
     use super::*;
     use crate::intent::Intent;
-    use crate::link::Link;
     use crate::playback::Playback;
+    use crate::tests::open_link;
     use partitura_engine::base::SECOND;
     use partitura_engine::log::LogEntry;
     use partitura_lesson::Speed;
-
-    fn open(link: &str) -> Run {
-        let (link, problems) = Link::parse(&format!("#v1;scenario={link}"));
-        assert!(problems.is_empty(), "{problems:?}");
-        Run::open(link.plan(link.lesson())).unwrap()
-    }
 
     #[test]
     fn each_arrival_comes_true_and_the_run_stays_the_same() {
         let link =
             "empty-cluster;rate=40;more.topics=other;@5=crash:b1;@20=start:b1;@30=redeploy-consumers:processing.ms=5";
-        let mut playback = Playback::at(open(link), None, Some(0)).without_scouts();
+        let mut playback = Playback::at(open_link(link), None, Some(0)).without_scouts();
         playback.enter_stage();
         playback.execute(Intent::Speed(Speed::Permille(10_000)));
         playback.execute(Intent::TogglePlay);
@@ -192,7 +186,7 @@ mod tests {
         let run = playback.run();
         assert!(checked > 35 * run.now() / SECOND, "{checked}");
 
-        let mut plain = open(link);
+        let mut plain = open_link(link);
         plain.advance_to(run.now(), || true);
         assert_eq!(plain.world().trace().digest(), run.world().trace().digest());
     }

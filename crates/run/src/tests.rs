@@ -1,6 +1,7 @@
 //! Runs and the playback: restarts, intents, links, and two runs side by side.
 
 use crate::intent::Intent;
+use crate::link::Link;
 use crate::playback::{IntentOutcome, Playback};
 use crate::{Plan, Run, Side, TargetSides};
 use partitura_engine::base::{Micros, NodeId, SECOND};
@@ -36,6 +37,13 @@ text = "Second."
 
 fn run() -> Run {
     Run::open(Plan::new(scenario())).unwrap()
+}
+
+/// Opens the run of a link that has no problems. The text starts with the id of its scenario.
+pub(crate) fn open_link(text: &str) -> Run {
+    let (link, problems) = Link::parse(&format!("v1;scenario={text}"));
+    assert_eq!(problems, [], "{text}");
+    Run::open(link.plan(link.lesson())).unwrap()
 }
 
 fn run_to(run: &mut Run, moment: Micros) {

@@ -15,24 +15,26 @@ pub(crate) const SIZES: [(f64, f64); 4] = [WIDE, (890.0, 430.0), (390.0, 320.0),
 
 /// Opens the run of `link` outside lesson mode, and seeks to `at_us`.
 pub(crate) fn open(link: &str, at_us: Micros) -> Playback {
-    let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
-    assert_eq!(problems, []);
-    let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, Some(0));
+    let mut playback = open_link(&format!("v1;scenario={link}"), None, Some(0));
     go_to(&mut playback, at_us);
+    playback
+}
+
+/// Opens the run of a link that has no problems, in lesson mode if there is a step. Steps count from 0.
+pub(crate) fn open_link(text: &str, step: Option<usize>, at_us: Option<Micros>) -> Playback {
+    let (link, problems) = Link::parse(text);
+    assert_eq!(problems, [], "{text}");
+    let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), step, at_us);
+    if step.is_some() {
+        playback.enter_lesson();
+    }
+    arrive(&mut playback);
     playback
 }
 
 /// The run of a lesson, with this step open. Steps count from 1.
 pub(crate) fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
-    let link = Link::parse(&format!("v1;scenario={id}")).0;
-    let mut playback = Playback::at(
-        Run::open(link.plan(link.lesson())).unwrap(),
-        Some(step - 1),
-        Some(at_us),
-    );
-    playback.enter_lesson();
-    arrive(&mut playback);
-    playback
+    open_link(&format!("v1;scenario={id}"), Some(step - 1), Some(at_us))
 }
 
 /// Returns the built-in scenario `id`, or else the one in `crates/lesson/tests/runs`.

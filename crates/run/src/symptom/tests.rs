@@ -1,15 +1,11 @@
 use super::SymptomKind::*;
 use super::*;
-use crate::link::Link;
+use crate::tests::open_link;
 use partitura_engine::base::{Micros, SECOND};
-use partitura_lesson::Scenario;
-use std::rc::Rc;
 
 /// A run of the empty cluster with these parts of a link. Its records have many keys.
 fn open(parts: &str) -> Run {
-    let (link, problems) = Link::parse(&format!("#v1;scenario=empty-cluster;{parts}"));
-    assert!(problems.is_empty(), "{parts}: {problems:?}");
-    Run::open(link.plan(Rc::new(Scenario::built_in("empty-cluster").unwrap()))).unwrap()
+    open_link(&format!("empty-cluster;{parts}"))
 }
 
 fn at(run: &mut Run, at_us: Micros) -> Symptoms {

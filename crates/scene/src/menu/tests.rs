@@ -1,15 +1,12 @@
 //! Tests of the menus.
 
 use super::*;
-use partitura_engine::setup::Setup;
+use partitura_engine::base::SECOND;
 use partitura_engine::sim::{CutView, ProcessState, World};
+use partitura_harness::TestSetup;
 
-fn world() -> World {
-    let mut setup = Setup::new(7, "worldcup");
-    setup.brokers = 4;
-    let mut world = World::new(&setup);
-    world.run_until(3_000_000);
-    world
+fn four_brokers() -> TestSetup {
+    TestSetup::new(7, "worldcup").set("brokers=4")
 }
 
 fn labels(menu: &Menu) -> Vec<(&str, bool)> {
@@ -21,7 +18,7 @@ fn labels(menu: &Menu) -> Vec<(&str, bool)> {
 
 #[test]
 fn a_broker_fault_and_its_opposite_share_one_menu_entry() {
-    let world = world();
+    let world = four_brokers().play(3 * SECOND);
     let mut view = world.first().view();
     let menu = |view: &ClusterView| menu_of(Target::Broker(BrokerId(3)), view, world.first()).unwrap();
     let names = [
@@ -62,7 +59,7 @@ fn a_broker_fault_and_its_opposite_share_one_menu_entry() {
 
 #[test]
 fn a_menu_is_short_and_has_its_other_entries_under_more() {
-    let world = world();
+    let world = four_brokers().play(3 * SECOND);
     let view = world.first().view();
     for target in [
         Target::Broker(BrokerId(3)),
@@ -83,7 +80,7 @@ fn a_menu_is_short_and_has_its_other_entries_under_more() {
 
 #[test]
 fn a_broker_is_cut_from_the_clients_or_from_one_other_broker() {
-    let mut world = world();
+    let mut world = four_brokers().play(3 * SECOND);
     let menu = |world: &World| more(Submenu::Cut(BrokerId(3)), &world.first().view(), world.first()).unwrap();
     for index in [0, 2] {
         let MenuAction::Act(cut) = &menu(&world).entries[index].does else {
@@ -100,7 +97,7 @@ fn a_broker_is_cut_from_the_clients_or_from_one_other_broker() {
 
 #[test]
 fn a_broker_is_emptied_and_then_removed_by_its_menu() {
-    let mut world = world();
+    let mut world = four_brokers().play(3 * SECOND);
     for (label, until_us) in [
         ("Move its replicas away", 6_000_000),
         ("Remove from the cluster", 9_000_000),
@@ -121,7 +118,7 @@ fn a_broker_is_emptied_and_then_removed_by_its_menu() {
 
 #[test]
 fn a_partition_can_be_moved_off_a_dead_broker() {
-    let world = world();
+    let world = four_brokers().play(3 * SECOND);
     let mut view = world.first().view();
     let dead = view.partitions[0].replicas[1];
     view.brokers[usize::from(dead.0) - 1].process = ProcessState::Crashed;

@@ -1,22 +1,9 @@
 use super::*;
-use crate::playing::open_scenario;
+use crate::playing::{open_link, open_scenario};
 use partitura_engine::base::SECOND;
 use partitura_engine::setup::parse_action;
-use partitura_run::Run;
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::Intent;
-use partitura_run::link::Link;
-
-fn open(link: &str, step: Option<usize>, at_us: Option<Micros>) -> Playback {
-    let (link, problems) = Link::parse(link);
-    assert_eq!(problems, []);
-    let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), step, at_us);
-    if step.is_some() {
-        playback.enter_lesson();
-    }
-    arrive(&mut playback);
-    playback
-}
 
 fn arrive(playback: &mut Playback) {
     let mut frames = 0..;
@@ -31,7 +18,7 @@ fn line(playback: &Playback) -> Option<StatusLine> {
 
 fn free(parts: &str, seconds: u64) -> StatusLine {
     let link = format!("v1;scenario=empty-cluster;{parts}");
-    line(&open(&link, None, Some(seconds * SECOND))).unwrap()
+    line(&open_link(&link, None, Some(seconds * SECOND))).unwrap()
 }
 
 #[test]
@@ -123,13 +110,13 @@ fn it_is_amber_for_a_warning_and_green_in_a_healthy_run() {
 
 #[test]
 fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
-    let mut playback = open("v1;scenario=broker-dies", Some(3), None);
+    let mut playback = open_link("v1;scenario=broker-dies", Some(3), None);
     playback.execute(Intent::Answer(GivenAnswer::Pass));
     arrive(&mut playback);
     let step = playback.step().unwrap();
     let end_us = step.until_us();
     let own = step.shows.iter().rev().find_map(|shown| shown.caption.clone());
-    let mut playback = open("v1;scenario=broker-dies", Some(3), Some(end_us));
+    let mut playback = open_link("v1;scenario=broker-dies", Some(3), Some(end_us));
     assert!(Symptoms::from_run(playback.run()).worst().unwrap().is_fault());
     assert_eq!(line(&playback).map(|line| line.text), Some(own.unwrap()));
     playback.execute(Intent::Act(parse_action("heal").unwrap()));
@@ -138,7 +125,7 @@ fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
 
 #[test]
 fn it_gives_nothing_away_while_a_question_is_open() {
-    let playback = open("v1;scenario=broker-dies", Some(2), None);
+    let playback = open_link("v1;scenario=broker-dies", Some(2), None);
     assert!(playback.is_asking() && !Symptoms::from_run(playback.run()).is_empty());
     assert_eq!(line(&playback), None);
 }
@@ -168,7 +155,7 @@ fn an_action_without_effect_says_why() {
 #[test]
 fn a_dead_letter_that_never_arrives_is_reported_as_lost() {
     let link = "v1;scenario=retry-topics;retry.commit=before-ack;dead.letter.max.message.bytes=200";
-    let playback = open(link, None, Some(8 * SECOND));
+    let playback = open_link(link, None, Some(8 * SECOND));
     assert_eq!(
         line(&playback).unwrap().text,
         "A failed record is lost: no retry topic or DLQ has it"
@@ -184,7 +171,7 @@ fn batches_that_keep_up_do_not_fall_behind() {
     let falls_behind = |size: u32, second: u64| {
         let link =
             format!("v1;scenario=poison-record;retry.poison=off;processing.batch.size={size};processing.call.ms=500");
-        let playback = open(&link, None, Some(second * SECOND));
+        let playback = open_link(&link, None, Some(second * SECOND));
         let in_report = !playback.run().focus().waits().unwrap().growing.is_empty();
         [
             Symptoms::from_run(playback.run())

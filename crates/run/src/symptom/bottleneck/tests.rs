@@ -1,12 +1,10 @@
 use super::BottleneckCause::*;
 use super::*;
 use crate::Run;
-use crate::link::Link;
+use crate::tests::open_link;
 
 fn played(parts: &str, seconds: u64) -> Run {
-    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;{parts}"));
-    assert_eq!(problems, [], "{parts}");
-    let mut run = Run::open(link.plan(link.lesson())).unwrap();
+    let mut run = open_link(&format!("empty-cluster;{parts}"));
     assert!(run.advance_to(seconds * 1_000_000, || true));
     run
 }

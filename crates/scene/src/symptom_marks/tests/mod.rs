@@ -3,17 +3,17 @@
 mod intended;
 mod looks;
 
+use crate::playing::open_link;
 use crate::shown::ShownRun;
 use looks::{Moment, VIEWS};
 use partitura_draw::{Layer, Shape};
-use partitura_engine::base::SECOND;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::command::ActionForm;
 use partitura_engine::setup::parse_action;
 use partitura_engine::trace::MemberActivity;
-use partitura_run::link::Link;
+use partitura_run::Side;
 use partitura_run::playback::Playback;
 use partitura_run::symptom::SymptomKind::{self, *};
-use partitura_run::{Run, Side};
 
 const TWO_REGIONS: &str = "more.topics=west.events;group.topics=events,west.events;mirror.topic=events;";
 
@@ -87,17 +87,10 @@ const FAULTS: &[(&str, &str, SymptomKind, &str)] = &[
 /// Keys of which five go to P1.
 const UNEVEN: &str = "own.keys=anna,ben,carla,dora,emil,fred";
 
-/// The empty cluster with traffic and these parts of a link, at that second.
-fn play(parts: &str, seconds: u64) -> Playback {
-    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;events/rate=20;{parts}"));
-    assert_eq!(problems, [], "{parts}");
-    let run = Run::open(link.plan(link.lesson())).unwrap();
-    let mut playback = Playback::at(run, None, Some(seconds * SECOND));
-    let mut frames = 0..;
-    while playback.seek().is_some() {
-        playback.frame(frames.next().unwrap() * SECOND, || true);
-    }
-    playback
+/// The empty cluster with traffic and these parts of a link, at that time.
+fn with_traffic(parts: &str, at_us: Micros) -> Playback {
+    let link = format!("v1;scenario=empty-cluster;events/rate=20;{parts}");
+    open_link(&link, None, Some(at_us))
 }
 
 fn moment(playback: &Playback) -> Moment<'_> {
@@ -138,7 +131,7 @@ fn every_fault_in_the_table_of_commands_is_played() {
 #[test]
 fn no_view_looks_healthy_during_a_fault() {
     for (settings, fault, kind, _) in FAULTS {
-        let playback = play(&format!("{settings}{}", at(5, fault)), 12);
+        let playback = with_traffic(&format!("{settings}{}", at(5, fault)), 12 * SECOND);
         let moment = moment(&playback);
         let symptoms = &moment.shown.symptoms;
         assert!(symptoms.of_kind(*kind).is_some(), "{fault}: {symptoms:#?}");
@@ -148,7 +141,7 @@ fn no_view_looks_healthy_during_a_fault() {
 
 #[test]
 fn stuck_records_are_marked_at_their_partition_and_their_producers() {
-    let playback = play(&format!("{UNEVEN};@18=cut:b1:all"), 42);
+    let playback = with_traffic(&format!("{UNEVEN};@18=cut:b1:all"), 42 * SECOND);
     let moment = moment(&playback);
     let waiting = moment.shown.symptoms.waiting_for(1);
     let label = format!("{waiting} wait in producers");
@@ -164,7 +157,7 @@ fn stuck_records_are_marked_at_their_partition_and_their_producers() {
 #[test]
 fn without_brokers_the_consumers_wait() {
     let crashes = format!("{UNEVEN};{}", at(10, "crash:b1 crash:b2 crash:b3"));
-    let playback = play(&crashes, 40);
+    let playback = with_traffic(&crashes, 40 * SECOND);
     let moment = moment(&playback);
     let groups = moment.groups();
     assert_eq!(groups.mark.unwrap().label, "595 wait in producers");
@@ -183,7 +176,7 @@ fn without_brokers_the_consumers_wait() {
 fn system_counts_the_leaders_of_all_topics_and_marks_each_topic_with_its_own_symptom() {
     let parts =
         "more.topics=payments;payments/rate=20;more.groups=sink:1;sink/group.topics=payments;sink/processing.ms=500";
-    let playback = play(parts, 12);
+    let playback = with_traffic(parts, 12 * SECOND);
     let moment = moment(&playback);
     let system = moment.system();
     assert!((1..=3).all(|broker| system.says(&format!("Broker {broker}: leads 2 partitions"))));
@@ -205,7 +198,7 @@ mod sweep {
             .map(|(settings, fault, _, remedy)| format!("{settings}{};{}", at(5, fault), at(13, remedy)));
         for parts in healed.chain(["linger.ms=100".to_owned()]) {
             // A group waits for 45 s before it gives up on a member.
-            let playback = play(&parts, 90);
+            let playback = with_traffic(&parts, 90 * SECOND);
             let moment = moment(&playback);
             assert!(
                 moment.shown.symptoms.is_empty(),

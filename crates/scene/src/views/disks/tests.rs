@@ -6,28 +6,18 @@ use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
 use crate::details::ShownDetails;
 use crate::drawing::tests::drawing;
-use crate::playing::{SIZES, WIDE, go_to, open};
+use crate::playing::{SIZES, WIDE, go_to, open, open_link};
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
 use partitura_draw::Rect;
+use partitura_engine::base::SECOND;
 use partitura_lesson::ViewId;
-use partitura_run::link::Link;
-use partitura_run::playback::Playback;
-use partitura_run::{Run, Side};
+use partitura_run::Side;
 
 /// The pictures of the empty cluster with these parts of a link, at that second: on a desk, and on a phone.
 fn scenes(parts: &str, seconds: u64) -> [DisksScene; 2] {
-    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;{parts}"));
-    assert_eq!(problems, [], "{parts}");
-    let mut playback = Playback::at(
-        Run::open(link.plan(link.lesson())).unwrap(),
-        None,
-        Some(seconds * 1_000_000),
-    );
-    let mut frames = 0..;
-    while playback.seek().is_some() {
-        playback.frame(frames.next().unwrap() * 1_000_000, || true);
-    }
+    let link = format!("v1;scenario=empty-cluster;{parts}");
+    let playback = open_link(&link, None, Some(seconds * SECOND));
     let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
     [(1000.0, 600.0), (390.0, 300.0)].map(|size| {
         DisksScene::from_world(
