@@ -12,7 +12,7 @@ use crate::components::topics;
 use crate::context::{Pace, PanelTab, RunContext, use_run};
 use own_keys::OwnKeys;
 use partitura_engine::base::ShortMap;
-use partitura_engine::setup::{Scope, Setting};
+use partitura_engine::setup::{PanelSection, Scope, Setting};
 use partitura_engine::sim::Selection;
 use partitura_format::{counted, shortened};
 use partitura_lesson::ViewId;
@@ -25,7 +25,7 @@ use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::lesson_settings::LessonSettings;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::panel::setting_search;
-use partitura_scene::panel::setting_sections::{self as sections, Below, Section};
+use partitura_scene::panel::setting_sections::{self as sections, Below};
 use partitura_scene::panel::settings::{Values, notes};
 use row::{SettingRow, sides};
 use send::SendForm;
@@ -237,17 +237,18 @@ fn SettingsList(props: &SettingsListProps) -> Html {
 }
 
 /// Renders a section. Empty if earlier sections list all of its settings.
-fn group(props: &SettingsListProps, section: &'static Section, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+fn group(props: &SettingsListProps, section: PanelSection, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+    let extra = Below::for_section(section);
     let rows = sections::rows(section, props.view_id);
     let mut rows = rows.filter(|setting| !props.lesson.shown.contains(setting)).peekable();
-    if rows.peek().is_none() && section.below == Below::Nothing {
+    if rows.peek().is_none() && extra == Below::Nothing {
         return Html::default();
     }
     html! {
-        <div class="setting-group" key={section.title}>
-            <h3>{ section.title }</h3>
+        <div class="setting-group" key={section.name()}>
+            <h3>{ section.name() }</h3>
             { for rows.map(row) }
-            { below(props, section.below, row) }
+            { below(props, extra, row) }
         </div>
     }
 }

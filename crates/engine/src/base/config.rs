@@ -10,14 +10,19 @@
 ///
 /// The doc comment is also the help text, on the page and in `docs/reference/scenarios.md`. The attribute has the sort order in
 /// lists and links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the
-/// [values](crate::setup::SettingKind). These options may follow:
+/// [values](crate::setup::SettingKind). These options may follow, in this order:
 ///
 /// - `live(n => Command::Rate(n))`: the command that changes the setting during a run;
 /// - `then(function)`: runs after the field changes, to update what depends on it;
 /// - `via(read, write)`: accessors for a field that does not store the value directly;
 /// - `inherited(false)`: without a topic or group as prefix, the setting applies only to the first topic or group;
 /// - `per_topic(field)`: the setting is a cluster default, which a topic overrides with that field of its own;
-/// - `preset(function)`: returns the other settings that a value implies. They must come later in the sort order.
+/// - `preset(function)`: returns the other settings that a value implies. They must come later in the sort order;
+/// - `label("idempotent consumer")`: the name that the page shows. Exactly the settings that only the simulator has
+///   need one;
+/// - `section(Producers, 3)`: lists the setting in a [section](crate::setup::PanelSection) of the panel, at that row.
+///   It can be repeated. Without it, the setting is among the others of its area;
+/// - `share_groups(false)`: share groups ignore the setting, so a run that has only those gets a note.
 ///
 /// The name also yields a constant, by which code refers to the setting: `Setting::LINGER_MS`.
 ///

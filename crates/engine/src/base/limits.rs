@@ -9,7 +9,7 @@ config! {
         /// Number of records after which the producers stop. It limits how large a run can grow.
         // At the limit the trace says so: `Fact::RecordLimitReached`. Retries after a timeout can still append
         // duplicates.
-        #[setting(210, records.max, Run, number(0, 10_000_000))]
+        #[setting(210, records.max, Run, number(0, 10_000_000), label("record limit"))]
         pub records: u64 = 5_000_000,
         /// The number of events that the trace keeps. Beyond it the oldest are deleted, but the digest and the counters
         /// still cover all events.

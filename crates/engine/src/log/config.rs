@@ -11,15 +11,21 @@ config! {
     pub struct LogConfig as log_settings {
         /// What happens to old records. delete: they go after a time or at a size. compact: the last record of each key
         /// stays. With both, the last record goes too when it is old enough.
-        #[setting(1300, cleanup.policy, Log, form::<CleanupPolicy>(), live(policy => Command::CleanupPolicy(policy)))]
+        #[setting(
+            1300, cleanup.policy, Log, form::<CleanupPolicy>(),
+            live(policy => Command::CleanupPolicy(policy)), section(Retention, 1)
+        )]
         pub cleanup: CleanupPolicy = CleanupPolicy::DELETE,
         /// How long records stay at least; -1 for ever. Only whole segments are deleted, so most stay longer. It does
         /// not matter whether a consumer has read them.
-        #[setting(1310, retention.ms, Log, form::<MaxMillis>(), live(time => Command::Retention(time)))]
+        #[setting(
+            1310, retention.ms, Log, form::<MaxMillis>(),
+            live(time => Command::Retention(time)), section(Retention, 2)
+        )]
         pub retention: MaxMillis = MaxMillis(Some(7 * DAY_US)),
         /// How many bytes of each partition stay at least; -1 for no limit. The oldest segment goes if the rest is
         /// still that large.
-        #[setting(1320, retention.bytes, Log, form::<MaxBytes>())]
+        #[setting(1320, retention.bytes, Log, form::<MaxBytes>(), section(Retention, 3))]
         pub retention_bytes: MaxBytes = MaxBytes(None),
         /// Whether the leader copies closed segments to the remote store (tiered storage). local.retention.ms then
         /// frees the disks, and retention.ms counts for both tiers. Old records are slower to read.
@@ -57,11 +63,11 @@ config! {
         pub internal_segment_bytes: u32 = 0,
         /// A new segment begins with the first record that is this much younger than the first of the last segment.
         /// Without a new record, no segment begins.
-        #[setting(1350, segment.ms, Log, millis(1, YEARS_MS))]
+        #[setting(1350, segment.ms, Log, millis(1, YEARS_MS), section(Retention, 4))]
         pub segment_us: Micros = 7 * DAY_US,
         /// After how many records a replica is flushed to the disk (fsync); -1 for log.flush.interval.messages. With 1,
         /// a power cut loses no acknowledged record, but each write waits for the disks.
-        #[setting(1346, flush.messages, Log, form::<MaxRecords>())]
+        #[setting(1346, flush.messages, Log, form::<MaxRecords>(), section(Flushing, 1))]
         pub flush_messages: MaxRecords = MaxRecords(None),
         /// After what time a replica is flushed to the disk; -1 for log.flush.interval.ms. A broker checks that only as
         /// often as log.flush.scheduler.interval.ms says, and by default never.
@@ -76,7 +82,7 @@ config! {
         pub index_interval_bytes: u32 = 4_096,
         /// The share of a log that must be uncompacted before the cleaner starts. Less keeps the log smaller, but
         /// rewrites it more often.
-        #[setting(1380, min.cleanable.dirty.ratio, Log, form::<Ratio>())]
+        #[setting(1380, min.cleanable.dirty.ratio, Log, form::<Ratio>(), section(Retention, 6))]
         pub min_dirty_ratio: Ratio = Ratio(500),
         /// How long a record stays at least, although its key has a newer one.
         #[setting(1390, min.compaction.lag.ms, Log, millis(0, YEARS_MS))]
@@ -87,12 +93,13 @@ config! {
         pub max_compaction_lag: MaxMillis = MaxMillis(None),
         /// How long a tombstone stays after the cleaner has first seen it. A reader that needs longer for the log can
         /// miss it, and keeps the deleted key.
-        #[setting(1410, delete.retention.ms, Log, millis(0, YEARS_MS))]
+        #[setting(1410, delete.retention.ms, Log, millis(0, YEARS_MS), section(Retention, 7))]
         pub delete_retention_us: Micros = DAY_US,
         /// The topic's compression.type. With producer, batches are stored as they come. With any other, the broker
         /// compresses them again, which takes its time.
         #[setting(
-            1420, log.compression.type, Log, Choice(&["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"])
+            1420, log.compression.type, Log, Choice(&["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"]),
+            label("compression.type of the topic")
         )]
         pub compression: Option<Codec> = None,
         /// Largest batch of this topic, as it is stored; -1 for the message.max.bytes of the brokers.

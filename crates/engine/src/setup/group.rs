@@ -12,7 +12,8 @@ config! {
         /// Number of consumers. With more consumers than partitions, some have no work.
         #[setting(
             750, consumers, Consumers, number(0, Limits::MAX_CONSUMERS as u64),
-            live(n => Command::Consumers(n)), inherited(false)
+            live(n => Command::Consumers(n)), inherited(false), label("consumers"), section(ConsumerGroup, 1),
+            section(Membership, 1)
         )]
         pub consumers: u8 = 3,
         /// The consumers' settings.
@@ -20,17 +21,20 @@ config! {
         /// The settings of the application that the consumers run.
         pub application: ApplicationConfig = ApplicationConfig::default(),
         /// When the group's consumers start.
-        #[setting(490, start.consumers.ms, Consumers, millis(0, HOUR_MS))]
+        #[setting(490, start.consumers.ms, Consumers, millis(0, HOUR_MS), label("start of the consumers (ms)"))]
         pub consumers_start_us: Micros = 0,
         /// The service that the consumers' applications call, and their sink.
         pub downstream: DownstreamConfig = DownstreamConfig::default(),
         /// Whether a step after the consumers puts records back in order. It holds a record until all earlier ones
         /// about the same subject are there. That needs memory, and takes as long as the slowest partition.
-        #[setting(580, order.repair, Consumers, Choice(&["off", "on"]), inherited(false))]
+        #[setting(
+            580, order.repair, Consumers, Choice(&["off", "on"]),
+            inherited(false), label("resequencer"), section(ConsumerGroup, 8), section(Commits, 5)
+        )]
         pub order_repair: bool = false,
         /// With order.repair: how long it waits for a missing record. Otherwise a lost one would hold up all later ones
         /// forever. It does not wait for records that could not be sent.
-        #[setting(590, order.timeout.ms, Consumers, millis(1, HOUR_MS))]
+        #[setting(590, order.timeout.ms, Consumers, millis(1, HOUR_MS), label("resequencer timeout (ms)"))]
         pub order_timeout_us: Micros = 30_000_000,
         /// Whether the group is a placeholder, which exists only because each topic needs a group. A real group on the
         /// same topic replaces it.

@@ -33,7 +33,7 @@ pub(crate) use network::{LinkConfig, NetworkConfig, link_settings};
 pub use permissions::RequiredAcl;
 pub(crate) use setting::DEFAULT_KEYS;
 pub use setting::{
-    ApplyError, Area, Deployments, KeyError, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, Redeployment,
+    ApplyError, Area, Deployments, KeyError, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, PanelSection, Redeployment,
     RedeploymentError, ScopedSetting, Setting, SettingError, SettingKind, apply_all, apply_default_keys, check_key,
     settings_without_effect,
 };
@@ -71,32 +71,35 @@ config! {
         /// for.
         #[setting(
             10, brokers, Cluster, number(1, Limits::MAX_BROKERS as u64),
-            then(|setup| setup.assign_racks(setup.rack_count()))
+            then(|setup| setup.assign_racks(setup.rack_count())), label("brokers"), section(Cluster, 1)
         )]
         pub brokers: u8 = 3,
         /// The node.id of each broker, ascending, as in your own cluster. If the list is too short, the next
         /// numbers follow. Without a list, the ids are 1, 2, 3 and so on.
-        #[setting(15, broker.ids, Cluster, form::<BrokerIds>())]
+        #[setting(15, broker.ids, Cluster, form::<BrokerIds>(), label("broker ids"))]
         pub broker_ids: BrokerIds = BrokerIds::default(),
         /// Number of controllers (controller.quorum.voters). More than half of them must work: of 3 one may fail, of 5
         /// two. Of 2 none may fail, so 2 are worse than 1.
-        #[setting(220, controllers, Cluster, number(1, Limits::MAX_CONTROLLERS as u64))]
+        #[setting(
+            220, controllers, Cluster, number(1, Limits::MAX_CONTROLLERS as u64),
+            label("controllers"), section(BrokerFailures, 4)
+        )]
         pub controllers: u8 = 1,
         /// Whether a controller shares a process with the broker of its number. That saves machines, but a crash takes
         /// both.
         #[setting(
             230, process.roles, Cluster, Choice(&["broker,controller", "controller"]),
-            via(|setup| u64::from(!setup.combined), |setup, n| setup.combined = n == 0)
+            via(|setup| u64::from(!setup.combined), |setup, n| setup.combined = n == 0), section(BrokerFailures, 5)
         )]
         pub combined: bool = false,
         /// The version of all brokers and controllers at the start. A cluster of an old version lacks the newer
         /// features until it is upgraded and finalized.
-        #[setting(2200, kafka.version, Systems, Choice(&["3.9", "4.0", "4.4"]))]
+        #[setting(2200, kafka.version, Systems, Choice(&["3.9", "4.0", "4.4"]), label("Kafka version"))]
         pub version: KafkaVersion = KafkaVersion::V4_4,
         /// The release whose features are finalized at the start, at most that of kafka.version. With an older one, the
         /// nodes are upgraded, but can still go back.
         // The field is the place in `RELEASES`.
-        #[setting(2205, release.version, Systems, Choice(&crate::setup::RELEASES))]
+        #[setting(2205, release.version, Systems, Choice(&crate::setup::RELEASES), label("finalized release"))]
         pub release: u8 = 7,
         /// The controllers' settings.
         pub controller: ControllerConfig = ControllerConfig::default(),
@@ -108,20 +111,23 @@ config! {
         /// so a lost rack does not take them all.
         #[setting(
             20, racks, Cluster, number(0, Limits::MAX_BROKERS as u64),
-            via(Setup::rack_count, Setup::assign_racks)
+            via(Setup::rack_count, Setup::assign_racks), label("racks"), section(Flushing, 4), section(Zones, 1)
         )]
         pub racks: Vec<String> = Vec::new(),
         /// More topics, by name. Each has producers of its own, and starts with the settings that all topics share.
         // The field has all topics, and at least one.
-        #[setting(35, more.topics, Topic, form::<MoreTopics>())]
+        #[setting(35, more.topics, Topic, form::<MoreTopics>(), label("more topics"))]
         pub topics: List<TopicSetup> = List::default(),
         /// More groups: name, consumers and, if it differs, milliseconds of work on each record. Each group reads all
         /// records for itself, and costs the brokers the same fetches again.
         // The field has all groups, and at least one.
-        #[setting(1010, more.groups, Group, form::<Vec<MoreGroup>>(), then(Setup::share_client_settings))]
+        #[setting(
+            1010, more.groups, Group, form::<Vec<MoreGroup>>(),
+            then(Setup::share_client_settings), label("more groups"), section(Membership, 12)
+        )]
         pub groups: List<GroupSetup> = List::default(),
         /// Parts on the board that are not connected yet, and do nothing: the kind, the name, and what it will write.
-        #[setting(1015, unconnected.parts, Group, form::<Vec<LoosePart>>())]
+        #[setting(1015, unconnected.parts, Group, form::<Vec<LoosePart>>(), label("unconnected parts"))]
         pub loose_parts: Vec<LoosePart> = Vec::new(),
         /// Share consumers with settings of their own, by their number.
         pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
@@ -135,7 +141,7 @@ config! {
         pub commands: Vec<(Micros, Command)> = Vec::new(),
         /// From when the times of the script count. With first-write, they count from the first record of a real
         /// client, however long its program takes to start. That is for partitura serve.
-        #[setting(1990, script.start, Run, Choice(&["run", "first-write"]))]
+        #[setting(1990, script.start, Run, Choice(&["run", "first-write"]), label("start of the script"))]
         pub script_waits_for_write: bool = false,
         /// Whether real clients can connect.
         pub serves_clients: bool = false,

@@ -22,19 +22,22 @@ config! {
         #[setting(
             500, network.latency.ms, Network,
             Millis { min_us: LinkConfig::MIN_LATENCY_US, max_us: 10_000_000, is_optional: false },
-            then(|setup| setup.network.copy(|link, broker| link.latency_us = broker.latency_us))
+            then(|setup| setup.network.copy(|link, broker| link.latency_us = broker.latency_us)),
+            label("network latency (ms)")
         )]
         pub latency_us: Micros = 500,
         /// How much longer a message can take, at random.
         #[setting(
             510, network.jitter.ms, Network, millis(0, 10_000),
-            then(|setup| setup.network.copy(|link, broker| link.jitter_us = broker.jitter_us))
+            then(|setup| setup.network.copy(|link, broker| link.jitter_us = broker.jitter_us)),
+            label("network jitter (ms)")
         )]
         pub jitter_us: Micros = 100,
         /// Capacity of a link: 125 000 000 is 1 Gbit/s. On a slower one, a large batch takes longer.
         #[setting(
             520, network.bytes.per.second, Network, number(1_000, 1_000_000_000_000),
-            then(|setup| setup.network.copy(|link, broker| link.bytes_per_s = broker.bytes_per_s))
+            then(|setup| setup.network.copy(|link, broker| link.bytes_per_s = broker.bytes_per_s)),
+            label("network bandwidth (bytes/s)")
         )]
         pub bytes_per_s: u64 = 125_000_000,
     }

@@ -17,10 +17,10 @@ config! {
         pub name: String = String::new(),
         /// Number of partitions. Order holds within a partition, and at most this many consumers of a group have work.
         /// With another number, most keys move.
-        #[setting(40, partitions, Topic, number(1, Limits::MAX_PARTITIONS as u64))]
+        #[setting(40, partitions, Topic, number(1, Limits::MAX_PARTITIONS as u64), section(Cluster, 2))]
         pub partitions: u16 = 4,
         /// Number of replicas of each partition. Each replica needs disk space and network traffic.
-        #[setting(50, replication.factor, Topic, number(1, Limits::MAX_BROKERS as u64))]
+        #[setting(50, replication.factor, Topic, number(1, Limits::MAX_BROKERS as u64), section(Cluster, 3))]
         pub replication_factor: u8 = 3,
         /// The brokers of each partition, as for kafka-topics --replica-assignment. The first one leads. Without it, or
         /// with other partitions or replicas, the controller places them.
@@ -28,11 +28,17 @@ config! {
         pub assignment: ReplicaAssignment = ReplicaAssignment::default(),
         /// Number of producers. Each key belongs to one of them, which sends all its records. With 0, only applications
         /// write the topic.
-        #[setting(600, producers, Producers, number(0, Limits::MAX_PRODUCERS as u64))]
+        #[setting(
+            600, producers, Producers, number(0, Limits::MAX_PRODUCERS as u64),
+            label("producers"), section(Producers, 1)
+        )]
         pub producers: u8 = 2,
         /// Who creates the topic. With client, the run starts without it, and the first topic of a real client takes
         /// its place in the picture. That is for partitura serve.
-        #[setting(1995, created.by, Topic, Choice(&["scenario", "client"]), inherited(false))]
+        #[setting(
+            1995, created.by, Topic, Choice(&["scenario", "client"]),
+            inherited(false), label("creator of the topic")
+        )]
         pub is_created_by_client: bool = false,
         /// The log settings of the topic's partitions.
         pub log: LogConfig = LogConfig::default(),
@@ -43,11 +49,11 @@ config! {
         /// The records that the producers send.
         pub workload: Workload = Workload::default(),
         /// When the producers start.
-        #[setting(480, start.producers.ms, Workload, millis(0, HOUR_MS))]
+        #[setting(480, start.producers.ms, Workload, millis(0, HOUR_MS), label("start of the producers (ms)"))]
         pub producers_start_us: Micros = 0,
         /// Share groups, Kafka's own queue: name and consumers, as workers:3. Each record of a partition goes to one of
         /// the consumers. There is no order, and there can be more consumers than partitions.
-        #[setting(1100, share.groups, Group, form::<Vec<ShareGroupSetup>>(), inherited(false))]
+        #[setting(1100, share.groups, Group, form::<Vec<ShareGroupSetup>>(), inherited(false), label("share groups"))]
         pub share_groups: Vec<ShareGroupSetup> = Vec::new(),
         /// How a share consumer acknowledges records. implicit: the next poll() does it for all of the last one.
         /// explicit: the application does it for each, and can also release or reject one.

@@ -99,52 +99,73 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ApplicationConfig as application_settings {
         /// How long the application works on each record. If records come faster, the lag grows.
-        #[setting(760, processing.ms, Consumers, millis(0, HOUR_MS))]
+        #[setting(
+            760, processing.ms, Consumers, millis(0, HOUR_MS),
+            label("processing time (ms)"), section(ConsumerGroup, 3), section(Membership, 2)
+        )]
         pub processing_us: Micros = 0,
         /// Records that take longer than processing.ms: key:ad-1:5000 makes each record about ad-1 take 5 s, and
         /// percent:2:5000 does so for 2 % of all records. The records behind a slow one wait, even if no partition is hot.
-        #[setting(765, slow.records, Consumers, form::<Option<SlowRecords>>(), inherited(false))]
+        #[setting(765, slow.records, Consumers, form::<Option<SlowRecords>>(), inherited(false), label("slow records"))]
         pub slow_records: Option<super::SlowRecords> = None,
         /// The fixed time of each call to the database or service, beside processing.ms for each of its records. A
         /// batch pays it only once.
-        #[setting(761, processing.call.ms, Consumers, millis(0, HOUR_MS))]
+        #[setting(761, processing.call.ms, Consumers, millis(0, HOUR_MS), label("fixed time per call (ms)"))]
         pub call_us: Micros = 0,
         /// Batch processing: the largest number of records in one call. They come from one poll and one partition. If
         /// one of them fails, all fail, and the error handling applies to all. Consumers of retry topics use no batches.
-        #[setting(763, processing.batch.size, Consumers, number(1, 10_000))]
+        #[setting(
+            763, processing.batch.size, Consumers, number(1, 10_000),
+            label("records per call"), share_groups(false)
+        )]
         pub batch_size: u32 = 1,
         /// How many threads of each consumer process records. With more than 1, the consumer only polls and hands the
         /// records to its workers. It commits up to the first unfinished record, so a crash causes more duplicates.
         /// With enable.auto.commit, a crash loses all that the workers had.
-        #[setting(762, workers, Consumers, number(1, 64))]
+        #[setting(
+            762, workers, Consumers, number(1, 64),
+            label("workers"), section(ConsumerGroup, 4), share_groups(false)
+        )]
         pub workers: u8 = 1,
         /// With workers: which records stay in order. key: a slow partition gets faster, but one hot key does not.
         /// partition: it helps only a consumer with several partitions. none: the fastest, and records overtake.
-        #[setting(764, worker.order, Consumers, Choice(&["key", "partition", "none"]))]
+        #[setting(764, worker.order, Consumers, Choice(&["key", "partition", "none"]), label("ordering among workers"))]
         pub worker_order: WorkerOrder = WorkerOrder::Key,
         /// When the application commits: after all records of a poll, so a crash duplicates some; after each record, so
         /// a crash duplicates at most one, but each record costs a request; or before processing, so a crash loses
         /// some.
-        #[setting(900, commit, Consumers, Choice(&["each-poll", "each-record", "before-processing"]))]
+        #[setting(
+            900, commit, Consumers, Choice(&["each-poll", "each-record", "before-processing"]),
+            label("commit"), section(ConsumerGroup, 5), section(Commits, 1), share_groups(false)
+        )]
         pub commit: CommitStrategy = CommitStrategy::EachPoll,
         /// Which offset the application commits: the one after its last record, or the consumer's position. They differ
         /// after a transaction, whose marker takes an offset: then the first leaves a lag of 1.
-        #[setting(885, committed.offset, Consumers, Choice(&["last-record", "position"]))]
+        #[setting(885, committed.offset, Consumers, Choice(&["last-record", "position"]), label("offset to commit"))]
         pub commits_position: bool = false,
         /// The topics to which the application writes a result for each record, with commas between. Empty for none.
         /// With exactly_once_v2, one transaction has the results in all of them, and the retries and dead letters.
         /// Other applications and the topic's producers may write there, too.
         // Read it with `output_topics`.
-        #[setting(1700, output.topic, Transactions, TOPIC_NAMES, inherited(false))]
+        #[setting(
+            1700, output.topic, Transactions, TOPIC_NAMES,
+            inherited(false), label("output topic"), section(Transactions, 5), share_groups(false)
+        )]
         pub output_topic: String = String::new(),
         /// How results and offsets stay together. at_least_once: it commits after the results are stored, so a crash
         /// duplicates some. exactly_once_v2: both are in one transaction. outbox: results go to a table of its database
         /// first, and are published from there, at least once.
-        #[setting(1710, processing.guarantee, Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]))]
+        #[setting(
+            1710, processing.guarantee, Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]),
+            section(Transactions, 6)
+        )]
         pub guarantee: Guarantee = Guarantee::AtLeastOnce,
         /// Whether a restarted application keeps its transactional.id. With the same id it aborts its old transaction
         /// at once. With a new one, readers wait until that has timed out.
-        #[setting(1720, restart.transactional.id, Transactions, Choice(&["same", "new"]))]
+        #[setting(
+            1720, restart.transactional.id, Transactions, Choice(&["same", "new"]),
+            label("transactional id after a restart")
+        )]
         pub has_new_id_at_restart: bool = false,
         /// The stream processing settings: which state the application keeps, and how it uses that state.
         pub stream: super::StreamConfig = super::StreamConfig::default(),
@@ -153,17 +174,20 @@ config! {
         #[setting(
             1835, consumer.schema, Systems,
             Choice(&["first", "optional-field", "required-field", "without-field", "other-type"]),
-            live(schema => Command::DeployConsumers(schema))
+            live(schema => Command::DeployConsumers(schema)), label("schema of the consumer")
         )]
         pub schema: crate::wire::Schema = crate::wire::Schema::First,
         /// Whether the application closes its consumer when poll() throws. If not, the consumer still sends heartbeats,
         /// and its partitions are not read until max.poll.interval.ms is over.
-        #[setting(890, close.on.exception, Consumers, Switch)]
+        #[setting(890, close.on.exception, Consumers, Switch, label("close on an exception"))]
         pub closes_on_exception: bool = true,
         /// What the application does with its polled records when it gets SIGTERM. finish-poll: it processes them,
         /// commits what is done and no more, and closes its consumer; a record that fails or hangs is left to the next
         /// owner. drop-poll: it closes at once, so with enable.auto.commit they are committed and never processed.
-        #[setting(892, on.shutdown, Consumers, Choice(&["drop-poll", "finish-poll"]))]
+        #[setting(
+            892, on.shutdown, Consumers, Choice(&["drop-poll", "finish-poll"]),
+            label("polled records at a stop")
+        )]
         pub finishes_poll: bool = true,
         /// What an application does with a record that fails. stop: it tries again forever, and the partition waits.
         /// skip: the record is skipped, and lost. in-place: it tries again after each delay, while later records wait
@@ -173,58 +197,95 @@ config! {
         /// delay, and then skips the record. Kafka Streams does not try again with stop: it ends.
         #[setting(
             940, failure.policy, Consumers,
-            Choice(&["stop", "skip", "in-place", "retry-topics", "seek-back", "spring-default"]), inherited(false)
+            Choice(&["stop", "skip", "in-place", "retry-topics", "seek-back", "spring-default"]),
+            inherited(false), label("error handling"), section(ProcessingFailures, 4), share_groups(false)
         )]
         pub policy: FailurePolicy = FailurePolicy::Stop,
         /// What a failure affects. record: only the failed record. poll: with skip, the rest of its partition in that
         /// poll is skipped, too, as in Micronaut. With seek-back and spring-default, each attempt repeats the good
         /// records of that poll, as in Camel with breakOnFirstError.
-        #[setting(945, failure.scope, Consumers, Choice(&["record", "poll"]), inherited(false))]
+        #[setting(
+            945, failure.scope, Consumers, Choice(&["record", "poll"]),
+            inherited(false), label("scope of a failure"), share_groups(false)
+        )]
         pub fails_whole_poll: bool = false,
         /// The waits before the second attempt, the third, and so on: 1000,5000,30000. exponential:1000:3:4 means four
         /// waits from 1 000 ms on, each three times the one before. With retry-topics, each wait has its own topic.
         /// More waits survive a longer outage, but keep a hopeless record longer.
-        #[setting(950, retry.delays.ms, Consumers, form::<RetryDelays>())]
+        #[setting(
+            950, retry.delays.ms, Consumers, form::<RetryDelays>(),
+            label("retry backoff (ms)"), section(ProcessingFailures, 5), share_groups(false)
+        )]
         pub delays: RetryDelays = RetryDelays::default(),
         /// Whether a poison pill is retried like any other. off: the application tells it from an outage by its
         /// exception, and gives it up at once, as with Spring's addNotRetryableExceptions. With stop it then becomes a
         /// dead letter, and only an outage is waited out.
-        #[setting(955, retry.poison, Consumers, Choice(&["off", "on"]), inherited(false))]
+        #[setting(
+            955, retry.poison, Consumers, Choice(&["off", "on"]),
+            inherited(false), label("retry poison pills"), share_groups(false)
+        )]
         pub retries_poison: bool = true,
         /// How much longer or shorter each wait is, at random. So records that failed together do not come back
         /// together.
-        #[setting(960, retry.jitter.percent, Consumers, number(0, 100))]
+        #[setting(
+            960, retry.jitter.percent, Consumers, number(0, 100),
+            label("backoff jitter (%)"), share_groups(false)
+        )]
         pub jitter_percent: u8 = 0,
         /// With in-place, seek-back and retry-topics: whether a record goes to the dead-letter topic after its last
         /// attempt, where people can look at it and send it back. If not, it is skipped.
-        #[setting(970, dead.letters, Consumers, Choice(&["off", "on"]))]
+        #[setting(
+            970, dead.letters, Consumers, Choice(&["off", "on"]),
+            label("dead-letter queue"), share_groups(false)
+        )]
         pub dead_letters: bool = true,
         /// When the offset of a failed record is committed: after its retry topic or the DLQ has acknowledged it, or
         /// without waiting for that. Then the record is lost if the write fails.
-        #[setting(972, retry.commit, Consumers, Choice(&["after-ack", "before-ack"]), inherited(false))]
+        #[setting(
+            972, retry.commit, Consumers, Choice(&["after-ack", "before-ack"]),
+            inherited(false), label("commit of a failed record"), share_groups(false)
+        )]
         pub commits_before_ack: bool = false,
         /// With retry-topics: whether later records of a key follow the one that is retried, so that they stay in
         /// order. Consumers then have to look up each key, and one failure delays the whole key.
-        #[setting(980, retry.keep.order, Consumers, Choice(&["off", "on"]))]
+        #[setting(
+            980, retry.keep.order, Consumers, Choice(&["off", "on"]),
+            label("ordered retries"), share_groups(false)
+        )]
         pub keep_order: bool = false,
         /// With retry-topics: auto.offset.reset of the groups that read them. With latest, a consumer that restarts
         /// before its first commit skips the records that wait.
-        #[setting(986, retry.auto.offset.reset, Consumers, Choice(&["earliest", "latest"]), inherited(false))]
+        #[setting(
+            986, retry.auto.offset.reset, Consumers, Choice(&["earliest", "latest"]),
+            inherited(false), label("auto.offset.reset of retry groups"), share_groups(false)
+        )]
         pub retries_start_at_latest: bool = false,
         /// With retry-topics: how a consumer waits until a record is due. pause: it pauses the partition, and keeps
         /// polling. sleep: its thread sleeps, and max.poll.interval.ms runs.
-        #[setting(988, retry.wait, Consumers, Choice(&["pause", "sleep"]), inherited(false))]
+        #[setting(
+            988, retry.wait, Consumers, Choice(&["pause", "sleep"]),
+            inherited(false), label("wait in a retry topic"), share_groups(false)
+        )]
         pub sleeps_until_due: bool = false,
         /// With retry-topics: number of consumers of each retry topic.
-        #[setting(990, retry.consumers, Consumers, number(1, 3))]
+        #[setting(
+            990, retry.consumers, Consumers, number(1, 3),
+            label("consumers per retry topic"), share_groups(false)
+        )]
         pub retry_consumers: u8 = 1,
         /// With retry-topics: whether groups share the retry topics that are named after their topic, as with Spring's
         /// default names. Then a record that fails in one group comes again in the others.
-        #[setting(992, retry.topics.shared, Consumers, Choice(&["off", "on"]))]
+        #[setting(
+            992, retry.topics.shared, Consumers, Choice(&["off", "on"]),
+            label("shared retry topics"), share_groups(false)
+        )]
         pub shares_retry_topics: bool = false,
         /// With retry-topics: where dead letters are sent back to. In the topic, every group gets them again. In its
         /// first retry topic, only this group does.
-        #[setting(993, redrive.to, Consumers, Choice(&["topic", "retry-topic"]))]
+        #[setting(
+            993, redrive.to, Consumers, Choice(&["topic", "retry-topic"]),
+            label("redrive target"), share_groups(false)
+        )]
         pub redrives_to_retry_topic: bool = false,
         /// The settings of the producer and the topics for retry records and dead letters.
         pub copies: super::RetryRecordConfig = super::RetryRecordConfig::default(),

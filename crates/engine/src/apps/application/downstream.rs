@@ -25,40 +25,46 @@ config! {
         /// the process.
         #[setting(
             910, poison, Consumers, form::<Vec<Poison>>(),
-            live(rules => Command::Poison(rules)), inherited(false)
+            live(rules => Command::Poison(rules)), inherited(false), label("poison"), section(ProcessingFailures, 1)
         )]
         pub poison: Vec<Poison> = Vec::new(),
         /// Percentage of processing attempts that fail at random. Another attempt may succeed.
         #[setting(
             920, failure.percent, Consumers, number(0, 100),
-            live(n => Command::FailurePercent(n)), inherited(false)
+            live(n => Command::FailurePercent(n)), inherited(false), label("transient failures (%)"),
+            section(ProcessingFailures, 2)
         )]
         pub failure_percent: u8 = 0,
         /// The service that the application calls. While it is down, every attempt fails.
         #[setting(
             930, downstream, Consumers, Choice(&["up", "down"]),
-            live(down => Command::Downstream { down }), inherited(false)
+            live(down => Command::Downstream { down }), inherited(false), label("downstream"),
+            section(ProcessingFailures, 3)
         )]
         pub down: bool = false,
         /// Whether the consumer is idempotent: its database recognises duplicates, so that they have no second effect.
         /// That needs a lookup for each record, and memory for all of them.
-        #[setting(1000, sink.dedup, Consumers, Choice(&["off", "on"]))]
+        #[setting(
+            1000, sink.dedup, Consumers, Choice(&["off", "on"]),
+            label("idempotent consumer"), share_groups(false)
+        )]
         pub dedup: bool = false,
         /// The name of the database that the application writes to. The map draws a sink that has a name.
-        #[setting(1005, sink.name, Consumers, OPTIONAL_NAME, inherited(false))]
+        #[setting(1005, sink.name, Consumers, OPTIONAL_NAME, inherited(false), label("database name"))]
         pub name: String = String::new(),
         /// How long each call to the database holds a lock that the whole group shares, such as that of one row. At
         /// 50 ms the group makes at most 20 calls per second, however many consumers it has. A batch takes it once.
         #[setting(
             1007, sink.lock.ms, Consumers, millis(0, HOUR_MS),
-            live(us => Command::SinkLock(us)), inherited(false)
+            live(us => Command::SinkLock(us)), inherited(false), label("shared database lock (ms)"),
+            share_groups(false)
         )]
         pub lock_us: Micros = 0,
         /// How much later than usual the database answers each call. It is not saturated, so calls do not wait for
         /// each other, and more consumers or workers get more done.
         #[setting(
             1008, sink.delay.ms, Consumers, millis(0, HOUR_MS),
-            live(us => Command::SinkDelay(us)), inherited(false)
+            live(us => Command::SinkDelay(us)), inherited(false), label("database delay (ms)"), share_groups(false)
         )]
         pub delay_us: Micros = 0,
     }

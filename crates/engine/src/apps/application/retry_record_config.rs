@@ -18,14 +18,23 @@ config! {
     pub struct RetryRecordConfig as retry_record_settings {
         /// Settings of the producer that writes retries and dead letters: max.request.size:2000000,acks:1. It has
         /// acks=all and linger.ms=0, and else the settings of the topic's producers.
-        #[setting(974, retry.producer, Consumers, form::<ProducerOverrides>(), inherited(false))]
+        #[setting(
+            974, retry.producer, Consumers, form::<ProducerOverrides>(),
+            inherited(false), label("producer of retries"), share_groups(false)
+        )]
         pub producer: ProducerOverrides = ProducerOverrides::default(),
         /// max.message.bytes of the retry topics. A copy has more headers than its original. If it is too large, its
         /// partition stands still.
-        #[setting(984, retry.max.message.bytes, Consumers, form::<RetryRecordLimit>(), inherited(false))]
+        #[setting(
+            984, retry.max.message.bytes, Consumers, form::<RetryRecordLimit>(),
+            inherited(false), label("max.message.bytes of retry topics"), share_groups(false)
+        )]
         pub retry_limit: RetryRecordLimit = RetryRecordLimit(None),
         /// max.message.bytes of the dead-letter topic. If a dead letter is too large, its partition stands still.
-        #[setting(994, dead.letter.max.message.bytes, Consumers, form::<RetryRecordLimit>(), inherited(false))]
+        #[setting(
+            994, dead.letter.max.message.bytes, Consumers, form::<RetryRecordLimit>(),
+            inherited(false), label("max.message.bytes of the DLQ"), share_groups(false)
+        )]
         pub dead_letter_limit: RetryRecordLimit = RetryRecordLimit(None),
     }
 }

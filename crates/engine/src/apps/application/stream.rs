@@ -58,38 +58,53 @@ config! {
         /// looks up each record in the table of join.table, and writes those that have a row. map: it writes each
         /// record to output.topic, with its key. merge: the second step of a count with salted or compound keys. It
         /// adds up the latest counts of ad-1#0, ad-1#1 and so on to the total of ad-1, in the windows of that count.
-        #[setting(1750, stream.operation, Streams, Choice(&["none", "repartition", "count", "join", "map", "merge"]), inherited(false))]
+        #[setting(
+            1750, stream.operation, Streams, Choice(&["none", "repartition", "count", "join", "map", "merge"]),
+            inherited(false), label("stream operation"), section(Streams, 1)
+        )]
         pub operation: StreamOperation = StreamOperation::None,
         /// With stream.operation: whether the application is built with Kafka Streams. That has a cache, commits at
         /// intervals, drops records without a key, and joins by partition and timestamp. An application by hand commits
         /// after each poll, and joins with all rows that its consumer has.
-        #[setting(1751, kafka.streams, Streams, Switch)]
+        #[setting(1751, kafka.streams, Streams, Switch, label("built with Kafka Streams"))]
         pub uses_library: bool = true,
         /// How a consumer gets the state of a partition that it takes over. replay: it reads its input again from the
         /// start. changelog: it reads the first output.topic, which is short if it is compacted. internal: it reads
         /// GROUP-store-changelog, an internal topic that it creates and writes as Kafka Streams does. none: the state
         /// is lost. The changelog of a merge is its input.
-        #[setting(1755, state.restore, Streams, Choice(&["replay", "changelog", "internal", "none"]))]
+        #[setting(
+            1755, state.restore, Streams, Choice(&["replay", "changelog", "internal", "none"]),
+            label("state restoration"), section(Streams, 2)
+        )]
         pub restore: Restore = Restore::Replay,
         /// How long a consumer needs to restore one record. It processes no new ones meanwhile.
-        #[setting(1760, restore.ms, Streams, millis(0, 10_000))]
+        #[setting(1760, restore.ms, Streams, millis(0, 10_000), label("restore time per record (ms)"))]
         pub restore_us: Micros = 100,
         /// With count: the length of each window, by the timestamps of records. 0 is for one count without an end.
-        #[setting(1765, window.size.ms, Streams, millis(0, 24 * HOUR_MS))]
+        #[setting(
+            1765, window.size.ms, Streams, millis(0, 24 * HOUR_MS),
+            label("window size (ms)"), section(Streams, 3)
+        )]
         pub window_us: Micros = 0,
         /// How long a window accepts late records after its end. Longer loses fewer, but the result is final later.
-        #[setting(1770, window.grace.ms, Streams, millis(0, 24 * HOUR_MS))]
+        #[setting(
+            1770, window.grace.ms, Streams, millis(0, 24 * HOUR_MS),
+            label("grace period (ms)"), section(Streams, 4)
+        )]
         pub grace_us: Micros = 0,
         /// With Kafka Streams: when the count of a window goes to output.topic. updates: each time that it leaves the
         /// cache. suppress and onWindowClose: when a later record has closed the window.
-        #[setting(1771, window.emit, Streams, Choice(&["updates", "suppress", "onWindowClose"]))]
+        #[setting(
+            1771, window.emit, Streams, Choice(&["updates", "suppress", "onWindowClose"]),
+            label("emit strategy")
+        )]
         pub emit: Emit = Emit::Updates,
         /// With join: which topic of group.topics is the table. A consumer knows only the rows of its own partitions.
-        #[setting(1785, join.table, Streams, OPTIONAL_NAME, inherited(false))]
+        #[setting(1785, join.table, Streams, OPTIONAL_NAME, inherited(false), label("table of the join"))]
         pub table: String = String::new(),
         /// With Kafka Streams: whether the application has a repartition topic somewhere else. Only then, or with
         /// group.protocol=streams, does it refuse a join of topics with different numbers of partitions.
-        #[setting(1791, topology.has.repartition, Streams, Switch)]
+        #[setting(1791, topology.has.repartition, Streams, Switch, label("topology with a repartition topic"))]
         pub has_repartition: bool = false,
         /// With Kafka Streams: time between two commits. If not set: 30000, or 100 with exactly_once_v2. Longer
         /// writes fewer counts, but results come later, and more records are read again after a crash.
@@ -105,7 +120,7 @@ config! {
         pub max_idle: MaxMillis = MaxMillis(Some(0)),
         /// With Kafka Streams and the classic protocol: whether close() leaves the group, as with CloseOptions and
         /// LEAVE_GROUP. If not, its partitions are not read until session.timeout.ms is over.
-        #[setting(1811, leave.group.on.close, Streams, Switch)]
+        #[setting(1811, leave.group.on.close, Streams, Switch, label("leave the group on close"))]
         pub leaves_on_close: bool = false,
         /// With Kafka Streams and an output.topic: the topic for the input that Streams was working on when it
         /// failed (KIP-1034). Empty for none.

@@ -20,17 +20,20 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct SystemsConfig as systems_settings {
         /// The topic of a service that takes requests, and writes an event for each. Empty for no service.
-        #[setting(1800, service.topic, Systems, OPTIONAL_NAME)]
+        #[setting(1800, service.topic, Systems, OPTIONAL_NAME, label("topic of the service"), section(Service, 1))]
         pub service_topic: String = String::new(),
         /// Requests per second to the service. They are about the keys of its topic.
-        #[setting(1805, service.rate, Systems, number(0, 1_000), live(n => Command::ServiceRate(n)))]
+        #[setting(
+            1805, service.rate, Systems, number(0, 1_000),
+            live(n => Command::ServiceRate(n)), label("requests to the service (per s)")
+        )]
         pub service_rate: u32 = 2,
         /// Where the service writes. With two writes, a crash between them leaves the database and Kafka different.
         /// With outbox it writes only to its database, and Kafka Connect copies each event from the database's log.
         /// A change during a run holds for later requests, and starts the systems that they need.
         #[setting(
             1810, service.writes, Systems, Choice(&["database-first", "kafka-first", "outbox", "kafka-only"]),
-            live(writes => Command::ServiceWrites(writes))
+            live(writes => Command::ServiceWrites(writes)), label("dual write or outbox"), section(Service, 2)
         )]
         pub service_writes: ServiceWrites = ServiceWrites::DatabaseFirst,
         /// The earlier values of `service.writes`, set only in the setup of a running world. The systems that they
@@ -43,46 +46,52 @@ config! {
         /// Whether the service deletes each outbox row in the transaction that inserts it. Until Debezium has stored
         /// its first position, each start reads the table and skips the log. It repeats rows that are kept, and never
         /// sends those that are deleted.
-        #[setting(1813, outbox.rows, Systems, Choice(&["kept", "deleted"]))]
+        #[setting(1813, outbox.rows, Systems, Choice(&["kept", "deleted"]), label("outbox rows"))]
         pub deletes_outbox_rows: bool = false,
         /// Whether Kafka Connect has one worker or several. With several, another worker takes the task of one that
         /// ends, but only after scheduled.rebalance.max.delay.ms. Actions are for the worker with the task.
-        #[setting(1812, connect.workers, Systems, Choice(&["one", "several"]))]
+        #[setting(1812, connect.workers, Systems, Choice(&["one", "several"]), label("Connect workers"))]
         pub has_other_workers: bool = false,
         /// How long the other workers of Kafka Connect wait for one that has gone, also after a clean stop. Its task
         /// stands still for that time.
         #[setting(1822, scheduled.rebalance.max.delay.ms, Systems, millis(0, HOUR_MS))]
         pub rebalance_delay_us: Micros = 300_000_000,
         /// Whether the service registers its schema in a schema registry. Its records then have only the schema's id.
-        #[setting(1820, schema.registry, Systems, Choice(&["off", "on"]))]
+        #[setting(
+            1820, schema.registry, Systems, Choice(&["off", "on"]),
+            label("schema registry"), section(Service, 3)
+        )]
         pub has_registry: bool = false,
         /// What the registry requires of a new schema. BACKWARD: it can read the old records. FORWARD: the old schema
         /// can read its records. FULL: both.
-        #[setting(1825, schema.compatibility.level, Systems, Choice(&["BACKWARD", "FORWARD", "FULL", "NONE"]))]
+        #[setting(
+            1825, schema.compatibility.level, Systems, Choice(&["BACKWARD", "FORWARD", "FULL", "NONE"]),
+            section(Service, 4)
+        )]
         pub compatibility: Compatibility = Compatibility::Backward,
         /// The service's schema: the first one, or that with one change. A change during a run deploys a new version
         /// of the service.
         #[setting(
             1830, service.schema, Systems,
             Choice(&["first", "optional-field", "required-field", "without-field", "other-type"]),
-            live(schema => Command::Deploy(schema))
+            live(schema => Command::Deploy(schema)), label("schema of the service"), section(Service, 5)
         )]
         pub schema: Schema = Schema::First,
         /// Whether a monitoring reads Kafka's metrics every second, and fires alerts.
-        #[setting(1900, alerts, Systems, Choice(&["off", "on"]))]
+        #[setting(1900, alerts, Systems, Choice(&["off", "on"]), label("alerts"), section(Operations, 1))]
         pub has_alerts: bool = false,
         /// With alerts: the lag of a group in one partition at which committed-lag-max fires.
-        #[setting(1905, alert.lag.records, Systems, number(1, 1_000_000_000))]
+        #[setting(1905, alert.lag.records, Systems, number(1, 1_000_000_000), label("lag alert threshold"))]
         pub alert_lag: u64 = 1_000,
         /// When a rolling restart or an upgrade stops the next broker: when all replicas are in sync again, as soon as
         /// the last process has started, or together with all others. Only the first keeps all partitions writable.
         #[setting(
             1910, restart.order, Systems, Choice(&["wait-for-isr", "no-wait", "all-at-once"]),
-            live(order => Command::RestartOrder(order))
+            live(order => Command::RestartOrder(order)), label("pace of a rolling restart"), section(Operations, 2)
         )]
         pub restart_order: RestartOrder = RestartOrder::WaitForIsr,
         /// How long each broker is down in a rolling restart or an upgrade.
-        #[setting(1915, restart.down.ms, Systems, millis(0, HOUR_MS))]
+        #[setting(1915, restart.down.ms, Systems, millis(0, HOUR_MS), label("downtime per broker (ms)"))]
         pub restart_down_us: Micros = 4_000_000,
         /// The settings of the second region and of MirrorMaker.
         pub regions: RegionsConfig = RegionsConfig::default(),
@@ -98,25 +107,34 @@ config! {
         /// The topic that MirrorMaker copies to a second cluster. This cluster is then the region east. The region west
         /// has the same settings. There the remote topic of orders is east.orders. Empty for one region. All actions
         /// are for east, except region, failover, and those for the only MirrorMaker.
-        #[setting(1850, mirror.topic, Systems, OPTIONAL_NAME)]
+        #[setting(1850, mirror.topic, Systems, OPTIONAL_NAME, label("mirrored topic"), section(Regions, 1))]
         pub topic: String = String::new(),
         /// Whether east also copies the topic of west, as west.orders. Without that there is no way back after a
         /// failover.
-        #[setting(1855, mirror.direction, Systems, Choice(&["one-way", "both-ways"]))]
+        #[setting(
+            1855, mirror.direction, Systems, Choice(&["one-way", "both-ways"]),
+            label("mirroring direction"), section(Regions, 2)
+        )]
         pub direction: MirrorDirection = MirrorDirection::OneWay,
         /// How long a message takes from one region to the other.
-        #[setting(1860, mirror.latency.ms, Systems, millis(10, 1_000))]
+        #[setting(
+            1860, mirror.latency.ms, Systems, millis(10, 1_000),
+            label("latency between regions (ms)"), section(Regions, 3)
+        )]
         pub latency_us: Micros = 80_000,
         /// How MirrorMaker reads in east. With read_uncommitted it copies aborted records, too. They are plain records
         /// in west, so even a read_committed consumer gets them there.
-        #[setting(1852, east.consumer.isolation.level, Systems, Choice(&["read_uncommitted", "read_committed"]))]
+        #[setting(
+            1852, east.consumer.isolation.level, Systems, Choice(&["read_uncommitted", "read_committed"]),
+            section(Regions, 5)
+        )]
         pub east_isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
         /// How MirrorMaker reads in west, with mirror.direction=both-ways.
         #[setting(1862, west.consumer.isolation.level, Systems, Choice(&["read_uncommitted", "read_committed"]))]
         pub west_isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
         /// Whether MirrorMaker translates the offsets of the topic's group, and commits them in the other region.
         /// Without them, consumers there start by auto.offset.reset.
-        #[setting(1865, sync.group.offsets.enabled, Systems, Switch)]
+        #[setting(1865, sync.group.offsets.enabled, Systems, Switch, section(Regions, 4))]
         pub syncs_group_offsets: bool = false,
         /// How often MirrorMaker commits the last translated offsets. They are as old as both intervals together, at
         /// most. A failover repeats the records of that time.
@@ -142,10 +160,10 @@ config! {
         #[setting(1875, offset.lag.max, Systems, number(0, 1_000_000))]
         pub offset_lag_max: u64 = 100,
         /// Records per second that the producers in west send from the start, when both regions are active.
-        #[setting(1880, west.rate, Systems, number(0, 100_000))]
+        #[setting(1880, west.rate, Systems, number(0, 100_000), label("records in west (per s)"))]
         pub west_rate: u32 = 0,
         /// Consumers of the topic's group in west at the start.
-        #[setting(1885, west.consumers, Systems, number(0, 12))]
+        #[setting(1885, west.consumers, Systems, number(0, 12), label("consumers in west"))]
         pub west_consumers: u8 = 0,
         /// Whether this is the setup of the region west, which the world derives from that of east.
         pub is_west: bool = false,

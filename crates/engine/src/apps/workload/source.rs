@@ -57,7 +57,10 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct Rate as rate_settings {
         /// Records per second, of all producers together. Records that the scenario lists are added.
-        #[setting(440, rate, Workload, number(0, Limits::MAX_RATE as u64), live(n => Command::Rate(n)))]
+        #[setting(
+            440, rate, Workload, number(0, Limits::MAX_RATE as u64),
+            live(n => Command::Rate(n)), label("rate"), section(Traffic, 1)
+        )]
         pub per_second: u32 = 0,
         /// The periods in which another rate replaces `per_second`.
         pub bursts: Vec<Burst> = Vec::new(),

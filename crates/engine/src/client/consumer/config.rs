@@ -42,79 +42,100 @@ config! {
         /// them together, so one rebalance concerns them all.
         #[setting(
             145, group.topics, Group, form::<Vec<Arc<str>>>(),
-            then(Setup::share_client_settings), inherited(false)
+            then(Setup::share_client_settings), inherited(false), label("topics of the group"), section(Membership, 11)
         )]
         pub topics: Vec<Arc<str>> = Vec::new(),
         /// Gives the consumers the defaults and the quirks of a client library: where they begin, what they commit and
         /// when, their heartbeats, their timeouts and their assignor. A setting beside this one wins.
         #[setting(
             758, consumer.client, Consumers, Choice(&ClientLibrary::NAMES),
-            preset(ClientLibrary::consumer_defaults)
+            preset(ClientLibrary::consumer_defaults), label("consumer library"), section(ConsumerGroup, 2)
         )]
         pub library: ClientLibrary = ClientLibrary::None,
         /// Whether a consumer notices that an unclean election has cut the log (KIP-320), and goes back. Without it,
         /// the consumer skips the new records below its old position, and shows no lag. With while-running its commits
         /// have no leader epoch, so it does not notice a cut that happens while it is stopped.
-        #[setting(828, truncation.detection, Consumers, Choice(&["false", "true", "while-running"]))]
+        #[setting(
+            828, truncation.detection, Consumers, Choice(&["false", "true", "while-running"]),
+            label("truncation detection")
+        )]
         pub truncation_detection: TruncationDetection = TruncationDetection::Always,
         /// How members share the partitions. classic: all join again, and one of them assigns the partitions. consumer
         /// (KIP-848): the coordinator assigns them, and only partitions that move stop. Such a partition has no owner
         /// for up to two heartbeats. streams (KIP-1071) does that for Kafka Streams. In 4.4 it has no warm-up, and
         /// ignores num.standby.replicas.
-        #[setting(1170, group.protocol, Group, Choice(&["classic", "consumer", "streams"]))]
+        #[setting(
+            1170, group.protocol, Group, Choice(&["classic", "consumer", "streams"]),
+            section(ConsumerGroup, 6), section(Membership, 3), share_groups(false)
+        )]
         pub protocol: Protocol = Protocol::Classic,
         /// With group.protocol=consumer: how the coordinator assigns partitions. uniform balances their total number
         /// and moves few, but can give one member a whole topic. range divides each topic, and moves more.
         // `None` leaves the choice to the broker, which takes uniform.
-        #[setting(1180, group.remote.assignor, Group, Choice(&["uniform", "range"]))]
+        #[setting(1180, group.remote.assignor, Group, Choice(&["uniform", "range"]), section(Membership, 5))]
         pub remote_assignor: Option<ServerAssignor> = None,
         /// How the group assigns partitions: by the first rule that all members know. With cooperative-sticky alone,
         /// members keep their partitions during a rebalance, and only those that move stop; that takes two rebalances.
         /// With any other rule in the list, as in Kafka's default, all members first give up everything.
         // The preferred one first; at least one.
-        #[setting(1050, partition.assignment.strategy, Consumers, form::<Vec<Strategy>>())]
+        #[setting(
+            1050, partition.assignment.strategy, Consumers, form::<Vec<Strategy>>(),
+            section(ConsumerGroup, 7), section(Membership, 4), share_groups(false)
+        )]
         pub strategies: Vec<Strategy> = vec![Strategy::Range, Strategy::CooperativeSticky],
         /// Empty: the group rebalances each time a member comes or goes. With worker, consumer 1 is always worker-1,
         /// and so on. After a restart it gets its partitions back without a rebalance. Until it is back or its session
         /// ends, they are not read.
         // KIP-345.
-        #[setting(1060, group.instance.id, Consumers, OPTIONAL_NAME)]
+        #[setting(1060, group.instance.id, Consumers, OPTIONAL_NAME, section(Membership, 6))]
         pub instance_id: Arc<str> = "".into(),
         /// How long a member may miss heartbeats before it is removed. Shorter finds a crash sooner, but a pause can
         /// look like one.
-        #[setting(800, session.timeout.ms, Consumers, millis(1, HOUR_MS))]
+        #[setting(800, session.timeout.ms, Consumers, millis(1, HOUR_MS), section(Membership, 7), share_groups(false))]
         pub session_timeout_us: Micros = 45_000_000,
         /// How often a member sends a heartbeat to the coordinator. The answer announces a rebalance, so a longer
         /// interval delays it.
-        #[setting(810, heartbeat.interval.ms, Consumers, millis(1, HOUR_MS))]
+        #[setting(810, heartbeat.interval.ms, Consumers, millis(1, HOUR_MS), section(Membership, 8))]
         pub heartbeat_interval_us: Micros = 3_000_000,
         /// Who sends the heartbeats. background: a second thread, as in Java. between-records: the thread that works,
         /// as in kafkajs. Then a record that takes longer than session.timeout.ms ends the membership.
-        #[setting(812, heartbeats, Consumers, Choice(&["background", "between-records"]))]
+        #[setting(812, heartbeats, Consumers, Choice(&["background", "between-records"]), label("heartbeats"))]
         pub heartbeats_between_records: bool = false,
         /// How long the application may work between two polls before it loses its partitions. A rebalance also waits
         /// this long for each member.
-        #[setting(790, max.poll.interval.ms, Consumers, millis(1, HOUR_MS))]
+        #[setting(
+            790, max.poll.interval.ms, Consumers, millis(1, HOUR_MS),
+            section(Membership, 9), share_groups(false)
+        )]
         pub max_poll_interval_us: Micros = 300_000_000,
         /// Whether a consumer leaves its group after max.poll.interval.ms without a poll, as Java's does. The libraries
         /// for Go and JavaScript have no such limit: an application that hangs keeps its partitions.
-        #[setting(792, poll.limit, Consumers, Choice(&["off", "on"]))]
+        #[setting(792, poll.limit, Consumers, Choice(&["off", "on"]), label("leave the group when polls stop"))]
         pub has_poll_limit: bool = true,
         /// Whether a member finishes the records in hand before it joins a rebalance, as Java's does. off: it gives its
         /// partitions away at once, and works on. The rebalance is short, but two consumers process the same records.
         /// It never waits for workers.
-        #[setting(794, rebalance.waits.for.work, Consumers, Choice(&["off", "on"]))]
+        #[setting(
+            794, rebalance.waits.for.work, Consumers, Choice(&["off", "on"]),
+            label("finish work before a rebalance")
+        )]
         pub rebalance_waits_for_work: bool = true,
         /// How many records poll() returns at most. More means fewer commits, but more duplicates after a crash.
-        #[setting(780, max.poll.records, Consumers, number(1, INT))]
+        #[setting(780, max.poll.records, Consumers, number(1, INT), section(Membership, 10))]
         pub max_poll_records: u32 = 500,
         /// Where a group starts to read if it has no committed offset. Kafka's default is latest, which skips older
         /// records; here it is earliest. With none, the consumer stops with an exception.
-        #[setting(820, auto.offset.reset, Consumers, form::<Option<OffsetSpec>>())]
+        #[setting(
+            820, auto.offset.reset, Consumers, form::<Option<OffsetSpec>>(),
+            section(Commits, 4), share_groups(false)
+        )]
         pub auto_offset_reset: Option<OffsetSpec> = Some(OffsetSpec::Earliest),
         /// With read_committed, a consumer gets no aborted record, and nothing behind an open transaction. With
         /// read_uncommitted it gets everything, and sooner.
-        #[setting(825, isolation.level, Consumers, Choice(&["read_uncommitted", "read_committed"]))]
+        #[setting(
+            825, isolation.level, Consumers, Choice(&["read_uncommitted", "read_committed"]),
+            section(Transactions, 4), share_groups(false)
+        )]
         pub isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
         /// How many bytes a fetch waits for. More saves requests, but delays records when few come.
         #[setting(830, fetch.min.bytes, Consumers, number(1, INT))]
@@ -149,16 +170,19 @@ config! {
         pub metadata_max_age_us: Micros = 300_000_000,
         /// Whether the consumer itself commits what its polls have returned. Kafka's default is true; here the
         /// application commits, as commit says. Records since the last commit are processed again after a crash.
-        #[setting(870, enable.auto.commit, Consumers, Switch)]
+        #[setting(870, enable.auto.commit, Consumers, Switch, section(Commits, 2), share_groups(false))]
         pub auto_commit: bool = false,
         /// With enable.auto.commit: time between two commits. Longer means fewer requests, but more records are
         /// processed again after a crash.
-        #[setting(880, auto.commit.interval.ms, Consumers, millis(1, HOUR_MS))]
+        #[setting(880, auto.commit.interval.ms, Consumers, millis(1, HOUR_MS), section(Commits, 3))]
         pub auto_commit_interval_us: Micros = 5_000_000,
         /// With enable.auto.commit: when it commits. in-poll: between two polls' work, as in Java. on-timer: also during
         /// the work, as in librdkafka, so a crash can lose the record in work. on-timer-after-poll: the same, but only
         /// the records of earlier polls, as in franz-go.
-        #[setting(882, auto.commit.when, Consumers, Choice(&["in-poll", "on-timer", "on-timer-after-poll"]))]
+        #[setting(
+            882, auto.commit.when, Consumers, Choice(&["in-poll", "on-timer", "on-timer-after-poll"]),
+            label("moment of the auto-commit")
+        )]
         pub auto_commit_when: AutoCommitWhen = AutoCommitWhen::InPoll,
         /// With enable.auto.commit: whether a record may be committed as soon as a poll has returned it. false: the
         /// application stores each offset after its work, and only that is committed. The name is librdkafka's.
@@ -171,11 +195,14 @@ config! {
         pub leaves_on_close: bool = true,
         /// The client.id of the consumers; in a group table you can write client.id. Consumers with the same id share
         /// one quota. Empty gives each its own, such as consumer-billing-1.
-        #[setting(407, group.client.id, Consumers, OPTIONAL_NAME)]
+        #[setting(
+            407, group.client.id, Consumers, OPTIONAL_NAME,
+            label("client.id of the consumers"), section(Quotas, 3)
+        )]
         pub client_id: Arc<str> = "".into(),
         /// With security.protocol=SASL_SSL, the user of the consumers and of all that their application writes. Empty
         /// for the name of the group. The cluster starts with this user, and with only the ACLs that it needs.
-        #[setting(2255, group.sasl.username, Systems, OPTIONAL_NAME, inherited(false))]
+        #[setting(2255, group.sasl.username, Systems, OPTIONAL_NAME, inherited(false), label("user of the consumers"))]
         pub user: Arc<str> = "".into(),
         /// The credentials that the consumer presents to a secured listener. The `World` derives them from `user`.
         pub login: Option<Arc<crate::wire::Login>> = None,
@@ -185,7 +212,10 @@ config! {
         /// runs in rack a, 2 in b, and so on; with own, each names the one that it runs in. It needs
         /// replica.selector.class. Kafka reads it only when a consumer starts.
         // KIP-392.
-        #[setting(867, client.rack, Consumers, OPTIONAL_NAME, live(rack => Command::ClientRack(rack)))]
+        #[setting(
+            867, client.rack, Consumers, OPTIONAL_NAME,
+            live(rack => Command::ClientRack(rack)), section(Zones, 3)
+        )]
         pub rack: Arc<str> = "".into(),
     }
 }

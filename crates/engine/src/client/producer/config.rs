@@ -18,30 +18,31 @@ config! {
         /// partitioner. A setting beside this one wins. Many libraries are less safe than Java's.
         #[setting(
             348, producer.client, Producers, Choice(&ClientLibrary::NAMES),
-            preset(ClientLibrary::producer_defaults)
+            preset(ClientLibrary::producer_defaults), label("producer library"), section(Producers, 2)
         )]
         pub library: ClientLibrary = ClientLibrary::None,
         /// Which acknowledgements the producer waits for: none, the leader's, or all in-sync replicas'. With all,
         /// writes take longer. With 0 or 1, acknowledged records can be lost.
-        #[setting(610, acks, Producers, Choice(&["0", "1", "all"]))]
+        #[setting(610, acks, Producers, Choice(&["0", "1", "all"]), section(Producers, 3))]
         pub acks: Acks = Acks::All,
         /// How long a batch waits for more records. Longer means larger batches and fewer requests, but more latency.
         // 5 ms since Kafka 4.0 (KIP-1030).
-        #[setting(620, linger.ms, Producers, millis(0, HOUR_MS))]
+        #[setting(620, linger.ms, Producers, millis(0, HOUR_MS), section(Producers, 6), section(Batches, 1))]
         pub linger_us: Micros = 5_000,
         /// Largest batch, in bytes; one record always fits. Records without a key stay with a partition until about
         /// this many bytes are sent.
-        #[setting(630, batch.size, Producers, number(0, 100_000_000))]
+        #[setting(630, batch.size, Producers, number(0, 100_000_000), section(Producers, 7), section(Batches, 2))]
         pub batch_size: u32 = Self::BATCH_SIZE,
         /// The name by which brokers know the producers. A quota belongs to this name, so producers with the same name
         /// share one quota. Empty for the name of their topic.
-        #[setting(397, client.id, Producers, OPTIONAL_NAME)]
+        #[setting(397, client.id, Producers, OPTIONAL_NAME, section(Capacity, 8), section(Quotas, 1))]
         pub client_id: Arc<str> = "".into(),
         /// What the producers show to a broker with security.protocol=SASL_SSL. read-only is a user without an ACL to
         /// write. Each mistake has its own error, and not each error names the mistake.
         #[setting(
             1925, credentials, Systems,
-            Choice(&["valid", "no-password", "wrong-password", "read-only", "expired-certificate"]), inherited(false)
+            Choice(&["valid", "no-password", "wrong-password", "read-only", "expired-certificate"]),
+            inherited(false), label("credentials"), section(Operations, 5)
         )]
         pub credentials: crate::wire::Credentials = crate::wire::Credentials::Valid,
         /// With security.protocol=SASL_SSL, the user of the producers. Empty for one such as orders-producer. The
@@ -52,14 +53,20 @@ config! {
         /// and `credentials`.
         pub login: Option<Arc<crate::wire::Login>> = None,
         /// How the producer compresses each batch. It saves network and disk, but only in batches of many records.
-        #[setting(632, compression.type, Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]))]
+        #[setting(
+            632, compression.type, Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]),
+            section(Batches, 3)
+        )]
         pub compression: Codec = Codec::None,
         /// What the values look like, which decides how well they compress: small JSON events, large JSON orders, lines
         /// of a log, random bytes, or one repeated letter.
-        #[setting(472, value.content, Workload, Choice(&["event", "order", "log", "random", "repeated"]))]
+        #[setting(
+            472, value.content, Workload, Choice(&["event", "order", "log", "random", "repeated"]),
+            label("value content"), section(Batches, 4)
+        )]
         pub content: Content = Content::Event,
         /// How many bytes may wait in the producer. When the memory is full, send() blocks.
-        #[setting(640, buffer.memory, Producers, number(0, 1 << 40))]
+        #[setting(640, buffer.memory, Producers, number(0, 1 << 40), section(Capacity, 3))]
         pub buffer_memory: u64 = 33_554_432,
         /// How long send() waits for metadata or memory before it fails.
         #[setting(650, max.block.ms, Producers, millis(0, HOUR_MS))]
@@ -76,7 +83,7 @@ config! {
         pub retries: u32 = 2_147_483_647,
         /// Whether a leader that cannot be reached uses up the retries, as in sarama and kafkajs. Records then fail
         /// during a failover. Java's producer waits without counting, and so does each idempotent one.
-        #[setting(688, retry.count.unreachable, Producers, Switch)]
+        #[setting(688, retry.count.unreachable, Producers, Switch, label("unreachable leader uses up retries"))]
         pub counts_unreachable: bool = false,
         /// How long producers and consumers wait before they try again; doubled each time.
         // A random fifth more or less (KIP-580).
@@ -95,7 +102,7 @@ config! {
         /// Whether batches are numbered, so that brokers drop duplicates and keep the order. It needs acks=all and
         /// retries. Without them it is off, or refused if you set it to true. It allows at most 5 requests in flight.
         // See `ProducerConfig::is_idempotent`.
-        #[setting(350, enable.idempotence, Producers, Switch)]
+        #[setting(350, enable.idempotence, Producers, Switch, section(Producers, 4))]
         pub enable_idempotence: bool = true,
         /// How long a client waits before it reconnects to a broker that refused it; doubled each time. Longer spares
         /// the broker, but the client is back later.
@@ -111,7 +118,7 @@ config! {
         pub metadata_max_age_us: Micros = 300_000_000,
         /// Whether a producer asks for the leaders after a request has timed out. kafkajs does not: it writes to a
         /// silent broker until metadata.max.age.ms is over.
-        #[setting(738, metadata.after.timeout, Producers, Switch)]
+        #[setting(738, metadata.after.timeout, Producers, Switch, label("metadata refresh after a timeout"))]
         pub refreshes_after_timeout: bool = true,
         /// Whether records without a key go to partitions with short queues more often.
         #[setting(740, partitioner.adaptive.partitioning.enable, Producers, Switch)]
@@ -122,7 +129,7 @@ config! {
         /// does what that client does. prefix:3 and part:|:1 hash only a part of the key, so keys with the same part
         /// stay together.
         // Never empty.
-        #[setting(1020, partitioner.class, Producers, form::<Vec<PartitionerClass>>())]
+        #[setting(1020, partitioner.class, Producers, form::<Vec<PartitionerClass>>(), section(Producers, 5))]
         pub partitioners: Vec<PartitionerClass> = vec![PartitionerClass::default()],
         /// Whether the default partitioner ignores keys: the load is even, but keys have no order. No effect with
         /// another partitioner.class.
@@ -134,11 +141,17 @@ config! {
         pub partitioner_availability_timeout_us: Micros = 0,
         /// With an id, the producers write in transactions; each adds its number in its topic to it. An id holds for
         /// the whole cluster: a new producer with the same id fences the old one. Empty for no transactions.
-        #[setting(1500, transactional.id, Transactions, OPTIONAL_NAME, inherited(false))]
+        #[setting(
+            1500, transactional.id, Transactions, OPTIONAL_NAME,
+            inherited(false), section(Transactions, 1), section(TransactionalIds, 1)
+        )]
         pub transactional_id: Arc<str> = "".into(),
         /// What each producer of a topic adds to transactional.id. With number, the ids are shop-1, shop-2 and so on.
         /// With none, all have the same id, and fence each other.
-        #[setting(1507, transaction.id.suffix, Transactions, Choice(&["none", "number"]), inherited(false))]
+        #[setting(
+            1507, transaction.id.suffix, Transactions, Choice(&["none", "number"]),
+            inherited(false), label("suffix of the transactional id"), section(TransactionalIds, 2)
+        )]
         pub numbers_transactional_id: bool = true,
         /// How long a transaction may be open, from its first record. Then the coordinator aborts it. Until then,
         /// read_committed consumers wait for it.
@@ -150,10 +163,16 @@ config! {
         pub two_phase_commit: bool = false,
         /// How long after its first record the application ends a transaction. Longer needs fewer markers, but readers
         /// wait. With 0 you begin and end transactions yourself.
-        #[setting(1520, transaction.interval.ms, Transactions, millis(0, HOUR_MS))]
+        #[setting(
+            1520, transaction.interval.ms, Transactions, millis(0, HOUR_MS),
+            label("transaction length (ms)"), section(Transactions, 2), section(TransactionalIds, 3)
+        )]
         pub transaction_interval_us: Micros = 100_000,
         /// Percentage of its transactions that the application aborts instead of committing them.
-        #[setting(1530, transaction.abort.percent, Transactions, number(0, 100))]
+        #[setting(
+            1530, transaction.abort.percent, Transactions, number(0, 100),
+            label("aborted transactions (%)"), section(Transactions, 3)
+        )]
         pub abort_percent: u8 = 0,
     }
 }

@@ -16,7 +16,7 @@ config! {
             60, min.insync.replicas, Topic, number(1, Limits::MAX_BROKERS as u64),
             live(n => Command::MinInsyncReplicas(n)),
             then(|setup| setup.controller.min_insync_replicas = setup.broker.min_insync_replicas),
-            per_topic(min_insync_replicas)
+            per_topic(min_insync_replicas), section(Cluster, 4)
         )]
         pub min_insync_replicas: u8 = 1,
         /// Largest batch that a broker accepts, in bytes. Larger batches need more memory on brokers and consumers.
@@ -35,7 +35,7 @@ config! {
         pub auto_create_topics: bool = true,
         /// How long a leader holds a follower's empty fetch. Longer saves requests, but an idle follower learns the
         /// high watermark later.
-        #[setting(80, replica.fetch.wait.max.ms, Cluster, millis(0, HOUR_MS))]
+        #[setting(80, replica.fetch.wait.max.ms, Cluster, millis(0, HOUR_MS), section(Zones, 4))]
         pub replica_fetch_wait_max_us: Micros = 500_000,
         /// How many bytes a follower's fetch waits for. More saves requests, but slows down acks=all.
         #[setting(90, replica.fetch.min.bytes, Cluster, number(1, INT))]
@@ -52,11 +52,14 @@ config! {
         /// Whether a leader sends a consumer to an in-sync follower in the rack that its client.rack names. That saves
         /// traffic between zones, but records arrive later. With none, all consumers read from the leaders.
         // KIP-392.
-        #[setting(127, replica.selector.class, Cluster, Choice(&["none", "RackAwareReplicaSelector"]))]
+        #[setting(
+            127, replica.selector.class, Cluster, Choice(&["none", "RackAwareReplicaSelector"]),
+            section(Zones, 2)
+        )]
         pub is_rack_aware: bool = false,
         /// How long a follower may lag before it leaves the ISR. Until then, writes with acks=all wait for it. After
         /// that, one replica fewer is safe.
-        #[setting(330, replica.lag.time.max.ms, Cluster, millis(1, HOUR_MS))]
+        #[setting(330, replica.lag.time.max.ms, Cluster, millis(1, HOUR_MS), section(BrokerFailures, 3))]
         pub replica_lag_time_max_us: Micros = 30_000_000,
         /// How long a follower waits for its leader's answer before it reconnects. Shorter finds a frozen leader
         /// sooner, but repeats fetches of a slow one.
@@ -77,37 +80,52 @@ config! {
         pub controlled_shutdown: bool = true,
         /// How long a restarted or added broker takes before it contacts the controller: the JVM starts, and loads
         /// Kafka. With large logs to recover, a real one can take minutes.
-        #[setting(294, broker.startup.ms, Cluster, millis(0, HOUR_MS))]
+        #[setting(294, broker.startup.ms, Cluster, millis(0, HOUR_MS), label("broker startup time (ms)"))]
         pub startup_us: Micros = 3_000_000,
         /// How late a leader acts on the news that another broker leads. Until then it acknowledges records with
         /// acks=1, and they are lost. An idle machine needs no time. A busy one lost the records of 100 to 200 ms.
-        #[setting(298, broker.resign.delay.ms, Cluster, millis(0, 5_000))]
+        #[setting(
+            298, broker.resign.delay.ms, Cluster, millis(0, 5_000),
+            label("delay until a deposed leader resigns (ms)")
+        )]
         pub resign_delay_us: Micros = 0,
         /// How many records a broker can append per second, as leader and as follower; 0 for no limit. The rest waits
         /// in one queue, with everything else on that broker.
-        #[setting(380, broker.records.per.second, Cluster, number(0, 1_000_000_000_000))]
+        #[setting(
+            380, broker.records.per.second, Cluster, number(0, 1_000_000_000_000),
+            label("broker capacity (records/s)"), section(Capacity, 1)
+        )]
         pub records_per_s: u64 = 0,
         /// How many bytes a broker can append per second, as leader and as follower; 0 for no limit. Every replica
         /// counts, so a higher replication.factor needs more.
-        #[setting(390, broker.bytes.per.second, Cluster, number(0, 1_000_000_000_000))]
+        #[setting(
+            390, broker.bytes.per.second, Cluster, number(0, 1_000_000_000_000),
+            label("broker capacity (bytes/s)"), section(Capacity, 2)
+        )]
         pub bytes_per_s: u64 = 0,
         /// How long a disk needs for a flush (fsync). Only writes that flush.messages flushes wait for it. The default
         /// is an assumption: disks differ a hundredfold.
-        #[setting(386, disk.flush.ms, Cluster, millis(0, 10_000))]
+        #[setting(
+            386, disk.flush.ms, Cluster, millis(0, 10_000),
+            label("duration of an fsync (ms)"), section(Flushing, 2)
+        )]
         pub disk_flush_us: Micros = 2_000,
         /// How long Linux leaves a changed file in the page cache, in hundredths of a second. Then it writes the file
         /// to the disk. A power cut loses what is younger.
-        #[setting(396, vm.dirty_expire_centisecs, Cluster, number(0, 360_000))]
+        #[setting(396, vm.dirty_expire_centisecs, Cluster, number(0, 360_000), section(Flushing, 3))]
         pub dirty_expire_cs: u32 = 3_000,
         /// How often Linux looks for dirty files to write back, in hundredths of a second.
         #[setting(406, vm.dirty_writeback_centisecs, Cluster, number(1, 360_000))]
         pub dirty_writeback_cs: u32 = 500,
         /// The size of each broker's only disk; 0 for no limit. A broker whose disk is full ends at its next write.
-        #[setting(1930, disk.bytes, Systems, number(0, 1_000_000_000_000_000), live(n => Command::DiskSize(n)))]
+        #[setting(
+            1930, disk.bytes, Systems, number(0, 1_000_000_000_000_000),
+            live(n => Command::DiskSize(n)), label("disk size (bytes)"), section(Operations, 3)
+        )]
         pub disk_bytes: u64 = 0,
         /// Whether clients must use TLS, a certificate and a password, and need ACLs. With TLS a broker needs 1.3 times
         /// the processor time to take in records, so its capacity is that much lower.
-        #[setting(1920, security.protocol, Systems, Choice(&["PLAINTEXT", "SASL_SSL"]))]
+        #[setting(1920, security.protocol, Systems, Choice(&["PLAINTEXT", "SASL_SSL"]), section(Operations, 4))]
         pub is_secured: bool = false,
         /// Whether each user may use a topic or a group that no ACL is about. The first ACL for it then locks out all
         /// other users.
@@ -124,14 +142,15 @@ config! {
         /// none. Above it nothing is refused: the broker makes them wait, and records pile up at the source.
         #[setting(
             400, producer_byte_rate, Producers, number(0, 1_000_000_000_000),
-            live(n => Command::ClientQuota(QuotaType::Produce, n))
+            live(n => Command::ClientQuota(QuotaType::Produce, n)), section(Capacity, 6), section(Quotas, 2)
         )]
         pub producer_byte_rate: u64 = 0,
         /// How many bytes per second the consumers with one client.id may fetch from each broker, the default quota; 0
         /// for none. Above it, fetches come back empty, and the lag grows.
         #[setting(
             410, consumer_byte_rate, Consumers, number(0, 1_000_000_000_000),
-            live(n => Command::ClientQuota(QuotaType::Fetch, n))
+            live(n => Command::ClientQuota(QuotaType::Fetch, n)), section(Capacity, 7), section(Quotas, 4),
+            share_groups(false)
         )]
         pub consumer_byte_rate: u64 = 0,
         /// Number of samples that measure a client's rate. More allow a longer burst, but remember it longer.
@@ -141,7 +160,7 @@ config! {
         #[setting(430, quota.window.size.seconds, Cluster, number(1, 3_600))]
         pub quota_window_size_s: u32 = 1,
         /// How often a broker looks for segments to delete. Records stay up to this much longer than retention.ms says.
-        #[setting(1470, log.retention.check.interval.ms, Log, millis(100, HOUR_MS))]
+        #[setting(1470, log.retention.check.interval.ms, Log, millis(100, HOUR_MS), section(Retention, 5))]
         pub log_retention_check_interval_us: Micros = 300_000_000,
         /// How long after its start a broker first looks for segments to delete.
         #[setting(1480, log.initial.task.delay.ms, Log, millis(0, HOUR_MS))]
@@ -176,7 +195,10 @@ config! {
         #[setting(2150, remote.fetch.max.wait.ms, Log, millis(1, HOUR_MS))]
         pub remote_fetch_max_wait_us: Micros = 500_000,
         /// How long the remote store needs for a read. The default is an assumption.
-        #[setting(2155, remote.store.read.ms, Log, millis(1, HOUR_MS), live(us => Command::SlowStore(us)))]
+        #[setting(
+            2155, remote.store.read.ms, Log, millis(1, HOUR_MS),
+            live(us => Command::SlowStore(us)), label("read latency of the remote store (ms)")
+        )]
         pub remote_read_us: Micros = 50_000,
         /// Whether an empty follower copies only what is not in the remote store yet. It is in sync sooner, but has
         /// fewer records on its disk.

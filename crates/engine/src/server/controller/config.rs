@@ -23,7 +23,8 @@ config! {
         /// pause can look like a crash.
         #[setting(
             300, broker.session.timeout.ms, Cluster, millis(1, HOUR_MS),
-            then(|setup| setup.broker.session_timeout_us = setup.controller.broker_session_timeout_us)
+            then(|setup| setup.broker.session_timeout_us = setup.controller.broker_session_timeout_us),
+            section(BrokerFailures, 2)
         )]
         pub broker_session_timeout_us: Micros = 9_000_000,
         /// Whether the controller gives partitions back to their preferred leaders. That evens out the load, but
@@ -44,7 +45,7 @@ config! {
         /// the records that this replica lacks are lost.
         #[setting(
             240, unclean.leader.election.enable, Topic, Switch,
-            live(on => Command::Unclean(on)), per_topic(unclean_leader_election)
+            live(on => Command::Unclean(on)), per_topic(unclean_leader_election), section(BrokerFailures, 1)
         )]
         pub unclean_leader_election: bool = false,
         /// How often the controller looks for partitions that need an unclean election. More often ends their outage
@@ -62,7 +63,10 @@ config! {
         pub min_insync_replicas: u8 = 1,
         /// min.insync.replicas in the file of a controller that has its own process. An upgrade from 4.0 or earlier
         /// makes it the value of the cluster when it is finalized. That beats the value in the files of the brokers.
-        #[setting(2210, controller.min.insync.replicas, Systems, number(1, Limits::MAX_BROKERS as u64))]
+        #[setting(
+            2210, controller.min.insync.replicas, Systems, number(1, Limits::MAX_BROKERS as u64),
+            label("min.insync.replicas of the controllers")
+        )]
         pub own_min_insync_replicas: u8 = 1,
         /// The Kafka version of the controller's binary. Set by `World`.
         pub version: KafkaVersion = KafkaVersion::V4_4,

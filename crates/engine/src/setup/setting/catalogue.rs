@@ -1,11 +1,11 @@
 //! The catalogue of settings: all fields that [`config`](crate::base::config) declares as settings.
 
-use super::Setting;
 use super::forms::{OPTIONAL_NAME, TOPIC_NAMES, form};
 use super::kind::SettingKind::{Choice, Distribution, Keys, Millis, Name, Switch};
 use super::kind::{Area, millis, number, optional_millis};
 use super::lists::{MoreGroup, MoreTopics};
 use super::other_brokers::BINDING_KEY;
+use super::{PanelSection, Setting};
 use crate::apps::application::{
     Poison, ProducerOverrides, RetryDelays, RetryRecordLimit, SlowRecords, application_settings, downstream_settings,
     retry_record_settings, stream_settings,
@@ -57,6 +57,9 @@ macro_rules! setting {
         $(, inherited($inherited:literal))?
         $(, per_topic($own:ident))?
         $(, preset($preset:expr))?
+        $(, label($label:literal))?
+        $(, section($section:ident, $row:literal))*
+        $(, share_groups($share_groups:literal))?
     ) => {
         pastey::paste!(impl Setting {
             $(#[doc = $about])+
@@ -83,6 +86,9 @@ macro_rules! setting {
                 $(.via($read, $write))?
                 $(.inherited($inherited))?
                 $(.preset($preset))?
+                $(.labelled($label))?
+                .sections(&[$((PanelSection::$section, $row)),*])
+                $(.share_groups($share_groups))?
                 $(.per_topic(
                     |setup, topic| &setup.topics.entry(topic).$own,
                     |setup, topic| &mut setup.topics.entry_mut(topic).$own,

@@ -17,6 +17,7 @@ mod other_brokers;
 mod redeployment;
 mod retry_record_forms;
 mod scoped;
+mod section;
 mod share_group;
 mod simulator_only;
 mod slow_records;
@@ -31,6 +32,7 @@ pub use kind::{Area, SettingKind};
 pub use needs::settings_without_effect;
 pub use redeployment::{Deployments, Redeployment, RedeploymentError};
 pub use scoped::{ScopedSetting, apply_all};
+pub use section::PanelSection;
 
 use super::nearest;
 use crate::client::consumer::Protocol;
@@ -65,6 +67,12 @@ pub struct Setting {
     then: Option<fn(&mut Setup)>,
     live: Option<Live>,
     preset: Option<Preset>,
+    /// The name that the page shows, if only the simulator has the setting.
+    label: Option<&'static str>,
+    /// The sections of the panel that list the setting, each with its row there.
+    sections: &'static [(PanelSection, u8)],
+    /// `false` if a user may expect share groups to follow the setting, and they do not.
+    pub(super) applies_to_share_groups: bool,
 }
 
 /// Maps a value of a setting to the names and values of the other settings that it also sets.
@@ -112,6 +120,9 @@ impl Setting {
             then: None,
             live: None,
             preset: None,
+            label: None,
+            sections: &[],
+            applies_to_share_groups: true,
         }
     }
 
@@ -143,6 +154,24 @@ impl Setting {
     const fn preset(self, preset: Preset) -> Self {
         Self {
             preset: Some(preset),
+            ..self
+        }
+    }
+
+    const fn labelled(self, label: &'static str) -> Self {
+        Self {
+            label: Some(label),
+            ..self
+        }
+    }
+
+    const fn sections(self, sections: &'static [(PanelSection, u8)]) -> Self {
+        Self { sections, ..self }
+    }
+
+    const fn share_groups(self, applies_to_share_groups: bool) -> Self {
+        Self {
+            applies_to_share_groups,
             ..self
         }
     }
@@ -250,7 +279,9 @@ impl Setting {
                 }
             }
         }
-        if let Some(index) = only.filter(|_| self.is_inherited) {
+        if self.is_inherited
+            && let Some(index) = only
+        {
             let overrides = match self.scope() {
                 Scope::Group => &mut setup.groups[index].overrides,
                 _ => &mut setup.topics[index].overrides,

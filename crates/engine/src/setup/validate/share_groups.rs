@@ -5,23 +5,7 @@
 use crate::base::TopicIndex;
 use crate::command::Command;
 use crate::server::share::AcknowledgementMode;
-use crate::setup::{Scope, Setting, Setup};
-
-/// The settings of an application that a share consumer ignores. It processes one record at a time, and leaves retries
-/// to the broker.
-#[rustfmt::skip]
-const FOR_CONSUMER_GROUPS: &[&Setting] = &[
-    Setting::FAILURE_POLICY, Setting::FAILURE_SCOPE, Setting::DEAD_LETTERS, Setting::REDRIVE_TO,
-    Setting::DEAD_LETTER_MAX_MESSAGE_BYTES, Setting::WORKERS, Setting::PROCESSING_BATCH_SIZE, Setting::SINK_DEDUP,
-    Setting::OUTPUT_TOPIC, Setting::COMMIT, Setting::ENABLE_AUTO_COMMIT, Setting::GROUP_PROTOCOL,
-    Setting::PARTITION_ASSIGNMENT_STRATEGY, Setting::MAX_POLL_INTERVAL_MS, Setting::SESSION_TIMEOUT_MS,
-    Setting::CONSUMER_BYTE_RATE, Setting::ISOLATION_LEVEL, Setting::AUTO_OFFSET_RESET, Setting::SINK_LOCK_MS,
-    Setting::SINK_DELAY_MS,
-];
-
-fn is_for_consumer_groups(setting: &'static Setting) -> bool {
-    FOR_CONSUMER_GROUPS.contains(&setting) || setting.scope() == Scope::Group && setting.name.starts_with("retry.")
-}
+use crate::setup::{Setting, Setup};
 
 fn is_for_share_groups(setting: &'static Setting) -> bool {
     setting.name.starts_with("share.") || setting.name.starts_with("group.share.")
@@ -47,7 +31,9 @@ fn ignored_by_share_groups(setup: &Setup) -> Vec<String> {
         Some(own) => format!("{setting} has no effect on share groups: they use {own}"),
         None => format!("{setting} has no effect on share groups, only on consumer groups"),
     };
-    changed(setup, is_for_consumer_groups).map(note).collect()
+    changed(setup, |setting| !setting.applies_to_share_groups)
+        .map(note)
+        .collect()
 }
 
 /// Returns a note for each setting of share groups in a run that has none.
