@@ -1,6 +1,7 @@
 //! Random storms of faults, and a check that they detect deliberate bugs.
 
 use partitura_engine::node::Bug;
+use partitura_engine::sim::Command;
 use partitura_invariants::Storm;
 use partitura_invariants::storm::{play, shrink};
 use partitura_lesson::Scenario;
@@ -71,6 +72,44 @@ mod sweep {
             assert_eq!(Storm::run(seed, None).violation, None, "seed {seed}");
         }
     }
+}
+
+/// The commands that no storm has, each with the reason.
+const NOT_IN_STORMS: &[(&str, &str)] = &[
+    ("Weights", NOT_DRAWN_YET),
+    ("HoldScript", "it would drop the storm's later faults"),
+    ("FallBehind", NOT_DRAWN_YET),
+    ("Leader", FOR_REAL_CLIENTS),
+    ("Recover", FOR_REAL_CLIENTS),
+    ("LoseAnswer", FOR_REAL_CLIENTS),
+    ("CatchUp", "it only ends `FallBehind`"),
+    ("Unregister", "`RemoveBroker` sends the same request"),
+    ("EligibleLeaderReplicas", NOT_DRAWN_YET),
+    ("Transaction", "the producers of a storm make these calls by themselves"),
+    ("DeployConsumers", NOT_DRAWN_YET),
+    ("ServiceWrites", NOT_DRAWN_YET),
+    ("RestartOrder", NOT_DRAWN_YET),
+    ("DiskSize", NOT_DRAWN_YET),
+    ("FixCredentials", NOT_DRAWN_YET),
+    ("Migration", NOT_DRAWN_YET),
+    ("MigrationSwitch", NOT_DRAWN_YET),
+];
+const FOR_REAL_CLIENTS: &str = "it is for real clients, which a storm does not have";
+const NOT_DRAWN_YET: &str = "a known gap: only tests of its own play it";
+
+#[test]
+fn every_command_is_in_some_storm() {
+    let mut missing = Vec::from(Command::VARIANTS);
+    for storm in (0..SEEDS).map(Storm::from_seed) {
+        for (_, command) in storm.setup().commands {
+            missing.retain(|variant| ![command.variant(), command.split().1.variant()].contains(variant));
+        }
+    }
+    let excused = Vec::from_iter(NOT_IN_STORMS.iter().map(|(variant, _)| *variant));
+    assert_eq!(
+        missing, excused,
+        "draw a new command in `src/storm`, and end it in `Storm::relief`"
+    );
 }
 
 #[test]

@@ -20,6 +20,7 @@
 
 mod acl;
 mod admin_call;
+mod effects;
 mod table;
 
 pub use acl::ParseAclError;

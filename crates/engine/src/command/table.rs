@@ -99,6 +99,15 @@ macro_rules! commands {
         }
 
         impl Command {
+            /// The names of all variants, for the tests that each of them must be part of.
+            pub const VARIANTS: &[&str] = &[$(stringify!($name)),*];
+
+            /// Returns the name of the command's variant.
+            #[must_use]
+            pub fn variant(&self) -> &'static str {
+                match self { $(Self::$name { .. } => stringify!($name),)* }
+            }
+
             /// Converts the command to the form that a trace stores. The ids of keys and groups are not filled in yet.
             #[must_use]
             pub fn fact(&self) -> CommandFact {
@@ -636,15 +645,12 @@ commands! {
             file "begin:p{producer}" "begin:p1"
                 "calls `beginTransaction()`, with `transaction.interval.ms = 0`; `commit:p1` and `abort:p1` end the \
                 transaction"
-            button "Begin a transaction" "beginTransaction(): the broker hears of it with the first record."
             trace "p{producer} begins a transaction" page "began a transaction of producer {producer}" mark "begin"
         | { producer, end: Some(true) } [producer]
             file "commit:p{producer}"
-            button "Commit the transaction" "commitTransaction(): sends the last records, and asks the coordinator."
             trace "p{producer} commits" page "committed the transaction of producer {producer}" mark "commit"
         | { producer, end: Some(false) } [producer]
             file "abort:p{producer}"
-            button "Abort the transaction" "abortTransaction(): its records stay in the log, and readers skip them."
             trace "p{producer} aborts" page "aborted the transaction of producer {producer}" mark "abort";
 
     /// Kills a consumer's process right after its application next returns from `call`.

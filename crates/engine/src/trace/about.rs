@@ -2,7 +2,6 @@
 
 use super::Fact;
 use crate::base::{BrokerId, KeyId, NodeId};
-use crate::command::CommandFact;
 use crate::text::FieldValue;
 
 impl Fact {
@@ -44,7 +43,7 @@ impl Fact {
     pub fn broker(&self) -> Option<BrokerId> {
         match *self {
             Self::LeaderElected { leader, .. } => Some(leader),
-            Self::Commanded(CommandFact::SlowDisk { broker, .. }) => Some(broker),
+            Self::Commanded(command) => command.changed_broker(),
             _ => match self.field("broker") {
                 Some(FieldValue::Broker(broker)) => Some(broker),
                 _ => None,

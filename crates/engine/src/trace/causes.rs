@@ -30,17 +30,7 @@ impl Causes {
             {
                 self.slowdown = event.id;
             }
-            Fact::Commanded(
-                CommandFact::Slow {
-                    processing_us: Some(_), ..
-                }
-                | CommandFact::Stall { stalled: true, .. }
-                | CommandFact::Downstream { down: true }
-                | CommandFact::Poison(1..)
-                | CommandFact::SinkLock(1..)
-                | CommandFact::SinkDelay(1..)
-                | CommandFact::FailurePercent(1..),
-            ) => self.slowdown = event.id,
+            Fact::Commanded(command) if command.slows_consumers() => self.slowdown = event.id,
             _ => {}
         }
     }

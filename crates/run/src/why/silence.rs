@@ -68,6 +68,7 @@ fn what_broke<'t>(trace: &'t Trace, event: &Event, node: NodeId) -> Option<&'t E
                 return Some(other);
             }
             Fact::BrokerStarted | Fact::ProcessResumed if other.node == node => return None,
+            Fact::Commanded(command) if command.slowed_broker().map(NodeId::from) == Some(node) => return Some(other),
             Fact::Commanded(command) => match command {
                 CommandFact::Cut { from, to, .. } | CommandFact::Impair { from, to, .. } => {
                     let apart = |a: NodeId, b: NodeId| from.contains(a) && to.contains(b);
@@ -75,10 +76,6 @@ fn what_broke<'t>(trace: &'t Trace, event: &Event, node: NodeId) -> Option<&'t E
                         return Some(other);
                     }
                 }
-                CommandFact::SlowDisk {
-                    broker,
-                    bytes_per_s: Some(_),
-                } if NodeId::from(broker) == node => return Some(other),
                 CommandFact::Heal => return None,
                 _ => {}
             },

@@ -2,12 +2,13 @@
 
 use super::*;
 use crate::base::{BrokerIds, Dictionary};
-use crate::command::{CommandTexts, ProcessFault};
+use crate::command::CommandTexts;
 use crate::setup::{Setup, check_command, check_nodes};
+use crate::sim::World;
 use crate::trace::{Fact, Names, Trace};
 
 /// Actions that the examples of the reference lack, so that the tests cover each text of a command.
-const MORE: [&str; 58] = [
+const MORE: &[&str] = &[
     "send-to:0:no key",
     "send-to:63:key:text: with colons",
     "crash:ctrl2",
@@ -64,13 +65,25 @@ const MORE: [&str; 58] = [
     "sink.delay.ms:0",
     "downstream:up",
     "downstream:down",
+    "retention.ms:5000",
+    "cleanup.policy:compact",
+    "service.rate:5",
+    "service.schema:optional-field",
+    "consumer.schema:optional-field",
+    "service.writes:outbox",
+    "restart.order:no-wait",
+    "disk.bytes:5000000",
+    "migration.step:shadow",
+    "migration.switch:at-once",
     "heal",
     "hold-script",
 ];
 
 fn commands() -> impl Iterator<Item = (&'static str, Command)> {
     let examples = ActionForm::all().map(|form| form.example);
-    examples.chain(MORE).map(|text| (text, parse_action(text).unwrap()))
+    examples
+        .chain(MORE.iter().copied())
+        .map(|text| (text, parse_action(text).unwrap()))
 }
 
 fn message_for(invalid: &str) -> String {
@@ -119,107 +132,48 @@ fn texts_only_use_values_of_their_command() {
     }
 }
 
-/// Whether the command is about permissions, versions or the remote store.
-fn is_newest(command: &Command) -> bool {
-    use crate::command::AdminCall::{CreateAcl, DeleteAcl, UpdateFeatures};
-    matches!(
-        command,
-        Command::Admin {
-            call: CreateAcl | DeleteAcl | UpdateFeatures,
-            ..
-        } | Command::Restart { .. }
-            | Command::Finalize(_)
-            | Command::StoreFails(_)
-            | Command::StoreWorks
-            | Command::SlowStore(_)
-    )
+#[test]
+fn every_command_has_an_example_that_the_world_executes() {
+    let world = World::new(&Setup::new(1, "orders"));
+    let mut missing = Vec::from(Command::VARIANTS);
+    for (_, command) in commands() {
+        world.clone().command(&command);
+        missing.retain(|variant| *variant != command.variant());
+    }
+    // It only wraps another command.
+    assert_eq!(
+        missing,
+        ["For"],
+        "add an example to the table of commands, or to `MORE`"
+    );
 }
 
-/// Links replay runs of earlier versions and compare their digests, so the digest of a command must not change.
+/// Links replay runs of earlier versions and compare their digests, so the digest of a command must not change. The
+/// file also shows a new command's effects, which `command/effects.rs` lists.
 #[test]
-fn commands_keep_their_digest() {
-    let digest_of_any = |is_wanted: &dyn Fn(&Command) -> bool| {
+fn commands_keep_their_digest_and_their_effects() {
+    const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/setup/action/commands.txt");
+    let line = |(text, command): (&str, Command)| {
+        let fact = command.fact();
         let mut trace = Trace::new(1);
-        for (_, command) in commands().filter(|(_, command)| is_wanted(command)) {
-            trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
-        }
-        format!("{:016x}", trace.digest())
+        trace.record(0, NodeId::User, 0, Fact::Commanded(fact));
+        let slows = if fact.slows_consumers() {
+            "consumers"
+        } else if fact.slowed_broker().is_some() {
+            "a broker"
+        } else {
+            "nothing"
+        };
+        format!("{:016x}  slows {slows:9}  {text}\n", trace.digest())
     };
-    let is_redeployment =
-        |command: &Command| matches!(command, Command::RedeployProducers(_) | Command::RedeployConsumers(_));
-    let is_lock = |command: &Command| matches!(command, Command::SinkLock(_));
-    let is_delay = |command: &Command| matches!(command, Command::SinkDelay(_));
-    let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
-        digest_of_any(&|one| {
-            is_wanted(one) && !is_newest(one) && !is_redeployment(one) && !is_lock(one) && !is_delay(one)
-        })
-    };
-    let came_later = |command: &Command| {
-        matches!(
-            command,
-            Command::DeleteRecords { .. } | Command::Transaction { .. } | Command::CrashAfter { .. }
-        )
-    };
-    let is_for_systems = |command: &Command| {
-        matches!(
-            command,
-            Command::ServiceRate(_)
-                | Command::Deploy(_)
-                | Command::CrashBetween
-                | Command::Region { .. }
-                | Command::Failover(_)
-                | Command::Roll { .. }
-                | Command::Migration(_)
-        )
-    };
-    let is_for_console = |command: &Command| matches!(command, Command::Admin { .. } | Command::FallBehind { .. });
-    let is_for_machines_or_client_ids = |command: &Command| {
-        matches!(
-            command,
-            Command::Process {
-                fault: ProcessFault::PowerCut,
-                ..
-            } | Command::Rack { .. }
-                | Command::AddBroker(_)
-                | Command::RemoveBroker(_)
-                | Command::ReassignTopic(_)
-                | Command::ReassignAll(_)
-                | Command::TransactionalId { .. }
-                | Command::ClientRack(_)
-        )
-    };
-    let is_repair = |command: &Command| *command == Command::FixCredentials;
-    let is_for_real_clients =
-        |command: &Command| matches!(command, Command::Leader(_) | Command::Recover | Command::LoseAnswer);
-    let is_catch_up = |command: &Command| *command == Command::CatchUp;
-    let is_send_by_key = |command: &Command| matches!(command, Command::Send { partition: None, .. });
-    assert_eq!(
-        digest_of(&|command| !came_later(command)
-            && !is_send_by_key(command)
-            && !is_for_real_clients(command)
-            && !is_for_systems(command)
-            && !is_for_console(command)
-            && !is_for_machines_or_client_ids(command)
-            && !is_repair(command)
-            && !is_catch_up(command)),
-        "ae1efeb6245df007"
-    );
-    assert_eq!(digest_of(&is_for_systems), "e2ee54d0adf5bfc3");
-    let is_later_call = |command: &Command| {
-        use crate::command::AdminCall::{DeleteRecords, PerfTest};
-        matches!(command, Command::Admin { call, .. } if matches!(call, PerfTest | DeleteRecords))
-    };
-    assert_eq!(
-        digest_of(&|command| is_for_console(command) && !is_later_call(command)),
-        "c8340bd7e1a5d26d"
-    );
-    assert_eq!(digest_of(&is_for_console), "22c179f95345d472");
-    assert_eq!(digest_of(&is_catch_up), "f3675fc93b735a74");
-    assert_eq!(digest_of(&is_for_machines_or_client_ids), "902ef8e95b6c2c01");
-    assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
-    assert_eq!(digest_of_any(&is_newest), "37cca0cb39f48026");
-    assert_eq!(digest_of_any(&is_redeployment), "d82acdc7d5e909fe");
-    assert_eq!(digest_of_any(&is_lock), "c7588e6ad9de2975");
+    let lines: String = commands().map(line).collect();
+    if std::env::var_os("UPDATE").is_some() {
+        std::fs::write(PATH, &lines).unwrap();
+    }
+
+    let on_file = std::fs::read_to_string(PATH).unwrap();
+    let changed = Vec::from_iter(lines.lines().filter(|line| !on_file.contains(line)));
+    assert!(lines == on_file, "Check {changed:#?}, then run the test with UPDATE=1.");
 }
 
 #[test]
