@@ -1,7 +1,7 @@
 //! Tests that the docs and the comments name only files that exist, and that every test file is run.
 
+use crate::files;
 use crate::run::enter_project;
-use crate::source;
 use std::fs;
 use std::path::Path;
 
@@ -23,7 +23,7 @@ fn files(patterns: &[&str]) -> Vec<(String, String)> {
         let text = fs::read_to_string(&path).unwrap();
         (path, text)
     };
-    source::list(patterns).unwrap().into_iter().map(with_text).collect()
+    files::list(patterns).unwrap().into_iter().map(with_text).collect()
 }
 
 /// Returns the paths between backticks in `text`, except globs and paths with placeholders.

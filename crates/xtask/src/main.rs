@@ -6,11 +6,15 @@ mod browser;
 mod build;
 mod chromium;
 #[cfg(test)]
+mod command_buttons;
+#[cfg(test)]
 mod docs;
 #[cfg(test)]
 mod features;
+mod files;
 mod format;
 mod gallery;
+mod large_files;
 mod lint;
 #[cfg(test)]
 mod modules;

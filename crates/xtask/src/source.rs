@@ -1,10 +1,7 @@
 //! The Rust files of the project.
 
-use crate::Outcome;
-use crate::run::read;
+use crate::{Outcome, files};
 use std::fs;
-use std::path::Path;
-use std::process::Command;
 
 /// A Rust file.
 #[derive(Debug)]
@@ -14,18 +11,9 @@ pub(crate) struct Source {
     pub(crate) text: String,
 }
 
-/// Lists the files that match one of the git `patterns`. Includes untracked files, but not ignored or deleted ones.
-pub(crate) fn list(patterns: &[&str]) -> Outcome<Vec<String>> {
-    let mut git = Command::new("git");
-    git.args(["ls-files", "--cached", "--others", "--exclude-standard"]);
-    let list = read(git.args(patterns)).ok_or("The files are listed by git, which is missing, or this is no clone.")?;
-    let existing = list.lines().filter(|path| Path::new(path).is_file());
-    Ok(existing.map(str::to_owned).collect())
-}
-
 /// Reads all Rust files of the project, without those in `vendor/`.
 pub(crate) fn all() -> Outcome<Vec<Source>> {
-    let list = list(&["*.rs"])?;
+    let list = files::list(&["*.rs"])?;
     let own = list.iter().filter(|path| !path.starts_with("vendor/"));
     own.map(|path| {
         let text = fs::read_to_string(path).map_err(|e| format!("{path} cannot be read: {e}."))?;

@@ -1,0 +1,15 @@
+//! The files of the project, as git knows them.
+
+use crate::Outcome;
+use crate::run::read;
+use std::path::Path;
+use std::process::Command;
+
+/// Lists the files that match one of the git `patterns`. Includes untracked files, but not ignored or deleted ones.
+pub(crate) fn list(patterns: &[&str]) -> Outcome<Vec<String>> {
+    let mut git = Command::new("git");
+    git.args(["ls-files", "--cached", "--others", "--exclude-standard"]);
+    let list = read(git.args(patterns)).ok_or("The files are listed by git, which is missing, or this is no clone.")?;
+    let existing = list.lines().filter(|path| Path::new(path).is_file());
+    Ok(existing.map(str::to_owned).collect())
+}
