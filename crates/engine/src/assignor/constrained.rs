@@ -20,8 +20,10 @@ struct Quotas {
     max_quota: usize,
     /// How many more members may get more than `min_quota`.
     extras: usize,
+    /// The members that have fewer than `min_quota` partitions.
     below: VecDeque<usize>,
-    at_least: VecDeque<usize>,
+    /// The members that have exactly `min_quota` partitions, and may get one more.
+    at_min: VecDeque<usize>,
 }
 
 /// Members keep their partitions up to their quota. The remaining partitions go in order to members below `min_quota`,
@@ -34,9 +36,11 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
         max_quota: count.div_ceil(members),
         extras: count % members,
         below: VecDeque::new(),
-        at_least: VecDeque::new(),
+        at_min: VecDeque::new(),
     };
+
     let mut owners: Owners = vec![None; count];
+    // A disputed partition has no valid owner, but the members that claim it still have to revoke it.
     let mut revoked = claims.disputed.clone();
     let mut loads = vec![0; members];
     for (member, load) in loads.iter_mut().enumerate() {
@@ -56,7 +60,7 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
         if owners[partition].is_some() {
             continue;
         }
-        let Some(member) = quotas.below.pop_front().or_else(|| quotas.at_least.pop_front()) else {
+        let Some(member) = quotas.below.pop_front().or_else(|| quotas.at_min.pop_front()) else {
             break;
         };
         owners[partition] = Some(member);
@@ -65,7 +69,7 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
         if loads[member] < quotas.min_quota {
             quotas.below.push_back(member);
         } else if loads[member] == quotas.min_quota {
-            quotas.at_least.push_back(member);
+            quotas.at_min.push_back(member);
         }
     }
     Constrained { owners, transferred }
@@ -91,12 +95,12 @@ impl Quotas {
         if owned >= self.max_quota && self.extras > 0 {
             self.extras -= 1;
             if self.extras == 0 {
-                self.at_least.clear();
+                self.at_min.clear();
             }
             return self.max_quota;
         }
         if self.extras > 0 {
-            self.at_least.push_back(member);
+            self.at_min.push_back(member);
         }
         self.min_quota
     }

@@ -14,15 +14,17 @@ pub(crate) fn assign<Topic: Copy + Ord>(
     if group.members.is_empty() {
         return Vec::new();
     }
+
     let claims = Claims::from_group(&group);
     let (mut owners, transferred) = if group.is_homogeneous {
-        let answer = constrained::assign(&group, &claims);
-        (answer.owners, answer.transferred)
+        let constrained = constrained::assign(&group, &claims);
+        (constrained.owners, constrained.transferred)
     } else {
         let owners = general::assign(&group, &claims);
         let transferred = transferred(&group, &owners);
         (owners, transferred)
     };
+
     for (owner, _) in owners.iter_mut().zip(transferred).filter(|(_, moves)| *moves) {
         *owner = None;
     }

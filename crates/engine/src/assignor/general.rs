@@ -22,6 +22,7 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Owners {
         }
     }
 
+    // A partition can only move if its topic has a second subscriber.
     let movable = |partition: &usize| group.subscribers(group.topic(*partition)).count() >= 2;
     free.retain(movable);
     let all: Vec<usize> = in_order.into_iter().filter(movable).collect();
@@ -29,8 +30,10 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Owners {
         state.takes_part[member] = state.loads[member] < group.max_assignment_size(member)
             || all.iter().any(|&partition| state.owners[partition] == Some(member));
     }
+
     let before = state.owners.clone();
     let score_before = state.score();
+    // Moving a free partition takes it from no previous owner, so those are tried first.
     if !state.revokes {
         state.reassign(&free);
     }
@@ -57,7 +60,7 @@ struct State<'a> {
     loads: Vec<usize>,
     /// For each partition, the generation and index of its previous owner: the most recent claimant that is behind the
     /// newest generation.
-    before: Vec<Option<(Option<u32>, usize)>>,
+    previous_owners: Vec<Option<(Option<u32>, usize)>>,
     /// For each partition that has moved, its original and its current owner.
     movements: Vec<Option<(usize, usize)>>,
     /// For each member, whether it can gain or lose partitions.
@@ -76,19 +79,21 @@ impl<'a> State<'a> {
                 revokes = true;
             }
         }
-        let mut before: Vec<Option<(Option<u32>, usize)>> = vec![None; owners.len()];
+
+        let mut previous_owners: Vec<Option<(Option<u32>, usize)>> = vec![None; owners.len()];
         for (member, claimant) in group.members.iter().enumerate() {
             if claimant.generation < claims.newest {
                 for &partition in &claimant.owned {
-                    if before[partition].is_none_or(|(generation, _)| claimant.generation > generation) {
-                        before[partition] = Some((claimant.generation, member));
+                    if previous_owners[partition].is_none_or(|(generation, _)| claimant.generation > generation) {
+                        previous_owners[partition] = Some((claimant.generation, member));
                     }
                 }
             }
         }
+
         Self {
             loads: loads(&owners, group.members.len()),
-            before,
+            previous_owners,
             movements: vec![None; owners.len()],
             takes_part: vec![true; group.members.len()],
             owners,
@@ -131,7 +136,9 @@ impl<'a> State<'a> {
     fn better_owner(&self, partition: usize) -> Option<usize> {
         let load = self.loads[self.owners[partition]?];
         let has_less = |member: &usize| self.takes_part[*member] && load > self.loads[*member] + 1;
-        if let Some(member) = self.before[partition].map(|(_, member)| member).filter(has_less) {
+        if let Some((_, member)) = self.previous_owners[partition]
+            && has_less(&member)
+        {
             return Some(member);
         }
         self.least_loaded(self.group.topic(partition)).filter(has_less)

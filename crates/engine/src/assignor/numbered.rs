@@ -51,9 +51,10 @@ impl NumberedGroup {
             total += *partitions as usize;
             first.push(total);
         }
+
         let mut input_indexes: Vec<usize> = (0..members.len()).collect();
         sort_by(&mut input_indexes, |&a, &b| {
-            as_java(members[a].member_id, members[b].member_id)
+            compare_as_java(members[a].member_id, members[b].member_id)
         });
         let number = |topic: &Topic| wanted.iter().position(|(known, _)| known == topic);
         let claimant = |input_index: usize| {
@@ -74,6 +75,7 @@ impl NumberedGroup {
                 generation: member.generation,
             }
         };
+
         let is_homogeneous = members.windows(2).all(|pair| {
             pair[0].topics.len() == pair[1].topics.len()
                 && pair[0].topics.iter().all(|topic| pair[1].topics.contains(topic))
@@ -132,14 +134,14 @@ impl NumberedGroup {
 
     /// Converts `owners` into the assignor's result: the partitions of each member, in the order of the input.
     pub(super) fn to_assignments<Topic: Copy>(&self, names: &[Topic], owners: &Owners) -> MemberAssignments<Topic> {
-        let mut shares = vec![Vec::new(); self.members.len()];
+        let mut assignments = vec![Vec::new(); self.members.len()];
         for (partition, owner) in owners.iter().enumerate() {
             if let Some(owner) = *owner {
                 let index = u32::try_from(self.index(partition)).unwrap_or(u32::MAX);
-                shares[self.members[owner].input_index].push((names[self.topic(partition)], index));
+                assignments[self.members[owner].input_index].push((names[self.topic(partition)], index));
             }
         }
-        shares
+        assignments
     }
 }
 
@@ -156,16 +158,16 @@ pub(super) fn loads(owners: &Owners, members: usize) -> Vec<usize> {
 /// (`AbstractPartitionAssignor.MemberInfo`, and the server's `RangeAssignor.sortMemberIds`).
 pub(super) fn static_first<Topic>(a: &MemberSubscription<'_, Topic>, b: &MemberSubscription<'_, Topic>) -> Ordering {
     match (a.instance_id, b.instance_id) {
-        (Some(a), Some(b)) => as_java(a, b),
+        (Some(a), Some(b)) => compare_as_java(a, b),
         (Some(_), None) => Ordering::Less,
         (None, Some(_)) => Ordering::Greater,
-        (None, None) => as_java(a.member_id, b.member_id),
+        (None, None) => compare_as_java(a.member_id, b.member_id),
     }
 }
 
 /// Compares by UTF-16 code units, like Java's `String.compareTo`. Characters outside the basic plane sort differently
 /// than in Rust.
-pub(super) fn as_java(a: &str, b: &str) -> Ordering {
+pub(super) fn compare_as_java(a: &str, b: &str) -> Ordering {
     a.encode_utf16().cmp(b.encode_utf16())
 }
 

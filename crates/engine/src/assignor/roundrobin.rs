@@ -15,7 +15,7 @@ pub(crate) fn assign<Topic: Copy + Ord>(
     let mut in_order: Vec<usize> = (0..members.len()).collect();
     sort_by(&mut in_order, |&a, &b| numbered::static_first(&members[a], &members[b]));
 
-    let mut shares = vec![Vec::new(); members.len()];
+    let mut assignments = vec![Vec::new(); members.len()];
     let mut next = 0;
     for (topic, partitions) in topics {
         let wants = |member: usize| members[member].topics.contains(&topic);
@@ -26,11 +26,11 @@ pub(crate) fn assign<Topic: Copy + Ord>(
             while !wants(in_order[next % in_order.len()]) {
                 next += 1;
             }
-            shares[in_order[next % in_order.len()]].push((topic, partition));
+            assignments[in_order[next % in_order.len()]].push((topic, partition));
             next += 1;
         }
     }
-    shares
+    assignments
 }
 
 #[cfg(test)]

@@ -35,14 +35,15 @@ fn homogeneous(group: &NumberedGroup) -> Owners {
     let mut keeping_left = keeping;
     let mut others_left = members - keeping;
     let mut quota = |member: usize| {
-        let extra = if keeping_left > 0 && has_more(member) {
+        let has_extra = if keeping_left > 0 && has_more(member) {
             keeping_left -= 1;
             true
         } else {
+            // The extra partitions that no member keeps go to the last members.
             others_left -= 1;
             others_left < extras - keeping
         };
-        min_quota + usize::from(extra)
+        min_quota + usize::from(has_extra)
     };
 
     let mut owners: Owners = vec![None; count];
@@ -61,6 +62,7 @@ fn homogeneous(group: &NumberedGroup) -> Owners {
         }
         unfilled.push(quota.saturating_sub(claimant.owned.len()));
     }
+
     for (member, unfilled) in unfilled.into_iter().enumerate() {
         for _ in 0..unfilled {
             let Some(partition) = free.pop_front() else { break };

@@ -17,6 +17,7 @@ pub(super) fn assign(group: &NumberedGroup) -> Owners {
             }
         }
     }
+
     let mut loads = loads(&owners, group.members.len());
     let topics = in_order(group);
     for &topic in &topics {
@@ -29,6 +30,7 @@ pub(super) fn assign(group: &NumberedGroup) -> Owners {
             }
         }
     }
+
     even_out(group, &topics, &mut owners, &mut loads);
     owners
 }
@@ -40,12 +42,14 @@ fn in_order(group: &NumberedGroup) -> Vec<usize> {
     sort_by(&mut topics, |&a, &b| {
         let (a_partitions, a_subscribers) = size(a);
         let (b_partitions, b_subscribers) = size(b);
-        let burden = (b_partitions * a_subscribers).cmp(&(a_partitions * b_subscribers));
-        burden.then(a_subscribers.cmp(&b_subscribers))
+        // Cross-multiplying compares the two ratios without rounding them.
+        let by_ratio = (b_partitions * a_subscribers).cmp(&(a_partitions * b_subscribers));
+        by_ratio.then(a_subscribers.cmp(&b_subscribers))
     });
     topics
 }
 
+/// Balances the topics in turn, for at most [`MAX_ROUNDS`] rounds.
 fn even_out(group: &NumberedGroup, topics: &[usize], owners: &mut Owners, loads: &mut [usize]) {
     let topics: Vec<usize> = topics
         .iter()
@@ -55,6 +59,7 @@ fn even_out(group: &NumberedGroup, topics: &[usize], owners: &mut Owners, loads:
     let mut last_moved = None;
     for _ in 0..MAX_ROUNDS {
         for &topic in &topics {
+            // Stop once a whole round over the other topics has moved nothing.
             if last_moved == Some(topic) {
                 return;
             }
@@ -72,15 +77,16 @@ fn even_out_topic(group: &NumberedGroup, topic: usize, owners: &mut Owners, load
         return false;
     }
     // The members' partitions before any move. The last one is given up first.
-    let mut given: Vec<Vec<usize>> = vec![Vec::new(); group.members.len()];
+    let mut owned: Vec<Vec<usize>> = vec![Vec::new(); group.members.len()];
     for partition in group.partitions_of(topic) {
         if let Some(owner) = owners[partition] {
-            given[owner].push(partition);
+            owned[owner].push(partition);
         }
     }
+
     let mut moved = false;
     while !balance.is_even() {
-        let Some((from, partition)) = next_giver(&mut balance, &mut given, loads) else {
+        let Some((from, partition)) = next_giver(&mut balance, &mut owned, loads) else {
             break;
         };
         let to = balance.next_least_loaded(loads);
@@ -95,11 +101,11 @@ fn even_out_topic(group: &NumberedGroup, topic: usize, owners: &mut Owners, load
     moved
 }
 
-/// Returns the most loaded member that still has a partition of the topic, and takes its last partition out of `given`.
-fn next_giver(balance: &mut Balance, given: &mut [Vec<usize>], loads: &[usize]) -> Option<(usize, usize)> {
+/// Returns the most loaded member that still has a partition of the topic, and takes its last partition out of `owned`.
+fn next_giver(balance: &mut Balance, owned: &mut [Vec<usize>], loads: &[usize]) -> Option<(usize, usize)> {
     loop {
         let member = balance.next_most_loaded(loads)?;
-        match given[member].pop() {
+        match owned[member].pop() {
             Some(partition) => return Some((member, partition)),
             None => balance.exclude_most_loaded(),
         }

@@ -27,6 +27,7 @@ pub fn assign(partitions: &[PartitionId], members: &[Subscriber]) -> Vec<Vec<Par
         let subscribers: Vec<usize> = (0..members.len()).filter(subscribes).collect();
         let sharing = subscribers.len().div_ceil(pool.len());
 
+        // The quotas are differences of a rounded running total, so they add up to exactly `sharing * pool.len()`.
         let assigned_before = |rank: usize| (sharing * pool.len() * rank).div_ceil(subscribers.len());
         let mut targets = Vec::new();
         for (rank, index) in subscribers.iter().enumerate() {

@@ -108,9 +108,9 @@ impl AdminClient {
         let Some(call) = self.calls.front() else { return };
         ctx.set_cause(call.cause);
         if let GroupOperation::Commit(offsets) = &call.work {
-            offsets
-                .iter()
-                .for_each(|(partition, offset)| _ = self.offsets.insert(*partition, *offset));
+            for &(partition, offset) in offsets {
+                self.offsets.insert(partition, offset);
+            }
         }
         self.deadline_us = ctx.now() + API_TIMEOUT_US;
         ctx.timer(self.deadline_us, ClientTimer::CallTimeout);
@@ -149,6 +149,7 @@ impl AdminClient {
         };
         match response.body {
             ResponseBody::Metadata(image) => self.metadata.update(image, None),
+            // Metadata is useful to any call. Other responses to an earlier call are stale.
             _ if asked.round != self.round => {}
             ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
             ResponseBody::ListOffsets(listed) => {
@@ -215,11 +216,13 @@ impl AdminClient {
         if self.metadata.is_update_requested() {
             return Ok(());
         }
+
         self.coordinator
             .find(&call.group, self.round, &self.metadata, &mut self.requests, ctx);
         let Some(coordinator) = self.coordinator.broker() else {
             return Ok(());
         };
+
         let body = match &call.work {
             GroupOperation::Reset(topics, to) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
             // The tool limits a requested offset to the end of the log.
@@ -247,19 +250,20 @@ impl AdminClient {
             ResetTo::All(spec) => (spec, None),
             ResetTo::Offset { partition, .. } => (OffsetSpec::Latest, Some(partition)),
         };
+
         let mut missing: ShortMap<BrokerId, Vec<PartitionId>> = ShortMap::new();
         for (topic, _) in topics.iter().filter_map(|name| image.topic(name)) {
             for (id, state) in image.partitions_of(topic) {
                 if only.is_none_or(|only| only == id.index) && !self.offsets.contains_key(&id) {
-                    missing
-                        .or_default(state.leader.ok_or(ErrorCode::LeaderNotAvailable)?)
-                        .push(id);
+                    let leader = state.leader.ok_or(ErrorCode::LeaderNotAvailable)?;
+                    missing.or_default(leader).push(id);
                 }
             }
         }
         if missing.is_empty() && self.offsets.is_empty() {
             return Err(ErrorCode::UnknownTopicOrPartition);
         }
+
         for (leader, partitions) in missing.iter() {
             if self.requests.can_send_request(*leader, Api::ListOffsets, ctx.now()) {
                 let isolation = crate::wire::IsolationLevel::ReadUncommitted;
@@ -270,6 +274,7 @@ impl AdminClient {
         Ok(missing.is_empty())
     }
 
+    /// Builds the request that commits the call's offsets, each limited to `max_offset`.
     fn commit(&self, group: &GroupId, max_offset: Offset) -> RequestBody {
         RequestBody::OffsetCommit(OffsetCommitRequest {
             group: group.clone(),
@@ -289,7 +294,10 @@ impl AdminClient {
         debug_assert!(!self.calls.is_empty(), "only a call in progress can finish");
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;
-        (self.round, self.coordinator, self.offsets) = (self.round + 1, CoordinatorLookup::default(), ShortMap::new());
+        self.round += 1;
+        self.coordinator = CoordinatorLookup::default();
+        self.offsets = ShortMap::new();
+
         match (ctx.dictionary().find_key(&call.group), call.work, error) {
             // The coordinator records the deletion of a group.
             (None, ..)

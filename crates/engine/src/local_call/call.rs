@@ -103,8 +103,11 @@ impl ThrownException {
     /// Returns the call that an application makes after `call` has thrown this exception: a retry after a timeout, a
     /// new producer after a fatal error or a failed init or abort, and otherwise an abort.
     pub(crate) fn remedy(self, call: ProducerCall) -> ProducerCall {
+        if self.is_fatal {
+            return ProducerCall::Reopen;
+        }
         match (self.class, call) {
-            _ if self.is_fatal => ProducerCall::Reopen,
+            // The new producer exists already, so only its `initTransactions()` is repeated.
             (Exception::Of(ErrorCode::RequestTimedOut), ProducerCall::Reopen) => ProducerCall::Init,
             (Exception::Of(ErrorCode::RequestTimedOut), call) => call,
             (_, ProducerCall::Init | ProducerCall::Reopen | ProducerCall::Abort) => ProducerCall::Reopen,

@@ -27,6 +27,7 @@ impl Backoff {
     pub(crate) fn after(self, failures: u32, random: &mut Random) -> Micros {
         let Self { initial_us, max_us, .. } = self;
         let doubled = |max_exponent| initial_us.saturating_mul(1 << failures.min(max_exponent)).min(max_us);
+        // Both formulas draw from 80% to 120% of the doubled backoff.
         let wait = match self.kind {
             ClientKind::Producer if max_us <= initial_us => return initial_us,
             ClientKind::Producer => doubled(16) * 4 / 5 + random.below_u64(doubled(16) * 2 / 5 + 1),

@@ -27,8 +27,9 @@ impl CoordinatorLookup {
 
     /// The coordinator, if a request can be sent to it now.
     pub(crate) fn ready(&self, requests: &NetworkClient, now: Micros) -> Option<BrokerId> {
-        let can_send = |broker: &BrokerId| requests.can_send(*broker, Channel::Coordinator, now);
-        self.broker.filter(|_| self.not_before <= now).filter(can_send)
+        let broker = self.broker?;
+        let can_send = self.not_before <= now && requests.can_send(broker, Channel::Coordinator, now);
+        can_send.then_some(broker)
     }
 
     /// Sends FindCoordinator to any broker while the coordinator is unknown.
@@ -52,7 +53,11 @@ impl CoordinatorLookup {
     /// Stores and returns the coordinator from a FindCoordinator response. On an error, records it in the trace and
     /// returns `None`.
     pub(crate) fn found(&mut self, found: &FindCoordinatorResponse, ctx: &mut Ctx) -> Option<BrokerId> {
-        self.broker = found.coordinator.filter(|_| found.error == ErrorCode::None);
+        self.broker = if found.error == ErrorCode::None {
+            found.coordinator
+        } else {
+            None
+        };
         if self.broker.is_none() {
             ctx.record_as_cause(Fact::CoordinatorRefused {
                 api: Api::FindCoordinator,

@@ -39,9 +39,10 @@ impl RefreshSchedule {
 
     /// Returns whether to send a request now. If it is too early, sets a timer.
     pub(crate) fn is_due(&mut self, requests: &NetworkClient, ctx: &mut Ctx) -> bool {
-        let Some(due) = self.due().filter(|_| !requests.has_in_flight(Api::Metadata)) else {
+        let Some(due) = self.due() else { return false };
+        if requests.has_in_flight(Api::Metadata) {
             return false;
-        };
+        }
         if due > ctx.now() {
             self.alarm.arm(due, ClientTimer::Metadata, ctx);
         }
@@ -60,7 +61,9 @@ impl RefreshSchedule {
 
     /// Restarts the schedule when a response arrives.
     pub(crate) fn updated(&mut self, now: Micros) {
-        (self.updated_at, self.not_before, self.is_requested) = (now, now, false);
+        self.updated_at = now;
+        self.not_before = now;
+        self.is_requested = false;
     }
 }
 
@@ -114,6 +117,7 @@ impl Metadata {
         let now = ctx.now();
         self.refresh.alarm.rang(now);
         if self.expiry_alarm.rang(now) {
+            // A response may have postponed the expiry since the alarm was armed.
             if self.expires_at > now {
                 self.expiry_alarm.arm(self.expires_at, ClientTimer::Metadata, ctx);
             } else {
@@ -158,6 +162,7 @@ impl Metadata {
             }),
         };
         let is_older = known.is_some_and(|known| image.offset < known.offset);
+
         self.stale_refreshes = if is_news && !is_older {
             0
         } else {
@@ -200,18 +205,22 @@ impl Metadata {
     /// exists. A missing topic does not block the others (`AbstractPartitionAssignor.assign` skips it).
     pub(crate) fn subscribed(&self, names: &[Arc<str>]) -> Option<(Arc<[TopicId]>, u16)> {
         let mut topics = Vec::new();
-        let mut all = 0;
+        let mut total = 0;
         for (topic, partitions) in names.iter().filter_map(|name| self.topic(name)) {
             topics.insert(topics.partition_point(|before| *before < topic), topic);
-            all += partitions;
+            total += partitions;
         }
-        (!topics.is_empty()).then(|| (topics.into(), all))
+        if topics.is_empty() {
+            return None;
+        }
+        Some((topics.into(), total))
     }
 
     /// Returns the index of a subscribed topic in `names`, or 0 if it is not found.
     pub(crate) fn index_of(&self, topic: TopicId, names: &[Arc<str>]) -> usize {
-        let is_it = |index: &usize| self.topic(&names[*index]).is_some_and(|(id, _)| id == topic);
-        (1..names.len()).find(is_it).unwrap_or(0)
+        let is_topic = |index: &usize| self.topic(&names[*index]).is_some_and(|(id, _)| id == topic);
+        // The first name needs no lookup, because 0 is the fallback anyway.
+        (1..names.len()).find(is_topic).unwrap_or(0)
     }
 
     /// Chooses a broker for a request that any broker can answer. If no live broker can be reached, the result is one

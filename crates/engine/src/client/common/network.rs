@@ -159,6 +159,7 @@ impl NetworkClient {
         let timeout_us = timeout_of(&body, self.config.request_timeout_us);
         let has_response = !matches!(&body, RequestBody::Produce(request) if request.acks == Acks::None);
         let is_answered_at_once = is_answered_at_once(&body);
+
         self.last_correlation = self.last_correlation.wrapping_add(1);
         let correlation = self.last_correlation;
         let request = Request {
@@ -180,6 +181,7 @@ impl NetworkClient {
                 connection.tried_at = now;
             }
         }
+
         connection.was_written |= !has_response;
         if has_response {
             let request = InFlightRequest {
@@ -209,11 +211,14 @@ impl NetworkClient {
     /// Removes and returns the request whose response has arrived, and marks its connection as open. Returns `None` if
     /// the request is no longer in flight.
     pub(crate) fn take(&mut self, correlation: u32) -> Option<InFlightRequest> {
-        let is_it = |request: &InFlightRequest| request.correlation == correlation;
-        let index = self.in_flight.iter().position(is_it)?;
+        let index = self
+            .in_flight
+            .iter()
+            .position(|request| request.correlation == correlation)?;
         let asked = self.in_flight.swap_remove(index);
         let connection = self.connections.or_default((asked.to, asked.channel));
-        (connection.state, connection.failures) = (ConnectionState::Open, 0);
+        connection.state = ConnectionState::Open;
+        connection.failures = 0;
         Some(asked)
     }
 
@@ -306,6 +311,7 @@ impl NetworkClient {
         Some(self.closed(to, channel, ctx))
     }
 
+    /// Marks the connection as closed and starts its reconnect backoff. Returns its requests, the oldest first.
     fn closed(&mut self, to: BrokerId, channel: Channel, ctx: &mut Ctx) -> Vec<InFlightRequest> {
         let connection = self.connections.or_default((to, channel));
         debug_assert!(connection.state != ConnectionState::Closed, "a connection closes once");
@@ -314,6 +320,7 @@ impl NetworkClient {
         connection.failures = connection.failures.saturating_add(1);
         self.reconnect_alarm
             .arm(connection.not_before, ClientTimer::Reconnect, ctx);
+
         let is_lost = |request: &mut InFlightRequest| request.to == to && request.channel == channel;
         let mut lost: Vec<InFlightRequest> = self.in_flight.extract_if(.., is_lost).collect();
         sort_by_key(&mut lost, |request| request.correlation);
@@ -356,11 +363,20 @@ impl NetworkClient {
         if !self.reconnect_alarm.rang(now) {
             return false;
         }
-        let all = || self.connections.values();
-        let closed = all().filter(|connection| connection.state == ConnectionState::Closed);
-        let throttled = all().filter(|_| self.wakes_after_throttling());
-        let moments = closed.map(|c| c.not_before).chain(throttled.map(|c| c.throttled_until));
-        if let Some(next) = moments.filter(|at| *at > now).min() {
+
+        let connections = self.connections.values();
+        let closed = connections.filter(|connection| connection.state == ConnectionState::Closed);
+        let backoff_end = closed.map(|c| c.not_before).filter(|at| *at > now).min();
+        let throttle_end = if self.wakes_after_throttling() {
+            self.connections
+                .values()
+                .map(|c| c.throttled_until)
+                .filter(|at| *at > now)
+                .min()
+        } else {
+            None
+        };
+        if let Some(next) = backoff_end.into_iter().chain(throttle_end).min() {
             self.reconnect_alarm.arm(next, ClientTimer::Reconnect, ctx);
         }
         true
@@ -368,15 +384,15 @@ impl NetworkClient {
 
     /// Whether a request of this kind is in flight. A producer's probe of a lost connection does not count.
     pub(crate) fn has_in_flight(&self, api: Api) -> bool {
-        let is_test = |to| self.config.kind == ClientKind::Producer && !self.is_ready(to);
+        let is_probe = |to| self.config.kind == ClientKind::Producer && !self.is_ready(to);
         let mut in_flight = self.in_flight.iter();
-        in_flight.any(|request| request.api == api && !is_test(request.to))
+        in_flight.any(|request| request.api == api && !is_probe(request.to))
     }
 
     /// Number of requests of this kind in flight to a broker.
     pub(crate) fn in_flight_to(&self, to: BrokerId, api: Api) -> usize {
-        let is_it = |request: &&InFlightRequest| request.to == to && request.api == api;
-        self.in_flight.iter().filter(is_it).count()
+        let is_match = |request: &&InFlightRequest| request.to == to && request.api == api;
+        self.in_flight.iter().filter(is_match).count()
     }
 
     /// Whether one more batch may be sent to that broker (`InFlightRequests.canSendMore`).
@@ -408,7 +424,8 @@ impl NetworkClient {
 
     /// Returns when the broker stops throttling this client, or `None` if it is not throttling it now.
     pub(crate) fn throttled_until(&self, to: BrokerId, now: Micros) -> Option<Micros> {
-        Some(self.connection(to, Channel::Data).throttled_until).filter(|until| *until > now)
+        let until = self.connection(to, Channel::Data).throttled_until;
+        (until > now).then_some(until)
     }
 
     /// Returns when the last broker stops throttling this client, or `None` if none is throttling it now.
@@ -449,6 +466,7 @@ impl NetworkClient {
         ranked.min_by_key(|(rank, _)| *rank).map(|(_, broker)| broker)
     }
 
+    /// Returns the broker's sort key for [`NetworkClient::least_loaded`], or `None` if it cannot take a request now.
     fn rank(&self, broker: BrokerId, now: Micros) -> Option<BrokerRank> {
         let connection = self.connection(broker, Channel::Data);
         let (state, can_send) = match self.config.kind {
@@ -471,6 +489,7 @@ impl NetworkClient {
         if !can_send {
             return None;
         }
+
         let load = self.in_flight.iter().filter(|request| request.to == broker).count();
         let is_closed = state == ConnectionState::Closed;
         Some(BrokerRank {
@@ -517,6 +536,7 @@ fn timeout_of(body: &RequestBody, request_timeout_us: Micros) -> Micros {
 /// cannot be reached.
 fn is_answered_at_once(body: &RequestBody) -> bool {
     match body {
+        // A new dynamic member gets `MEMBER_ID_REQUIRED` without waiting for the rebalance.
         RequestBody::JoinGroup(join) => join.member.is_empty() && join.instance.is_none(),
         RequestBody::Fetch(fetch) => fetch.max_wait_us < CONNECTION_SETUP_TIMEOUT_US,
         RequestBody::SyncGroup(_) | RequestBody::Produce(_) => false,

@@ -160,21 +160,23 @@ impl TopicReader {
         self.alarm.rang(now);
         if now < self.not_before_us {
             return self.alarm.arm(self.not_before_us, ClientTimer::Reader, ctx);
-        } else if self.is_done() {
+        }
+        if self.is_done() {
             return;
         }
+
+        // A request that has timed out may have gone to a former leader, so the metadata is refreshed.
         let before = self.in_flight.len();
         self.in_flight.retain(|(.., deadline)| *deadline > now);
         self.is_stale |= self.in_flight.len() < before;
         if !self.is_stale {
             self.fetch(ctx);
         }
-        if self.is_stale
-            && self
-                .in_flight
-                .iter()
-                .all(|(.., deadline)| *deadline <= now + TIMEOUT_US - 2 * MAX_WAIT_US)
-        {
+
+        // A fetch is parked for at most `MAX_WAIT_US`, so a request that is twice as old is not worth waiting for.
+        let is_late = |deadline: Micros| deadline <= now + TIMEOUT_US - 2 * MAX_WAIT_US;
+        if self.is_stale && self.in_flight.iter().all(|(.., deadline)| is_late(*deadline)) {
+            // The correlation id counts the requests, so a retry goes to the next bootstrap server.
             let broker = self.bootstrap[self.correlation as usize % self.bootstrap.len()];
             self.send(broker, RequestBody::Metadata, ctx);
         }
@@ -186,6 +188,7 @@ impl TopicReader {
             self.is_stale = true;
             return;
         };
+
         let open = self.cursors.iter().filter(|cursor| self.follows || !cursor.is_at_end());
         let mut wanted: Vec<(BrokerId, FetchPartition)> = Vec::new();
         for cursor in open {
@@ -206,6 +209,7 @@ impl TopicReader {
             };
             wanted.push((leader, fetch));
         }
+
         while let Some(&(leader, _)) = wanted.first() {
             let partitions = wanted.extract_if(.., |(of, _)| *of == leader);
             let request = FetchRequest {
@@ -259,13 +263,14 @@ impl TopicReader {
             self.back_off(now);
             return records;
         };
-        let is_it = |(broker, correlation, _): &(BrokerId, u32, Micros)| {
+        let is_answered = |(broker, correlation, _): &(BrokerId, u32, Micros)| {
             (*broker, *correlation) == (from, response.correlation)
         };
-        let Some(index) = self.in_flight.iter().position(is_it) else {
+        let Some(index) = self.in_flight.iter().position(is_answered) else {
             return records;
         };
         self.in_flight.remove(index);
+
         match response.body {
             ResponseBody::SaslAuthenticate(_) => self.back_off(now),
             ResponseBody::Metadata(image) if image.is_unauthorized(&self.topic) => self.back_off(now),
@@ -289,12 +294,14 @@ impl TopicReader {
         records
     }
 
+    /// Adds the fetched records of one partition to `records`, and moves its cursor.
     fn take(&mut self, fetched: &FetchedPartition, records: &mut Vec<ReadRecord>, now: Micros) {
         let is_asked =
             |cursor: &&mut Cursor| (cursor.index, cursor.position) == (fetched.partition.index, fetched.fetch_offset);
         let Some(cursor) = self.cursors.iter_mut().find(is_asked) else {
             return;
         };
+
         match fetched.error {
             ErrorCode::None => {}
             ErrorCode::OffsetOutOfRange => {
@@ -302,28 +309,34 @@ impl TopicReader {
                     .image
                     .as_ref()
                     .and_then(|image| image.partitions.get(&fetched.partition));
-                let is_former = state.is_none_or(|state| is_stale_leader(state.leader_epoch, cursor.last_epoch));
-                if is_former || (fetched.log_start..=fetched.log_end).contains(&cursor.position) {
+                let is_former_leader = state.is_none_or(|state| is_stale_leader(state.leader_epoch, cursor.last_epoch));
+                if is_former_leader || (fetched.log_start..=fetched.log_end).contains(&cursor.position) {
                     return self.back_off(now);
                 }
                 // Retention has deleted the position, or it is beyond the end and no epoch tells where the logs
                 // diverge: `auto.offset.reset=earliest`.
                 cursor.is_truncated |= cursor.position > fetched.log_end;
-                (cursor.position, cursor.last_epoch) = (fetched.log_start, None);
+                cursor.position = fetched.log_start;
+                cursor.last_epoch = None;
                 return;
             }
             _ => return self.back_off(now),
         }
         if let Some(to) = divergent_offset(fetched) {
-            (cursor.position, cursor.last_epoch, cursor.is_truncated) = (to.offset, to.leader_epoch, true);
+            cursor.position = to.offset;
+            cursor.last_epoch = to.leader_epoch;
+            cursor.is_truncated = true;
             return;
         }
+
         // Stop at the log end offset, because a new leader's high watermark can be behind acknowledged records. Kafka's
         // clients wait for it in ListOffsets (KIP-207). Also lower the end if the log was truncated, since it would
         // never reach the old one.
         let end = cursor.end.map_or(fetched.log_end, |end| end.min(fetched.log_end));
         cursor.end = Some(end);
-        let wanted = cursor.position..if self.follows { Offset::MAX } else { end };
+
+        let stop = if self.follows { Offset::MAX } else { end };
+        let wanted = cursor.position..stop;
         for entry in &fetched.entries {
             cursor.position = cursor.position.max(entry.end_offset().min(wanted.end));
             if entry.base_offset < wanted.end {

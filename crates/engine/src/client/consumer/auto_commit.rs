@@ -18,7 +18,7 @@ use crate::wire::{Api, OffsetCommitRequest, RequestBody};
 pub(super) struct AutoCommit {
     next_at: Option<Micros>,
     alarm: Alarm,
-    under_way: Option<Vec<(PartitionId, OffsetAndMetadata)>>,
+    in_flight: Option<Vec<(PartitionId, OffsetAndMetadata)>>,
     last: LastCommit,
 }
 
@@ -52,6 +52,7 @@ impl Consumer {
         if !self.config.auto_commit || rebalances {
             return;
         }
+
         let now = ctx.now();
         let interval_us = self.config.auto_commit_interval_us;
         let next_at = *self.auto.next_at.get_or_insert(now + interval_us);
@@ -105,7 +106,7 @@ impl Consumer {
     pub(super) fn restart_auto_commit(&mut self, now: Micros) {
         let auto = &mut self.auto;
         auto.last = LastCommit::NotStarted;
-        auto.under_way = None;
+        auto.in_flight = None;
         if self.config.auto_commit_when == AutoCommitWhen::InPoll || auto.next_at.is_none() {
             auto.next_at = Some(now + self.config.auto_commit_interval_us);
         }
@@ -124,18 +125,20 @@ impl Consumer {
     /// Returns the offsets that an automatic commit would store for the owned partitions. Empty if the consumer has
     /// subscribed but is not a member of its group.
     fn uncommitted_positions(&self) -> Vec<(PartitionId, Offset)> {
-        let may_commit = self.membership.generation.is_some() || !self.is_subscribed;
-        let owned = self
-            .fetcher
-            .owned
-            .iter()
-            .filter(|owned| may_commit && owned.position_state == PositionState::Known);
+        if !self.is_member_or_assigned() {
+            return Vec::new();
+        }
+        let owned = self.fetcher.owned.iter();
+        let owned = owned.filter(|owned| owned.position_state == PositionState::Known);
         let when = self.config.auto_commit_when;
         let offset = |owned: &TopicPartitionState| {
-            let (offset, epoch) = match when {
-                _ if !self.config.auto_offset_store => (owned.processed, owned.processed_epoch),
-                AutoCommitWhen::OnTimerAfterPoll => owned.before_poll,
-                AutoCommitWhen::InPoll | AutoCommitWhen::OnTimer => (owned.position, owned.position_epoch),
+            let (offset, epoch) = if self.config.auto_offset_store {
+                match when {
+                    AutoCommitWhen::OnTimerAfterPoll => owned.before_poll,
+                    AutoCommitWhen::InPoll | AutoCommitWhen::OnTimer => (owned.position, owned.position_epoch),
+                }
+            } else {
+                (owned.processed, owned.processed_epoch)
             };
             // Libraries with a timer commit only an offset that follows a consumed record. Java also commits the
             // starting position.
@@ -145,17 +148,19 @@ impl Consumer {
         owned.filter_map(offset).collect()
     }
 
+    /// Sends an automatic commit if there are offsets and the coordinator can take it. Returns whether it did.
     fn send_auto_commit(&mut self, ctx: &mut Ctx) -> bool {
         let offsets = self.with_epochs(self.uncommitted_positions());
-        let may_ask = self.ready_coordinator(ctx.now()).is_some() && !self.requests.has_in_flight(Api::OffsetCommit);
-        if offsets.is_empty() || !may_ask {
+        let can_send = self.ready_coordinator(ctx.now()).is_some() && !self.requests.has_in_flight(Api::OffsetCommit);
+        if offsets.is_empty() || !can_send {
             return false;
         }
+
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::AutoCommitted {
             partitions: u32::try_from(offsets.len()).unwrap_or(u32::MAX),
         });
-        self.auto.under_way = Some(offsets.clone());
+        self.auto.in_flight = Some(offsets.clone());
         let commit = OffsetCommitRequest {
             offsets,
             ..self.group_metadata()
@@ -172,18 +177,19 @@ impl Consumer {
     /// Handles the response to an automatic commit. A failed commit is retried after `retry.backoff.ms`, and the
     /// application does not learn of it.
     pub(super) fn on_auto_commit_answer(&mut self, error: ErrorCode, ctx: &mut Ctx) {
-        let Some(offsets) = self.auto.under_way.take() else {
+        let Some(offsets) = self.auto.in_flight.take() else {
             return;
         };
-        let may_pass =
-            error.is_retriable() && error != ErrorCode::RebalanceInProgress || error == ErrorCode::StaleMemberEpoch;
+        let is_temporary =
+            (error.is_retriable() && error != ErrorCode::RebalanceInProgress) || error == ErrorCode::StaleMemberEpoch;
         if let LastCommit::Tried { until, is_sent: true } = self.auto.last {
-            self.auto.last = if may_pass {
+            self.auto.last = if is_temporary {
                 LastCommit::Tried { until, is_sent: false }
             } else {
                 LastCommit::Over
             };
         }
+
         if error == ErrorCode::None {
             self.note_committed(&offsets);
             return self.coordinator.succeeded();

@@ -50,12 +50,8 @@ impl Consumer {
         let with_epoch = |(partition, offset)| {
             let slot = self.fetcher.slot(partition);
             let leader_epoch = slot.and_then(|slot| self.fetcher.owned[slot].epoch_before(offset));
-            (
-                partition,
-                self.config
-                    .truncation_detection
-                    .committed(OffsetAndMetadata::new(offset, leader_epoch)),
-            )
+            let offset = OffsetAndMetadata::new(offset, leader_epoch);
+            (partition, self.config.truncation_detection.committed(offset))
         };
         offsets.into_iter().map(with_epoch).collect()
     }
@@ -114,6 +110,7 @@ impl Consumer {
         if self.has_commit_timed_out(ctx) {
             return Some(CommitResult::TimedOut);
         }
+
         if self.ready_coordinator(ctx.now()).is_some() && !self.requests.has_in_flight(Api::OffsetCommit) {
             let commit = OffsetCommitRequest {
                 offsets: self.commit.offsets.clone(),
@@ -183,6 +180,7 @@ impl Consumer {
             match error {
                 ErrorCode::RebalanceInProgress => CommitResult::Rebalancing,
                 _ if error.is_auth_error() && self.is_member_or_assigned() => CommitResult::Refused,
+                // The call keeps waiting, and `continue_commit` sends the request again.
                 _ if error.is_retriable() || error == ErrorCode::StaleMemberEpoch => return,
                 _ => CommitResult::Failed,
             }

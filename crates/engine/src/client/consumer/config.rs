@@ -251,14 +251,13 @@ impl ConsumerConfig {
 
     /// Returns the `group.instance.id` of the consumer with this number, or `None` if it is not a static member.
     pub(super) fn instance_of(&self, number: u8) -> Option<InstanceId> {
-        let numbered = || format!("{}-{number}", self.instance_id).into();
-        (!self.instance_id.is_empty()).then(|| {
-            if self.numbers_instance_id {
-                numbered()
-            } else {
-                self.instance_id.clone()
-            }
-        })
+        if self.instance_id.is_empty() {
+            None
+        } else if self.numbers_instance_id {
+            Some(format!("{}-{number}", self.instance_id).into())
+        } else {
+            Some(self.instance_id.clone())
+        }
     }
 
     /// Creates the settings for a consumer of `topic`. They are Kafka's defaults, except that `enable.auto.commit` is

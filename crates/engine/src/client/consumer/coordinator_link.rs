@@ -55,6 +55,7 @@ impl Consumer {
     pub(super) fn lose_coordinator(&mut self, broker: BrokerId, ctx: &mut Ctx) {
         let lost = self.requests.close(broker, Channel::Coordinator, ctx);
         self.forget_coordinator(broker, ctx);
+        // `close()` waits for the response to LeaveGroup, which can no longer arrive.
         if lost.iter().any(|request| request.api == Api::LeaveGroup) {
             self.on_left(ctx);
         }

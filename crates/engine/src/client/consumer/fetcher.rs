@@ -28,6 +28,7 @@ struct CompletedFetch {
     aborted: Aborted,
     /// Index of the first entry with records left.
     next: usize,
+    /// The event that recorded the fetch.
     why: EventId,
 }
 
@@ -37,6 +38,7 @@ pub(super) struct Fetcher {
     /// The owned partitions, ascending. A partition's index in this list is called its slot.
     pub(super) owned: Vec<TopicPartitionState>,
     completed: VecDeque<CompletedFetch>,
+    /// The number of fetches buffered so far, from which each partition gets its `turn`.
     turns: u64,
     /// The records that were returned from the first buffer while others waited. Only for [`Prefetch::Interleaved`].
     returned_in_turn: u32,
@@ -59,6 +61,8 @@ impl Fetcher {
         }
         sort_by_key(&mut self.owned, |owned| owned.id);
         self.regroup();
+
+        // Slots are indexes, so the buffers of the partitions that stay need their new ones.
         let owned = &self.owned;
         self.completed.retain_mut(|fetch| {
             let slot = owned.binary_search_by_key(&ids[fetch.slot], |owned| owned.id);
@@ -67,6 +71,7 @@ impl Fetcher {
         });
     }
 
+    /// Drops all buffered records, and removes and returns all owned partitions.
     pub(super) fn give_up(&mut self) -> Vec<TopicPartitionState> {
         self.completed.clear();
         self.order = FetchOrder::default();
@@ -95,11 +100,14 @@ impl Fetcher {
         for owned in &mut self.owned {
             let state = image.partitions.get(&owned.id);
             let leader = state.and_then(|state| state.leader);
+            // An unknown partition has no leader either, so no fetch carries its epoch of 0.
             let epoch = state.map_or(0, |state| state.leader_epoch);
             if (leader, epoch) != (owned.leader, owned.leader_epoch) {
-                (owned.retry_at, owned.preferred) = (0, None);
+                owned.retry_at = 0;
+                owned.preferred = None;
             }
-            (owned.leader, owned.leader_epoch) = (leader, epoch);
+            owned.leader = leader;
+            owned.leader_epoch = epoch;
         }
         self.regroup();
     }
@@ -114,7 +122,8 @@ impl Fetcher {
         for (slot, owned) in self.owned.iter_mut().enumerate() {
             if topic.is_none_or(|topic| topic == owned.id.topic) {
                 self.completed.retain(|fetch| fetch.slot != slot);
-                (owned.position_state, owned.reset) = (PositionState::Reset, Some(to));
+                owned.position_state = PositionState::Reset;
+                owned.reset = Some(to);
                 owned.fetched = owned.position;
             }
         }
@@ -129,14 +138,11 @@ impl Fetcher {
     #[inline(never)]
     pub(super) fn on_timer(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
-        if self.alarm.rang(now)
-            && let Some(next) = self
-                .owned
-                .iter()
-                .map(|owned| owned.retry_at)
-                .filter(|at| *at > now)
-                .min()
-        {
+        if !self.alarm.rang(now) {
+            return;
+        }
+        let retries = self.owned.iter().map(|owned| owned.retry_at);
+        if let Some(next) = retries.filter(|at| *at > now).min() {
             self.alarm.arm(next, ClientTimer::FetchRetry, ctx);
         }
     }
@@ -162,13 +168,14 @@ impl Fetcher {
                 owned.position_epoch = Some(entry.leader_epoch);
 
                 // A batch may begin before the position: brokers send whole batches.
-                let from = entry.index_of(owned.position);
+                let start = entry.index_of(owned.position);
                 let records = if fetch.aborted.has(entry, ctx) {
                     0
                 } else {
-                    entry.stretch_from(from) as u32
+                    entry.stretch_from(start) as u32
                 };
-                let (from, to) = (from as u32, from as u32 + records.min(left));
+                let from = start as u32;
+                let to = from + records.min(left);
                 left -= to - from;
 
                 if from < to {
@@ -178,7 +185,8 @@ impl Fetcher {
                     );
                     let follows = owned.skipped_from.unwrap_or(owned.position);
                     owned.skip_to(entry.offset_at(from as usize), events, ctx);
-                    (owned.position, owned.skipped_from) = (entry.offset_at(to as usize - 1) + 1, None);
+                    owned.position = entry.offset_at(to as usize - 1) + 1;
+                    owned.skipped_from = None;
                     into.push_back(RecordRange {
                         partition: owned.id,
                         slot: fetch.slot,
@@ -188,10 +196,15 @@ impl Fetcher {
                         to,
                     });
                 }
-                fetch.next += usize::from(records == 0 || owned.position >= entry.end_offset());
+
+                // A batch stays first if the poll is full, or if more of its records follow a gap.
+                if records == 0 || owned.position >= entry.end_offset() {
+                    fetch.next += 1;
+                }
             }
 
             if fetch.next == fetch.entries.len() {
+                // The fetch may end with markers or aborted records, which the position has to pass too.
                 owned.skip_to(fetch.entries.last().map_or(0, LogEntry::end_offset), events, ctx);
                 self.completed.pop_front();
             }
@@ -224,6 +237,7 @@ impl Fetcher {
         ctx: &mut Ctx,
     ) -> Option<(u32, EventId)> {
         let index = self.completed.iter().position(|fetch| fetch.slot == slot)?;
+        // `collect` sees only this buffer. What it leaves of it ends up before the others.
         let of_partition = self.completed.remove(index).into_iter().collect();
         let others = std::mem::replace(&mut self.completed, of_partition);
         let collected = self.collect(max_records, into, events, ctx);
@@ -253,12 +267,13 @@ impl TopicPartitionState {
     /// Builds this partition's entry in a Fetch request.
     fn request(&self, config: &ConsumerConfig, ctx: &Ctx) -> FetchPartition {
         // Before KIP-320, consumers did not send the epoch of the last fetched record.
-        let says_epoch = config.truncation_detection != TruncationDetection::Never && !ctx.has_bug(Bug::NoFetchFencing);
+        let sends_epoch =
+            config.truncation_detection != TruncationDetection::Never && !ctx.has_bug(Bug::NoFetchFencing);
         FetchPartition {
             partition: self.id,
             fetch_offset: self.fetched,
             current_leader_epoch: Some(self.leader_epoch),
-            last_fetched_epoch: if says_epoch { self.last_epoch } else { None },
+            last_fetched_epoch: if sends_epoch { self.last_epoch } else { None },
             log_start: 0,
             max_bytes: config.max_partition_fetch_bytes,
             is_idle: self.knows_end && self.high_watermark == self.fetched && self.last_stable == self.fetched,
@@ -284,7 +299,11 @@ impl Consumer {
             self.metadata.request_update();
             self.metadata.refresh(&mut self.requests, ctx);
         }
-        let rack = Some(&self.config.rack).filter(|rack| !rack.is_empty()).cloned();
+        let rack = if self.config.rack.is_empty() {
+            None
+        } else {
+            Some(self.config.rack.clone())
+        };
         if rack.is_some() {
             self.check_preferred_replicas(ctx);
             self.fetcher.regroup();
@@ -346,7 +365,7 @@ impl Consumer {
             // moved the position ("since it no longer has valid position").
             let owned = &self.fetcher.owned[slot];
             let has_room = Prefetch::from_config(&self.config).has_room_in(owned);
-            let follows_buffer = owned.buffered() == 0 || has_room && fetched.fetch_offset == owned.fetched;
+            let follows_buffer = owned.buffered() == 0 || (has_room && fetched.fetch_offset == owned.fetched);
             let is_stale = !follows_buffer || owned.position_state != PositionState::Known;
             // Only a response for the current position may move it ("the fetched offset does not match the current
             // offset").
@@ -366,7 +385,7 @@ impl Consumer {
                 // A committed epoch can be newer than the metadata that the fetch was sent with.
                 ErrorCode::OffsetOutOfRange
                     if is_stale_leader(owned.leader_epoch, owned.last_epoch)
-                        || owned.last_epoch.is_some() && owned.leader != Some(asked.to) =>
+                        || (owned.last_epoch.is_some() && owned.leader != Some(asked.to)) =>
                 {
                     self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
                     self.metadata.request_update();
@@ -431,7 +450,8 @@ impl Consumer {
             owned.position_state == PositionState::Known && Prefetch::from_config(&self.config).has_room_in(owned),
             "a fetch needs a position, and room in the buffer"
         );
-        (owned.high_watermark, owned.last_stable) = (fetched.high_watermark, fetched.last_stable);
+        owned.high_watermark = fetched.high_watermark;
+        owned.last_stable = fetched.last_stable;
         owned.knows_end = true;
 
         if let ServedBy::PreferredReplica(follower) = fetched.served_by

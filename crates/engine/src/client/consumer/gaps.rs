@@ -28,7 +28,8 @@ impl TopicPartitionState {
         if to > self.position {
             let partition = self.id;
             let from = std::mem::replace(&mut self.position, to);
-            self.skipped_from = Some(self.skipped_from.unwrap_or(from));
+            self.skipped_from.get_or_insert(from);
+            // `Fetcher::collect` sets the epoch at each batch, so it is always known here.
             events.push_back(ConsumerEvent::Skipped(
                 partition,
                 self.position_epoch.unwrap_or(0),
@@ -43,7 +44,8 @@ impl TopicPartitionState {
     pub(super) fn catch_up(&mut self) -> bool {
         let has_moved = self.skipped_from.take_if(|from| *from == self.processed).is_some();
         if has_moved {
-            (self.processed, self.processed_epoch) = (self.position, self.position_epoch);
+            self.processed = self.position;
+            self.processed_epoch = self.position_epoch;
         }
         has_moved
     }

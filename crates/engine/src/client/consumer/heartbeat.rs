@@ -52,6 +52,7 @@ impl Consumer {
             self.membership.heartbeat_due = true;
             return;
         }
+
         let now = ctx.now();
         // A coordinator that has not responded for a whole session timeout may be gone, so look it up again.
         if now >= self.membership.heard_at + self.config.session_timeout_us

@@ -159,8 +159,8 @@ impl Membership {
     /// Requests a rebalance if this member leads the group and the number of partitions has changed
     /// (`ConsumerCoordinator.rejoinNeededOrPending`).
     pub(super) fn notice_partitions(&mut self, partitions: u16, why: EventId) {
-        if self.state == MemberState::Stable && self.partitions_at_assignment.is_some_and(|shared| shared != partitions)
-        {
+        let has_changed = self.partitions_at_assignment.is_some_and(|before| before != partitions);
+        if self.state == MemberState::Stable && has_changed {
             self.request_rejoin(why);
         }
     }

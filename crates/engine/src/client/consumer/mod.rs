@@ -172,6 +172,7 @@ impl Consumer {
         }
         self.metadata.refresh(&mut self.requests, ctx);
         if !self.has_topics() {
+            // Without topics, the application can only close the consumer or get its exception.
             return self.lifecycle != Lifecycle::Open || self.is_refused();
         }
         self.coordinator
@@ -323,6 +324,7 @@ impl Consumer {
         self.enter_poll();
     }
 
+    /// Gives up the partitions and exits the process, after `close()` or a fatal error.
     fn end(&mut self, ctx: &mut Ctx) {
         self.give_up_partitions(self.membership.generation.is_none(), ctx);
         self.requests = NetworkClient::new(self.config.client());

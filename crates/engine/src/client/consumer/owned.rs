@@ -119,12 +119,19 @@ impl TopicPartitionState {
             offset, leader_epoch, ..
         }: OffsetAndMetadata,
     ) {
-        (self.position_state, self.had_position) = (PositionState::Known, true);
-        (self.reset, self.is_sought_back) = (None, false);
-        (self.position, self.position_epoch) = (offset, leader_epoch);
-        (self.fetched, self.last_epoch) = (offset, leader_epoch);
-        (self.processed, self.processed_epoch) = (offset, leader_epoch);
-        (self.before_poll, self.skipped_from) = ((offset, leader_epoch), None);
+        self.position_state = PositionState::Known;
+        self.had_position = true;
+        self.reset = None;
+        self.is_sought_back = false;
+        self.skipped_from = None;
+
+        self.position = offset;
+        self.position_epoch = leader_epoch;
+        self.fetched = offset;
+        self.last_epoch = leader_epoch;
+        self.processed = offset;
+        self.processed_epoch = leader_epoch;
+        self.before_poll = (offset, leader_epoch);
     }
 
     /// Returns the leader epoch of the record before `offset`. It is known only if `offset` equals `processed`,

@@ -94,17 +94,22 @@ impl Consumer {
         if self.modern.is_some() {
             return self.poll_modern(ctx);
         }
+
         if std::mem::take(&mut self.membership.is_revoking) {
             self.apply_assignment(&self.membership.assigned.clone(), ctx);
         }
         if self.membership.must_join() {
             self.join(ctx);
         }
+
+        if self.membership.is_group_unauthorized {
+            return false;
+        }
         match self.membership.state {
-            _ if self.membership.is_group_unauthorized => false,
             // An eager member stops reading once its final commit has begun, because later records would be processed
             // twice (`maybeMarkPartitionsPendingRevocation`).
             MemberState::Stable => self.config.is_cooperative() || !self.auto.has_begun_last(),
+            // A cooperative member keeps reading during a rebalance, as long as it is still a member.
             _ => self.config.is_cooperative() && self.membership.generation.is_some(),
         }
     }

@@ -16,20 +16,16 @@ impl Consumer {
     /// Requests the positions that are missing. Fails with a partition that needs a reset although
     /// `auto.offset.reset=none`.
     pub(super) fn look_up_positions(&mut self, ctx: &mut Ctx) -> Result<(), PartitionId> {
-        if self
-            .fetcher
-            .owned
-            .iter()
-            .all(|owned| owned.position_state == PositionState::Known)
-        {
+        let states = || self.fetcher.owned.iter().map(|owned| owned.position_state);
+        if states().all(|state| state == PositionState::Known) {
             return Ok(());
         }
-        let unknown = self
-            .fetcher
-            .owned
-            .iter()
-            .any(|owned| owned.position_state == PositionState::Unknown);
-        if unknown && self.ready_coordinator(ctx.now()).is_some() && !self.requests.has_in_flight(Api::OffsetFetch) {
+
+        let needs_committed = states().any(|state| state == PositionState::Unknown);
+        if needs_committed
+            && self.ready_coordinator(ctx.now()).is_some()
+            && !self.requests.has_in_flight(Api::OffsetFetch)
+        {
             let fetch = RequestBody::OffsetFetch(self.config.group.clone());
             self.ask_coordinator(fetch, ctx);
         }
@@ -68,12 +64,11 @@ impl Consumer {
             return self.back_off_coordinator(ctx);
         }
 
-        for owned in self
-            .fetcher
-            .owned
-            .iter_mut()
-            .filter(|owned| owned.position_state == PositionState::Unknown && owned.since <= asked.round)
-        {
+        for owned in &mut self.fetcher.owned {
+            // The response may be stale for a partition that was assigned after the request was sent.
+            if owned.position_state != PositionState::Unknown || owned.since > asked.round {
+                continue;
+            }
             let found = answer.offsets.iter().find(|(id, _)| *id == owned.id);
             owned.committed = found.map(|(_, committed)| committed.offset);
             match found {
@@ -94,22 +89,16 @@ impl Consumer {
     fn list_offsets(&mut self, ctx: &mut Ctx) {
         let spec = self.config.auto_offset_reset;
         let now = ctx.now();
-        let due = |state, retry_at| state == PositionState::Reset && retry_at <= now;
-        while let Some((leader, reset)) = self
-            .fetcher
-            .owned
-            .iter()
-            .filter(|o| due(o.position_state, o.retry_at))
-            .find_map(|owned| {
-                let can_ask = |leader: &BrokerId| self.requests.can_send_request(*leader, Api::ListOffsets, now);
-                Some((owned.leader.filter(can_ask)?, owned.reset))
-            })
-        {
-            let partitions: Vec<PartitionId> = self
-                .fetcher
-                .owned
-                .iter()
-                .filter(|o| due(o.position_state, o.retry_at) && (o.leader, o.reset) == (Some(leader), reset))
+        let is_due =
+            |owned: &&TopicPartitionState| owned.position_state == PositionState::Reset && owned.retry_at <= now;
+        // Each round sends a request to a leader that has none in flight, so the loop ends.
+        while let Some((leader, reset)) = self.fetcher.owned.iter().filter(is_due).find_map(|owned| {
+            let can_ask = |leader: &BrokerId| self.requests.can_send_request(*leader, Api::ListOffsets, now);
+            Some((owned.leader.filter(can_ask)?, owned.reset))
+        }) {
+            let due = self.fetcher.owned.iter().filter(is_due);
+            let partitions: Vec<PartitionId> = due
+                .filter(|owned| owned.leader == Some(leader) && owned.reset == reset)
                 .map(|owned| owned.id)
                 .collect();
             let spec = reset.or(spec).unwrap_or(OffsetSpec::Earliest);
@@ -135,10 +124,11 @@ impl Consumer {
     /// had a position.
     pub(crate) fn keep_position(&mut self, partition: PartitionId) -> bool {
         let mut owned = self.fetcher.owned.iter_mut();
-        let positioned = owned.find(|owned| owned.id == partition && owned.had_position);
-        positioned
-            .map(|owned| owned.position_state = PositionState::Known)
-            .is_some()
+        let Some(owned) = owned.find(|owned| owned.id == partition && owned.had_position) else {
+            return false;
+        };
+        owned.position_state = PositionState::Known;
+        true
     }
 
     pub(super) fn on_listed_offsets(&mut self, asked: InFlightRequest, answer: &ListOffsetsResponse, ctx: &mut Ctx) {

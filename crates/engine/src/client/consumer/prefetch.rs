@@ -33,9 +33,11 @@ pub(super) enum Prefetch {
 
 impl Prefetch {
     pub(super) fn from_config(config: &ConsumerConfig) -> Self {
+        // Kafka Streams moves polled records into its tasks' queues, where they hold back no fetch.
+        if config.has_tasks {
+            return Self::PerPartition;
+        }
         match config.library {
-            // Kafka Streams moves polled records into its tasks' queues, where they hold back no fetch.
-            _ if config.has_tasks => Self::PerPartition,
             ClientLibrary::Aiokafka => Self::PerPartition,
             ClientLibrary::ConfluentKafka => Self::SharedQueue,
             ClientLibrary::KafkaGo => Self::Interleaved,

@@ -36,7 +36,10 @@ impl Consumer {
     /// the member may continue with its records instead of rejoining.
     pub(crate) fn continue_heartbeat(&mut self, ctx: &mut Ctx) -> Option<bool> {
         self.send_heartbeat(ctx);
-        (!self.owes_heartbeat()).then(|| !self.membership.must_join())
+        if self.owes_heartbeat() {
+            return None;
+        }
+        Some(!self.membership.must_join())
     }
 
     fn owes_heartbeat(&self) -> bool {

@@ -215,17 +215,17 @@ impl Consumer {
         };
         let hands_out_early = ctx.has_bug(Bug::HandedOutBeforeRevoked) && strategy == Strategy::CooperativeSticky;
         let strategy = if hands_out_early { Strategy::Sticky } else { strategy };
-        let shares = if self.config.has_tasks {
+        let assignments = if self.config.has_tasks {
             tasks::assign(strategy, &topics, &subscriptions)
         } else {
             strategy.assign(&topics, &subscriptions)
         };
         members
             .iter()
-            .zip(shares)
-            .map(|(member, share)| MemberAssignment {
+            .zip(assignments)
+            .map(|(member, assigned)| MemberAssignment {
                 member: member.member.clone(),
-                assignment: share.into_iter().map(partition).collect::<Arc<[_]>>().into(),
+                assignment: assigned.into_iter().map(partition).collect::<Arc<[_]>>().into(),
             })
             .collect()
     }
@@ -250,10 +250,13 @@ impl Consumer {
             self.membership.join_failed(0);
             return self.on_group_error(Api::SyncGroup, synced.error, ctx);
         }
+
         self.membership.joined();
         self.coordinator.succeeded();
         self.membership.assigned = synced.assignment.partitions.clone();
         self.membership.assigned_in = self.membership.generation;
+
+        // Kafka Streams commits before it gives up tasks, so the next `poll()` applies such an assignment.
         let is_taken_away = |owned: &TopicPartitionState| !synced.assignment.partitions.contains(&owned.id);
         self.membership.is_revoking = self.config.has_tasks && self.fetcher.owned.iter().any(is_taken_away);
         if !self.membership.is_revoking {
@@ -271,6 +274,8 @@ impl Consumer {
                 self.membership.request_rejoin(revoked);
             }
         }
+
+        // An eager member has already begun a new round, when it gave up its partitions.
         if self.config.is_cooperative() {
             self.membership.round += 1;
         }
@@ -281,6 +286,7 @@ impl Consumer {
             self.fetcher.follow_leaders(image);
         }
         self.restart_auto_commit(ctx.now());
+
         let generation = self.membership.generation.unwrap_or(0);
         for &partition in &new {
             ctx.record(Fact::PartitionAssigned { partition, generation });
@@ -294,9 +300,11 @@ impl Consumer {
     pub(super) fn on_group_error(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
         if error.is_auth_error() {
             return self.on_group_refusal(api, error, ctx);
-        } else if self.modern.is_some() {
+        }
+        if self.modern.is_some() {
             return self.on_modern_error(api, error, ctx);
         }
+
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
         match error {
             ErrorCode::RebalanceInProgress => self.membership.request_rejoin(refused),
@@ -327,6 +335,7 @@ impl Consumer {
         {
             return;
         }
+
         let is_lost = self.membership.generation.is_none() || self.membership.is_rebalancing();
         self.give_up_partitions(is_lost, ctx);
         if self.config.leaves_on_close {
@@ -352,6 +361,7 @@ impl Consumer {
         self.membership.reset(true, 0);
     }
 
+    /// Handles the response to a leave request, or its loss. A closing consumer has waited only for this.
     pub(super) fn on_left(&mut self, ctx: &mut Ctx) {
         if self.lifecycle != super::state::Lifecycle::Open {
             self.end(ctx);

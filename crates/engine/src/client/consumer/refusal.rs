@@ -49,9 +49,11 @@ impl Consumer {
             "poll"
         };
         ctx.set_cause(cause);
-        ctx.record_as_cause(permission.map_or(Fact::cannot_authenticate(call), |permission| {
-            Fact::not_authorized(error, permission)
-        }));
+        ctx.record_as_cause(match permission {
+            Some(permission) => Fact::not_authorized(error, permission),
+            None => Fact::cannot_authenticate(call),
+        });
+
         if self.is_open() && (is_fatal || self.has(Quirk::ConsumerEnds)) {
             ctx.fatal_error(FatalError::Refused(error));
             self.membership.generation = None;
@@ -60,6 +62,7 @@ impl Consumer {
         Some(error)
     }
 
+    /// Stores an exception for the application, unless one is pending already. Returns the pending one.
     fn refuse(&mut self, error: ErrorCode, permission: Option<Permission>, ctx: &Ctx) -> &mut Refusal {
         self.refusal.get_or_insert(Box::new(Refusal {
             error,
@@ -124,6 +127,7 @@ impl Consumer {
             .any(|owned| owned.position_state == PositionState::Unknown);
         if self.is_subscribed || lacks_position || self.call == Some(Call::CommitSync) {
             if self.call == Some(Call::CommitSync) {
+                // `commitSync()` throws the group's exception, even if another one is pending.
                 self.refusal = None;
             }
             self.raise_group_refusal(ctx);
@@ -169,7 +173,9 @@ impl Consumer {
         }
 
         if !is_routine {
-            self.modern.iter_mut().for_each(super::Modern::start_over);
+            if let Some(modern) = &mut self.modern {
+                modern.start_over();
+            }
             self.back_off_coordinator(ctx);
         }
     }
@@ -183,17 +189,18 @@ impl Consumer {
         joined: JoinGroupResponse,
         ctx: &mut Ctx,
     ) -> Option<JoinGroupResponse> {
-        let subscribed = self.metadata.subscribed(&self.config.topics).unwrap_or_default().0;
+        let (subscribed, _) = self.metadata.subscribed(&self.config.topics).unwrap_or_default();
         let all = joined.members.iter().flat_map(|member| member.metadata.topics.iter());
         let others: Vec<TopicId> = all.copied().filter(|topic| !subscribed.contains(topic)).collect();
         let is_fresh = std::mem::take(&mut self.membership.group_metadata) == GroupMetadata::Received;
         if !others.is_empty() && !is_fresh {
             self.metadata.request_update();
             self.metadata.refresh(&mut self.requests, ctx);
-            (self.membership.group_metadata, self.membership.deferred_response) =
-                (GroupMetadata::Requested, Some(DeferredResponse::Joined(joined)));
+            self.membership.group_metadata = GroupMetadata::Requested;
+            self.membership.deferred_response = Some(DeferredResponse::Joined(joined));
             return None;
         }
+
         let is_hidden = |topic: &TopicId| {
             let mut hidden = self.metadata.image().into_iter().flat_map(|image| &image.unauthorized);
             hidden.any(|(_, id)| *id == Some(*topic)) && !self.has(Quirk::LeaderSkipsHiddenTopics)
@@ -203,7 +210,8 @@ impl Consumer {
         };
         self.raise_topic_refusal(AclOperation::Describe, topic, ctx);
         // The leader's next subscription names this generation, so the group rebalances again.
-        (self.membership.member, self.membership.assigned_in) = (joined.member, Some(joined.generation));
+        self.membership.member = joined.member;
+        self.membership.assigned_in = Some(joined.generation);
         self.membership.join_failed(ctx.cause());
         None
     }

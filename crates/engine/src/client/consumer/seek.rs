@@ -22,8 +22,9 @@ impl Consumer {
                 SeekTo::Latest => self.fetcher.reset_all(OffsetSpec::Latest, topic),
                 SeekTo::Offset { partition, offset } => {
                     let owned = self.fetcher.owned.iter();
-                    let is_it = |id: PartitionId| id.index == partition && topic.is_none_or(|topic| topic == id.topic);
-                    let slot = owned.enumerate().find(|(_, owned)| is_it(owned.id));
+                    let is_sought =
+                        |id: PartitionId| id.index == partition && topic.is_none_or(|topic| topic == id.topic);
+                    let slot = owned.enumerate().find(|(_, owned)| is_sought(owned.id));
                     // Kafka: "No current assignment for partition".
                     let Some((slot, owned)) = slot else {
                         ctx.record(Fact::SeekRefused { partition });
@@ -73,13 +74,11 @@ impl Consumer {
     /// Drops the leader epoch from the next commit of each partition with buffered records, as a `seek()` to the
     /// current position would.
     pub(crate) fn forget_epochs_of_buffered(&mut self) {
-        for owned in self
-            .fetcher
-            .owned
-            .iter_mut()
-            .filter(|owned| owned.fetched > owned.position)
-        {
-            (owned.position_epoch, owned.processed_epoch) = (None, None);
+        for owned in &mut self.fetcher.owned {
+            if owned.fetched > owned.position {
+                owned.position_epoch = None;
+                owned.processed_epoch = None;
+            }
         }
     }
 
@@ -88,8 +87,10 @@ impl Consumer {
         for slot in 0..self.fetcher.owned.len() {
             self.fetcher.drop_buffered(slot);
             let owned = &mut self.fetcher.owned[slot];
+            // The offset is only a placeholder: nothing is fetched while the position is unknown.
             owned.seek(owned.committed.unwrap_or(0));
-            (owned.position_state, owned.owes_commit) = (PositionState::Unknown, false);
+            owned.position_state = PositionState::Unknown;
+            owned.owes_commit = false;
         }
     }
 }

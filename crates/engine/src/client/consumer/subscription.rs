@@ -71,29 +71,31 @@ impl Consumer {
     #[inline]
     pub(crate) fn store_offset(&mut self, slot: usize, offset: Offset, leader_epoch: LeaderEpoch) {
         if let Some(owned) = self.fetcher.owned.get_mut(slot) {
-            (owned.processed, owned.processed_epoch) = (offset, Some(leader_epoch));
+            owned.processed = offset;
+            owned.processed_epoch = Some(leader_epoch);
         }
     }
 
     /// Advances the stored offset past these records, and [defers](Consumer::deferred_offsets) its commit. Does nothing
     /// if the next record to process is not among them, because the position has moved since they were polled.
-    pub(crate) fn store_next(&mut self, run: &RecordRange) {
-        let Some(slot) = self.fetcher.slot(run.partition) else {
+    pub(crate) fn store_next(&mut self, range: &RecordRange) {
+        let Some(slot) = self.fetcher.slot(range.partition) else {
             return;
         };
         let owned = &mut self.fetcher.owned[slot];
-        let end = run.entry.offset_at(run.to as usize - 1) + 1;
+        let end = range.entry.offset_at(range.to as usize - 1) + 1;
         // The offsets of the first records may be stored already, if a worker still had them from before a rebalance.
-        if owned.position_state == PositionState::Known && (run.follows..end).contains(&owned.processed) {
+        if owned.position_state == PositionState::Known && (range.follows..end).contains(&owned.processed) {
             owned.owes_commit = !self.config.auto_commit;
-            self.store_offset(slot, end, run.entry.leader_epoch);
+            self.store_offset(slot, end, range.entry.leader_epoch);
         }
     }
 
     /// Marks all records that the application has polled from the partition as processed.
     pub(crate) fn store_position(&mut self, slot: usize) {
         let owned = &mut self.fetcher.owned[slot];
-        (owned.processed, owned.processed_epoch) = (owned.position, owned.position_epoch);
+        owned.processed = owned.position;
+        owned.processed_epoch = owned.position_epoch;
     }
 
     /// Advances the stored offsets past the skipped offsets that follow the last processed record. If `commits` is set,
@@ -102,7 +104,8 @@ impl Consumer {
         let mut owes = false;
         for owned in &mut self.fetcher.owned {
             if owned.catch_up() && commits {
-                (owned.owes_commit, owes) = (true, true);
+                owned.owes_commit = true;
+                owes = true;
             }
         }
         owes

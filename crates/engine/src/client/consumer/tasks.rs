@@ -60,7 +60,8 @@ impl Consumer {
             .modern
             .as_ref()
             .is_some_and(|modern| modern.state == State::Reconciling);
-        self.membership.is_revoking || reconciles && self.fetcher.owned.iter().any(|owned| self.is_giving_up(owned.id))
+        self.membership.is_revoking
+            || (reconciles && self.fetcher.owned.iter().any(|owned| self.is_giving_up(owned.id)))
     }
 
     /// Whether the consumer has sent JoinGroup and still waits for its assignment, and so cannot commit.
@@ -95,7 +96,8 @@ impl Consumer {
 
                 let taken = self.fetcher.collect_from((slot, 1), into, &mut self.events, ctx);
                 if let Some((records, why)) = taken {
-                    polled.get_or_insert((0, why)).0 += records;
+                    let (total, _) = polled.get_or_insert((0, why));
+                    *total += records;
                 }
                 taken.is_some()
             });
@@ -130,6 +132,7 @@ impl Consumer {
         for slot in empty {
             let has_lag = self.current_lag(self.fetcher.owned[slot].id) != Some(0);
             let owned = &mut self.fetcher.owned[slot];
+            // Until the first fetch response, a lag of 0 only means that the end of the log is unknown.
             if has_lag || !owned.knows_end {
                 owned.idle_since = None;
                 return None;

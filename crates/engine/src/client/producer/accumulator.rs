@@ -158,6 +158,7 @@ impl Accumulator {
         self.buffered_bytes += u64::from(held_bytes);
         self.records += 1;
         self.opened[partition as usize] = true;
+
         let ordinal = self.next_ordinal(partition);
         let mut batch = QueuedBatch::open(builder, ordinal, held_bytes, now);
         batch.compressed_at_us = self.compressor.compress(self.format.codec, appended.bytes, true, now);
@@ -248,9 +249,9 @@ impl Accumulator {
 
     /// Returns the ordinal (number in append order) that the first record of the partition's next batch will get.
     fn next_ordinal(&self, partition: u32) -> u32 {
-        let left = self.drained_records[partition as usize];
+        let drained = self.drained_records[partition as usize];
         let tail = self.queues[partition as usize].back();
-        tail.map_or(left, |tail| left.max(tail.ordinal + tail.records()))
+        tail.map_or(drained, |tail| drained.max(tail.ordinal + tail.records()))
     }
 
     /// Sets the event that opened the queue's last batch.
@@ -276,6 +277,7 @@ impl Accumulator {
             return Readiness::Empty;
         };
 
+        // A retried or split batch does not linger again.
         if let Some(again) = head.again {
             return if head.backs_off(now, leader_epoch) {
                 Readiness::At(head.retry_at_us)
@@ -311,13 +313,16 @@ impl Accumulator {
             self.waiting.retain(|waiting| *waiting != partition);
         }
         self.records -= u64::from(batch.records());
+
+        // The compression estimate counts a batch only once, so not again after a retry or a split.
         if let BatchState::Open(builder) | BatchState::Closed(builder) = &batch.state {
             self.format
                 .estimate
                 .update(builder.size_bytes(), builder.compressed_bytes());
         }
-        let left = &mut self.drained_records[partition as usize];
-        *left = (*left).max(batch.ordinal + batch.records());
+
+        let drained = &mut self.drained_records[partition as usize];
+        *drained = (*drained).max(batch.ordinal + batch.records());
         Some(batch)
     }
 

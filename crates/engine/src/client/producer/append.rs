@@ -131,7 +131,7 @@ impl Producer {
         if appended.is_behind_batch {
             self.sender.last_run_us = ctx.now();
         }
-        appended.new_batch || appended.all_full || appended.is_behind_batch && self.sender.has_missed_timeout
+        appended.new_batch || appended.all_full || (appended.is_behind_batch && self.sender.has_missed_timeout)
     }
 
     /// Runs the sender if the append wakes it.
@@ -208,12 +208,10 @@ impl Producer {
         if let Some(sticky) = self.partitioner.on_new_batch(partition, topic, ctx.random) {
             self.record_sticky_change(sticky, ctx);
         }
-        let again = pending
-            .partition
-            .is_none()
-            .then(|| self.choose(pending.record, ctx))
-            .flatten();
-        match again {
+        if pending.partition.is_some() {
+            return partition; // The application has chosen it.
+        }
+        match self.choose(pending.record, ctx) {
             Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => partition,
             Some(PartitionChoice::Sticky) | None => partition,
         }

@@ -66,12 +66,12 @@ impl PendingSend {
 pub(super) struct BlockedSends {
     records: VecDeque<PendingSend>,
     /// Whether the head of the queue waits for memory rather than for metadata.
-    starved: bool,
+    lacks_memory: bool,
     /// A counter that identifies the current `max.block.ms` timer, so that each record at the head of the queue gets
     /// its own timeout.
-    blocks: u32,
+    timer: u32,
     /// The `SendBlocked` event of the record that is blocked now.
-    by: EventId,
+    event: EventId,
     /// When `send()` began to block, if it blocks now. `before_us` is the total time of earlier blocks.
     since: Option<Micros>,
     before_us: Micros,
@@ -125,7 +125,7 @@ impl Producer {
 
     /// Returns whether `send()` waits for memory (`BufferPool.queued`).
     pub(super) fn waits_for_memory(&self) -> bool {
-        self.blocked.starved && self.is_blocked()
+        self.blocked.lacks_memory && self.is_blocked()
     }
 
     /// Gives the records that wait for `send()` back to an application that stops.
@@ -175,7 +175,7 @@ impl Producer {
     #[inline(always)]
     fn blocks(&mut self, pending: &mut PendingSend, caller: &mut (impl Caller + ?Sized), ctx: &mut Ctx) -> bool {
         let attempt = self.try_send(pending, caller, ctx);
-        self.blocked.starved = matches!(attempt, SendAttempt::NoMemory);
+        self.blocked.lacks_memory = matches!(attempt, SendAttempt::NoMemory);
         !matches!(attempt, SendAttempt::Done)
     }
 
@@ -197,9 +197,9 @@ impl Producer {
     fn start_block(&mut self, ctx: &mut Ctx) {
         let cause = ctx.cause();
         self.blocked.since.get_or_insert(ctx.now());
-        self.blocked.blocks += 1;
-        self.blocked.by = ctx.record_as_cause(Fact::SendBlocked);
-        ctx.timer_in(self.config.max_block_us, ClientTimer::MaxBlock(self.blocked.blocks));
+        self.blocked.timer += 1;
+        self.blocked.event = ctx.record_as_cause(Fact::SendBlocked);
+        ctx.timer_in(self.config.max_block_us, ClientTimer::MaxBlock(self.blocked.timer));
         ctx.set_cause(cause);
     }
 
@@ -219,53 +219,59 @@ impl Producer {
         if self.source.is_calling || self.is_awaited_by(caller) {
             return;
         }
-        let first = self.blocked.blocks;
+
+        let timer = self.blocked.timer;
         let cause = ctx.cause();
-        let mut went = std::mem::take(&mut self.source.has_queued);
+        let mut has_new_head = std::mem::take(&mut self.source.has_queued);
         while let Some(mut pending) = self.blocked.records.pop_front() {
             ctx.set_cause(pending.cause);
             if self.blocks(&mut pending, caller, ctx) {
                 self.blocked.records.push_front(pending);
-                if went && self.blocked.blocks == first {
+                // A record that has blocked before keeps its `max.block.ms` timer. A new one gets its own.
+                if has_new_head && self.blocked.timer == timer {
                     self.start_block(ctx);
                 }
                 break;
             }
-            went = true;
+            has_new_head = true;
             if self.is_blocked() && self.is_awaited_by(caller) {
-                self.blocked.blocks += 1;
+                // `max.block.ms` does not limit the wait for an answer, so its timer is cancelled.
+                self.blocked.timer += 1;
                 self.source.has_queued = true;
                 break;
             }
         }
         ctx.set_cause(cause);
-        if went && !self.is_blocked() {
-            self.blocked.blocks += 1; // invalidates the last `max.block.ms` timer
-            self.go_on(caller, ctx);
+
+        if has_new_head && !self.is_blocked() {
+            self.blocked.timer += 1; // Cancels the last `max.block.ms` timer.
+            self.unblock(caller, ctx);
         }
     }
 
     /// Handles the end of `max.block.ms` for the head of the queue: the application gets a TimeoutException and
     /// continues.
-    pub(super) fn on_max_block(&mut self, block: u32, caller: &mut dyn Caller, ctx: &mut Ctx) {
-        if block != self.blocked.blocks {
+    pub(super) fn on_max_block(&mut self, timer: u32, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        if timer != self.blocked.timer {
             return;
         }
         let Some(pending) = self.blocked.records.pop_front() else {
             return;
         };
+
         match pending.relay_token {
             Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::RequestTimedOut)), ctx),
             None => ctx.never_sent(pending.record.subject, pending.record.sequence),
         }
         self.call_back_failed(1, ErrorCode::RequestTimedOut);
-        ctx.set_cause(self.blocked.by);
+        ctx.set_cause(self.blocked.event);
         ctx.record_as_cause(Fact::SendTimedOut);
+
         if self.is_blocked() {
             self.start_block(ctx);
             self.send_blocked(caller, ctx);
         } else {
-            self.go_on(caller, ctx);
+            self.unblock(caller, ctx);
         }
     }
 
@@ -300,12 +306,12 @@ impl Producer {
         if self.is_blocked() {
             self.start_block(ctx);
         } else {
-            self.blocked.blocks += 1;
-            self.go_on(caller, ctx);
+            self.blocked.timer += 1; // Cancels the last `max.block.ms` timer.
+            self.unblock(caller, ctx);
         }
     }
 
-    fn go_on(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
+    fn unblock(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
         self.blocked.end(ctx.now());
         caller.on_unblocked(self, ctx);
     }

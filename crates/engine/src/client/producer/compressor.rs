@@ -19,7 +19,8 @@ impl Compressor {
             return 0;
         }
         let (per_batch, per_byte) = codec.cost_ns();
-        let cost = u64::from(opens_batch) * per_batch + u64::from(bytes) * per_byte;
+        let setup = if opens_batch { per_batch } else { 0 };
+        let cost = setup + u64::from(bytes) * per_byte;
         self.busy_until_ns = self.busy_until_ns.max(now.saturating_mul(1_000)).saturating_add(cost);
         self.busy_until_ns / 1_000
     }

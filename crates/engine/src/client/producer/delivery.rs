@@ -27,11 +27,11 @@ impl Producer {
             return;
         }
         let sent = self.sender.requests.iter().flat_map(|request| &request.batches);
-        let on_their_way = sent
+        let in_flight = sent
             .filter(|(_, batch)| !batch.expired)
             .map(|(_, batch)| batch.created_us)
             .min();
-        let oldest = on_their_way.into_iter().chain(self.accumulator.oldest_us()).min();
+        let oldest = in_flight.into_iter().chain(self.accumulator.oldest_us()).min();
         if let Some(created) = oldest {
             let deadline = created.saturating_add(self.config.delivery_timeout());
             self.sender.delivery_alarm.arm(deadline, ClientTimer::Delivery, ctx);
@@ -68,21 +68,24 @@ impl Producer {
     }
 
     fn expire_batches(&mut self, ctx: &mut Ctx) {
-        let Some(moment) = ctx.now().checked_sub(self.config.delivery_timeout()) else {
+        let Some(cutoff) = ctx.now().checked_sub(self.config.delivery_timeout()) else {
             return;
         };
         let trigger = ctx.cause();
+
+        // A batch in flight stays in its request, because the response is matched to the batches by position.
         let mut requests = std::mem::take(&mut self.sender.requests);
         for (partition, batch) in requests.iter_mut().flat_map(|request| &mut request.batches) {
-            if batch.created_us <= moment && !batch.expired {
+            if batch.created_us <= cutoff && !batch.expired {
                 batch.expired = true;
                 ctx.set_cause(batch.cause);
                 self.expire(*partition, batch, ErrorCode::RequestTimedOut, ctx);
             }
         }
         self.sender.requests = requests;
+
         for partition in 0..self.accumulator.partitions() {
-            while let Some(batch) = self.accumulator.pop_created_before(partition, moment) {
+            while let Some(batch) = self.accumulator.pop_created_before(partition, cutoff) {
                 ctx.set_cause(batch.cause);
                 self.expire(partition, &batch, ErrorCode::RequestTimedOut, ctx);
             }

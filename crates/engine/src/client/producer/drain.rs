@@ -20,7 +20,7 @@ impl Producer {
 
         let mut drained: Vec<(u32, QueuedBatch)> = Vec::new();
         let mut bytes = 0u32;
-        let mut because = None;
+        let mut first_ready = None;
         let mut stopped_at = None;
         for rank in self.ranks_with_batches(broker, start) {
             let partition = self.metadata.order()[rank];
@@ -33,6 +33,7 @@ impl Producer {
             if head.backs_off(now, self.metadata.leader_epoch(partition)) || now < head.compressed_at_us {
                 continue;
             }
+            // The first batch is always taken, or one above `max.request.size` could never be sent.
             if !drained.is_empty() && bytes.saturating_add(head.size_bytes()) > self.config.max_request_size {
                 stopped_at = Some(rank);
                 break;
@@ -59,14 +60,14 @@ impl Producer {
 
             // A batch that is not ready goes along only because the first ready one was sent.
             let cause = if why == BatchWhy::Along {
-                because.unwrap_or(trigger)
+                first_ready.unwrap_or(trigger)
             } else {
                 trigger
             };
             ctx.set_cause(cause);
             let event = self.record_drained(partition, &batch, why, ctx);
-            if why != BatchWhy::Along && because.is_none() {
-                because = Some(event);
+            if why != BatchWhy::Along && first_ready.is_none() {
+                first_ready = Some(event);
             }
             drained.push((partition, batch));
         }
@@ -77,7 +78,7 @@ impl Producer {
             *self.sender.drain_index(broker) = rank;
         }
         ctx.set_cause(trigger);
-        (drained, because.unwrap_or(trigger))
+        (drained, first_ready.unwrap_or(trigger))
     }
 
     /// Returns the broker's partitions that have batches, as indexes into the sender's partition order. Begins at

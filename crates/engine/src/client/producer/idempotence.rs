@@ -62,6 +62,7 @@ impl TxnPartitionEntry {
         self.open.iter().position(|open| open.ordinal == ordinal)
     }
 
+    /// Returns the sequence number of the batch's last record, or `None` if the batch is not open.
     fn last_of(&self, ordinal: u32) -> Option<Sequence> {
         let open = self.open.iter().find(|open| open.ordinal == ordinal)?;
         Some(sequence_after(open.base, open.records - 1))
@@ -71,7 +72,7 @@ impl TxnPartitionEntry {
         self.open.retain(|open| open.ordinal != ordinal);
     }
 
-    /// Sequence number after the last acknowledged one.
+    /// Sequence number after the last acknowledged one. Each epoch begins at 0.
     fn expected(&self) -> Sequence {
         self.last_acked.map_or(0, |last| sequence_after(last, 1))
     }
@@ -88,7 +89,8 @@ impl TxnPartitionEntry {
     fn start_at_beginning(&mut self, identity: Option<ProducerIdAndEpoch>) {
         let mut next = 0;
         for open in &mut self.open {
-            (open.base, open.rewritten) = (next, true);
+            open.base = next;
+            open.rewritten = true;
             next = sequence_after(next, open.records);
         }
         self.identity = identity;
@@ -131,12 +133,12 @@ impl Idempotence {
     /// batch was written. A retried batch waits until all earlier batches have an outcome. So a partition has only one
     /// batch in flight during a retry, and the order is kept.
     pub(super) fn may_drain(&self, partition: u32, ordinal: u32) -> bool {
-        let Some(numbers) = self.partitions.get(partition as usize) else {
-            return self.identity.is_some();
-        };
         if self.identity.is_none() {
             return false;
         }
+        let Some(numbers) = self.partitions.get(partition as usize) else {
+            return true;
+        };
         match numbers.index_of(ordinal) {
             Some(index) => index == 0,
             None => {
@@ -170,10 +172,12 @@ impl Idempotence {
                 base
             }
         };
-        let of = numbers.identity.unwrap_or(identity);
+
+        // A retried batch keeps the epoch of its partition, which can be older than the producer's.
+        let identity = numbers.identity.unwrap_or(identity);
         Some(BatchSequence {
-            producer_id: of.producer_id,
-            epoch: of.epoch,
+            producer_id: identity.producer_id,
+            epoch: identity.epoch,
             base,
         })
     }
@@ -183,17 +187,17 @@ impl Idempotence {
     pub(super) fn acknowledged(&mut self, partition: u32, ordinal: u32, records: u32, sent_as: Option<BatchSequence>) {
         let Some(sent_as) = sent_as else { return };
         let numbers = self.numbers(partition);
-        let given_up = || {
-            let same = numbers
+        let last_of_expired = || {
+            let is_same_epoch = numbers
                 .identity
                 .is_some_and(|id| (id.producer_id, id.epoch) == (sent_as.producer_id, sent_as.epoch));
-            if same {
+            if is_same_epoch {
                 Some(sequence_after(sent_as.base, records - 1))
             } else {
                 None
             }
         };
-        if let Some(last) = numbers.last_of(ordinal).or_else(given_up) {
+        if let Some(last) = numbers.last_of(ordinal).or_else(last_of_expired) {
             numbers.note_acked(last);
         }
         numbers.close(ordinal);
@@ -261,7 +265,8 @@ impl Idempotence {
     pub(super) fn may_retry(&mut self, partition: u32, ordinal: u32, error: ErrorCode) -> Option<bool> {
         let numbers = self.numbers(partition);
         let open = numbers.open.iter().find(|open| open.ordinal == ordinal).copied();
-        let (base, rewritten) = open.map_or((None, false), |open| (Some(open.base), open.rewritten));
+        let base = open.map(|open| open.base);
+        let rewritten = open.is_some_and(|open| open.rewritten);
         let bump = match error {
             ErrorCode::UnknownProducerId => !rewritten,
             ErrorCode::OutOfOrderSequenceNumber => match numbers.unresolved {
@@ -270,9 +275,12 @@ impl Idempotence {
             },
             _ => return None,
         };
-        if bump && self.is_transactional {
-            return Some(false);
-        } else if bump {
+
+        if bump {
+            // Only the coordinator bumps the epoch of a transactional producer, so the batch fails.
+            if self.is_transactional {
+                return Some(false);
+            }
             self.require_bump(partition);
         }
         Some(open.is_some())
@@ -303,13 +311,17 @@ impl Idempotence {
             }
             numbers.unresolved.is_some()
         });
+
         if !std::mem::take(&mut self.bump_required) || self.is_transactional {
             return None;
         }
-        self.identity = self.identity.and_then(|identity| {
-            let epoch = Some(identity.epoch).filter(|epoch| *epoch < LARGEST_EPOCH)? + 1;
-            Some(ProducerIdAndEpoch { epoch, ..identity })
-        });
+        self.identity = match self.identity {
+            Some(identity) if identity.epoch < LARGEST_EPOCH => Some(ProducerIdAndEpoch {
+                epoch: identity.epoch + 1,
+                ..identity
+            }),
+            _ => None,
+        };
         let identity = self.identity;
         for numbers in self.partitions.iter_mut().filter(|numbers| numbers.rewrite) {
             numbers.start_at_beginning(identity);

@@ -21,12 +21,18 @@ impl KeyPart {
     /// Parses a value such as `prefix:3` or `part:|:1`. Returns `None` for any other form.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let number = |text: &str| text.bytes().all(|b| b.is_ascii_digit()).then(|| text.parse().ok())?;
+        // `parse` alone would also accept a leading `+`.
+        let number = |text: &str| -> Option<u32> {
+            let is_digits = text.bytes().all(|b| b.is_ascii_digit());
+            if is_digits { text.parse().ok() } else { None }
+        };
         if let Some(length) = text.strip_prefix("prefix:") {
             return number(length).filter(|n| *n > 0).map(KeyPart::Prefix);
         }
         let (separator, index) = text.strip_prefix("part:")?.rsplit_once(':')?;
-        let separator = Some(separator).filter(|separator| !separator.is_empty())?;
+        if separator.is_empty() {
+            return None;
+        }
         Some(KeyPart::Between {
             separator: separator.into(),
             number: number(index)?,

@@ -33,6 +33,7 @@ pub(super) struct ProducerMetadata {
     pub(super) refresh: RefreshSchedule,
     /// The number of consecutive metadata responses without a new partition or leader epoch.
     equivalent_responses: u32,
+    /// The number of consecutive metadata requests that were lost.
     failed: u32,
 }
 
@@ -138,7 +139,8 @@ impl ProducerMetadata {
         }?;
         let count = self.ids.iter().filter(|known| known.topic == topic).count();
         // An additional topic has as many partitions as the main topic had at first.
-        let index = u16::try_from(index.checked_rem(u32::try_from(count).ok()?)?).ok()?;
+        let index = index.checked_rem(u32::try_from(count).ok()?)?;
+        let index = u16::try_from(index).ok()?;
         let id = PartitionId { topic, index };
         let position = self.ids.iter().position(|known| *known == id)?;
         u32::try_from(position).ok()
@@ -159,7 +161,8 @@ impl ProducerMetadata {
 
     /// Counts a failed metadata request. Returns the number of consecutive failures (`Metadata.failedUpdate`).
     pub(super) fn note_failure(&mut self) -> u32 {
-        (self.failed, self.equivalent_responses) = (self.failed + 1, 0);
+        self.failed += 1;
+        self.equivalent_responses = 0;
         self.failed
     }
 
@@ -172,9 +175,11 @@ impl ProducerMetadata {
         self.refresh.updated(now);
         self.failed = 0;
         self.equivalent_responses += 1;
+
         let live = image.brokers.iter().filter(|(_, state)| !state.fenced);
         self.brokers.clear();
         self.brokers.extend(live.map(|(broker, _)| *broker));
+
         let Some((topic, _)) = image.topic(topic_name) else {
             self.request_update();
             return self.equivalent_responses;
@@ -183,15 +188,19 @@ impl ProducerMetadata {
         let known = self.partitions();
         self.topic = Some(self.update_topic(image, self.topic, topic));
         for other in 0..self.others.len() {
-            match image.topic(&self.others[other].0) {
-                Some((topic, _)) => self.others[other].1 = Some(self.update_topic(image, self.others[other].1, topic)),
+            let (ref name, known_id) = self.others[other];
+            match image.topic(name) {
+                Some((topic, _)) => self.others[other].1 = Some(self.update_topic(image, known_id, topic)),
                 None => self.request_update(),
             }
         }
+
         self.order.extend(known..self.partitions());
         self.ranks.extend(known..self.partitions());
         self.find_available();
-        self.refresh.is_requested |= self.available.len() < self.partitions.len();
+        if !self.has_all_leaders() {
+            self.request_update();
+        }
         self.equivalent_responses
     }
 
@@ -213,11 +222,11 @@ impl ProducerMetadata {
             }
             _ => {}
         }
-        self.take_over(image, reported);
+        self.update_partitions(image, reported);
         reported
     }
 
-    fn take_over(&mut self, image: &MetadataImage, topic: TopicId) {
+    fn update_partitions(&mut self, image: &MetadataImage, topic: TopicId) {
         for (id, state) in image.partitions_of(topic) {
             let reported = Leadership {
                 leader: state.leader,

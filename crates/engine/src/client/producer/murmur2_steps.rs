@@ -74,7 +74,12 @@ impl Murmur2Steps {
         let (words, tail) = key.as_chunks::<4>();
         let mut h = start;
         let words: Vec<WordStep> = words.iter().map(|word| word_step(*word, &mut h)).collect();
-        let tail = (!tail.is_empty()).then(|| tail_step(tail, &mut h));
+        let tail = if tail.is_empty() {
+            None
+        } else {
+            Some(tail_step(tail, &mut h))
+        };
+
         let shifted_13 = h ^ h >> 13;
         let times_m = shifted_13.wrapping_mul(M);
         let shifted_15 = times_m ^ times_m >> 15;

@@ -75,6 +75,7 @@ impl Producer {
                 ordinal: batch.ordinal,
             });
             ctx.acknowledged(id, batch.first_sent_us());
+            // With `acks=0`, no broker has acknowledged the batch.
             if !matches!(ctx.me(), NodeId::Producer(_))
                 && self.config.acks != Acks::None
                 && let BatchState::Built(built) = &batch.state
@@ -128,8 +129,10 @@ impl Producer {
             }),
             None => ctx.cause(),
         };
+
         self.idempotence
             .split(partition, ordinal, parts.iter().map(QueuedBatch::records));
+        // Without idempotence each part goes to the front of the queue, so the last one is put back first.
         for mut part in parts.into_iter().rev() {
             part.cause = cause;
             self.accumulator.hold(&part);
@@ -139,12 +142,12 @@ impl Producer {
 
     /// Returns whether the batch can be retried (`Sender.canRetry`).
     fn may_retry(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode) -> bool {
-        let about_numbers = if self.config.is_idempotent() {
+        let by_sequence = if self.config.is_idempotent() {
             self.idempotence.may_retry(partition, batch.ordinal, error)
         } else {
             None
         };
-        about_numbers.unwrap_or(error.is_retriable())
+        by_sequence.unwrap_or(error.is_retriable())
     }
 
     /// Puts the batch back into its queue, where it waits for its backoff.

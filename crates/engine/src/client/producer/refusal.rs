@@ -54,7 +54,8 @@ impl Producer {
     /// Continues with another login, as a new process would.
     pub(super) fn set_login(&mut self, login: Arc<Login>) {
         self.requests.set_login(login);
-        (self.refusals.has_given_up_id, self.refusals.ended_by) = (false, None);
+        self.refusals.has_given_up_id = false;
+        self.refusals.ended_by = None;
     }
 
     fn permission_to_write(&self, topic: TopicId, ctx: &Ctx) -> Permission {
@@ -92,10 +93,12 @@ impl Producer {
         let hidden = names
             .enumerate()
             .filter_map(|(index, name)| Some((index, image.unauthorized_topic_id(name)?)));
-        (self.refusals.hidden, self.refusals.has_authentication_failed) = (hidden.collect(), false);
+        self.refusals.hidden = hidden.collect();
+        self.refusals.has_authentication_failed = false;
         if !self.refusals.hidden.is_empty() {
             self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
         }
+
         let error = ErrorCode::TopicAuthorizationFailed;
         let refusal = |producer: &mut Self, pending: &PendingSend, ctx: &Ctx| {
             let topic = producer.refusals.refused(producer.topic_of(pending))?;
@@ -120,8 +123,10 @@ impl Producer {
         ctx: &mut Ctx,
     ) {
         let error = ErrorCode::SaslAuthenticationFailed;
+        // `u32::MAX` failures give the longest backoff at once.
         self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
         self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
+
         if !self.config.library.has(Quirk::WaitsForAuthentication) {
             self.refusals.has_authentication_failed = true;
             self.refusals.has_given_up_id |= self.idempotence.identity().is_none();
@@ -133,6 +138,7 @@ impl Producer {
                 self.enter_error(Exception::Of(error), true, ctx);
             }
         }
+
         let lost = self.requests.close(broker, channel, ctx);
         self.on_lost(&lost, false, ErrorCode::NetworkException, ctx);
     }

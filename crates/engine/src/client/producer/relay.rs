@@ -34,7 +34,7 @@ impl Relay {
     /// Returns the index of a destination among the producer's topics.
     fn topic_index(&self, to: Destination) -> usize {
         match to {
-            Destination::Main => 0,
+            Destination::Main => MAIN_TOPIC,
             Destination::Tier(tier) => self.outputs + usize::from(tier),
             Destination::Output(index) => usize::from(index) + 1,
             Destination::DeadLetters => self.dead_letters,
@@ -81,6 +81,7 @@ impl Producer {
             self.fail_transaction(ErrorCode::MessageTooLarge, ctx);
             return self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::MessageTooLarge)), ctx);
         }
+
         self.relay.waiting.push(relayed);
         let pending = PendingSend {
             relay_token: Some(ticket),
@@ -188,12 +189,15 @@ impl Producer {
     pub(super) fn relayed_have_failed(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
         let is_aborted = self.transactions.as_ref().is_some_and(|manager| manager.is_aborting());
         let id = self.metadata.partition_id(partition);
-        let names_some = self.relay.record_errors.iter().any(|(of, _)| Some(*of) == id);
+        let has_record_errors = self.relay.record_errors.iter().any(|(of, _)| Some(*of) == id);
         for (ordinal, ticket) in self.take_batched(partition, batch) {
-            let is_named = id.is_some_and(|id| self.relay.record_errors.contains(&(id, ordinal - batch.ordinal)));
+            let is_invalid = id.is_some_and(|id| self.relay.record_errors.contains(&(id, ordinal - batch.ordinal)));
             let exception = match error {
                 ErrorCode::TransactionAbortable if is_aborted => Exception::TransactionAborted,
-                ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp if names_some && !is_named => Exception::Kafka,
+                // A valid record has failed only because another one in its batch is invalid.
+                ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp if has_record_errors && !is_invalid => {
+                    Exception::Kafka
+                }
                 error => Exception::Of(error),
             };
             self.tell_relayed(ticket, Err(exception), ctx);
@@ -206,10 +210,10 @@ impl Producer {
             return Vec::new();
         }
         let ordinals = batch.ordinal..batch.ordinal + batch.records();
-        let of_it = |(partition_index, ordinal, _): &mut (u32, u32, u32)| {
+        let is_in_batch = |(partition_index, ordinal, _): &mut (u32, u32, u32)| {
             *partition_index == partition && ordinals.contains(ordinal)
         };
-        let taken = self.relay.batched.extract_if(.., of_it);
+        let taken = self.relay.batched.extract_if(.., is_in_batch);
         taken.map(|(_, ordinal, ticket)| (ordinal, ticket)).collect()
     }
 

@@ -21,14 +21,14 @@ impl Producer {
         }
         match found {
             Some(broker) if self.requests.is_ready(broker) => return Some(self.requests.send(broker, 0, body, ctx)),
-            Some(broker) => self.test_connection(broker, ctx),
+            Some(broker) => self.probe_connection(broker, ctx),
             None => {}
         }
         None
     }
 
     /// Probes a disconnected broker with a Metadata request, once the reconnect backoff is over.
-    pub(super) fn test_connection(&mut self, broker: BrokerId, ctx: &mut Ctx) {
+    pub(super) fn probe_connection(&mut self, broker: BrokerId, ctx: &mut Ctx) {
         if self.requests.can_connect(broker, ctx.now()) {
             self.requests.send(broker, 0, RequestBody::Metadata, ctx);
         }
@@ -49,10 +49,13 @@ impl Producer {
     }
 
     pub(super) fn on_metadata(&mut self, image: &MetadataImage, caller: &mut dyn Caller, ctx: &mut Ctx) {
-        let same_again = self.metadata.update(image, &self.config.topic, ctx.now());
-        if let Some(before) = same_again.checked_sub(1) {
-            self.metadata.refresh.back_off(before, &self.requests, ctx);
+        let equivalent_responses = self.metadata.update(image, &self.config.topic, ctx.now());
+        if equivalent_responses > 0 {
+            self.metadata
+                .refresh
+                .back_off(equivalent_responses - 1, &self.requests, ctx);
         }
+
         if self.metadata.partitions() > 0 {
             self.accumulator.resize(self.metadata.partitions());
         }
@@ -73,7 +76,8 @@ impl Producer {
         // timeout runs.
         if !self.config.is_idempotent() || self.transactions.is_some() || self.idempotence.identity().is_some() {
             return true;
-        } else if self.refusals.has_given_up_id {
+        }
+        if self.refusals.has_given_up_id {
             return true; // No batch is sent, and all expire.
         }
         if !self.requests.has_in_flight(Api::InitProducerId) && self.sender.id_not_before_us <= ctx.now() {
@@ -144,12 +148,8 @@ impl Producer {
         while let Some(late) = self.requests.overdue(ctx.now()) {
             ctx.set_cause(late.cause);
             let was_connected = self.requests.is_connected(late.to);
-            self.sender.refused_by = self
-                .sender
-                .refused_by
-                .iter()
-                .filter(|other| *other != late.to)
-                .collect();
+            let refused_by = self.sender.refused_by.iter();
+            self.sender.refused_by = refused_by.filter(|other| *other != late.to).collect();
             let lost = self.requests.close(late.to, late.channel, ctx);
             self.on_lost(&lost, was_connected, ErrorCode::RequestTimedOut, ctx);
             ctx.set_cause(trigger);
@@ -164,7 +164,11 @@ impl Producer {
         let is_java = matches!(self.config.library, ClientLibrary::None | ClientLibrary::Java);
         let wake_up_us = self.sender.last_run_us + self.config.request_timeout_us;
         let is_asleep = self.sender.last_run_us < now && now < wake_up_us;
-        (is_java && is_asleep && self.requests.overdue(now)?.api == Api::Produce).then_some(wake_up_us)
+        if !is_java || !is_asleep {
+            return None;
+        }
+        let late = self.requests.overdue(now)?;
+        (late.api == Api::Produce).then_some(wake_up_us)
     }
 
     /// Handles the requests that are lost with a connection. Batches are retried, the oldest first, so without
@@ -178,10 +182,11 @@ impl Producer {
                 self.complete(partition, batch, error, 0, ctx);
             }
         }
+
         let is_lost = |api| lost.iter().any(|request| request.api == api);
         if was_connected && is_lost(Api::Metadata) {
-            let before = self.metadata.note_failure() - 1;
-            self.metadata.refresh.back_off(before, &self.requests, ctx);
+            let earlier_failures = self.metadata.note_failure() - 1;
+            self.metadata.refresh.back_off(earlier_failures, &self.requests, ctx);
         }
         if is_lost(Api::InitProducerId) {
             self.ask_for_id_later(ctx);

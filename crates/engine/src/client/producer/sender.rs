@@ -124,7 +124,7 @@ impl Producer {
             } else if self.requests.is_ready(broker) {
                 self.send_to(broker, ctx);
             } else {
-                self.test_connection(broker, ctx);
+                self.probe_connection(broker, ctx);
             }
         }
 
@@ -163,11 +163,12 @@ impl Producer {
     /// been added to the transaction is muted, too.
     #[inline(always)]
     pub(super) fn is_muted(&self, partition: u32) -> bool {
-        (self.config.max_in_flight == 1 && self.sender.has_in_flight(partition))
-            || self
-                .transactions
-                .as_ref()
-                .is_some_and(|manager| !manager.has_partition(partition))
+        if self.config.max_in_flight == 1 && self.sender.has_in_flight(partition) {
+            return true;
+        }
+        self.transactions
+            .as_ref()
+            .is_some_and(|manager| !manager.has_partition(partition))
     }
 
     /// Notes that batches are ready for the broker, and whether they can be sent now
@@ -204,6 +205,7 @@ impl Producer {
                 return None;
             }
             let queues_of_topic = lengths.len();
+            // Records without a key avoid partitions that have no leader, or that wait for a slow one.
             if timeout_us > 0 || !metadata.has_all_leaders() {
                 lengths.retain(|(partition, length)| {
                     let leader = metadata.leader(*partition);
@@ -251,6 +253,7 @@ impl Producer {
             timeout_us: self.config.request_timeout_us,
             batches: built.collect(),
         };
+
         let correlation = self.requests.send(broker, 0, RequestBody::Produce(request), ctx);
         if self.config.acks == Acks::None {
             // There is no response: the client treats the batches as stored once the bytes are handed to the socket.

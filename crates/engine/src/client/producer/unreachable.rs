@@ -15,7 +15,7 @@ impl Producer {
                 // An unresponsive broker does not refuse the connection, so the attempt lasts until its timeout.
                 Some(leader) if self.requests.is_ready(leader) || !self.sender.refused_by.contains(leader) => continue,
                 Some(leader) => {
-                    self.test_connection(leader, ctx);
+                    self.probe_connection(leader, ctx);
                     ErrorCode::NetworkException
                 }
                 None => ErrorCode::LeaderNotAvailable,
@@ -23,6 +23,7 @@ impl Producer {
             if !matches!(self.readiness(partition, ctx.now()), Readiness::Now(_)) {
                 continue;
             }
+
             let epoch = self.metadata.leader_epoch(partition);
             let waiting: Vec<QueuedBatch> = std::iter::from_fn(|| self.accumulator.pop(partition)).collect();
             // Each batch is put back at the front of the queue, so the newest is handled first.

@@ -75,16 +75,16 @@ impl ShareDriver {
 
     /// Accepts all returned records, as the next `poll()` or commit does in implicit mode.
     fn accept_all(&mut self) {
-        for (_, said) in &mut self.held {
-            *said = Some(AcknowledgeType::Accept);
+        for (_, kind) in &mut self.held {
+            *kind = Some(AcknowledgeType::Accept);
         }
     }
 
     fn acknowledge(&mut self, partition: u16, offset: Offset, kind: AcknowledgeType) -> Result<(), IllegalCall> {
         let mut held = self.held.iter_mut();
         let record = held.find(|(record, _)| record.partition.index == partition && record.offset == offset);
-        let (_, said) = record.ok_or(IllegalCall::AcknowledgeOfAnotherRecord)?;
-        *said = Some(kind);
+        let (_, latest) = record.ok_or(IllegalCall::AcknowledgeOfAnotherRecord)?;
+        *latest = Some(kind);
         Ok(())
     }
 }
@@ -135,12 +135,12 @@ impl ShareConsumer {
     /// Queues all acknowledgements for the next request (`ShareFetch.takeAcknowledgedRecords`).
     pub(super) fn queue_all_acknowledgements(&mut self) {
         let Some(driver) = &mut self.driver else { return };
-        let acknowledged = driver.held.extract_if(.., |(_, said)| said.is_some());
-        let said: Vec<(AcquiredRecord, AcknowledgeType)> = acknowledged
-            .filter_map(|(record, said)| Some((record, said?)))
+        let acknowledged = driver.held.extract_if(.., |(_, kind)| kind.is_some());
+        let acknowledgements: Vec<(AcquiredRecord, AcknowledgeType)> = acknowledged
+            .filter_map(|(record, kind)| Some((record, kind?)))
             .collect();
-        driver.unsent.extend(&said);
-        for (record, kind) in said {
+        driver.unsent.extend(&acknowledgements);
+        for (record, kind) in acknowledgements {
             self.queue_acknowledgement(&record, kind);
         }
     }
@@ -151,7 +151,8 @@ impl ShareConsumer {
         if !driver.held.is_empty() {
             return Err(IllegalCall::PollBeforeAllIsAcknowledged);
         }
-        (driver.has_begun, driver.is_polling) = (true, true);
+        driver.has_begun = true;
+        driver.is_polling = true;
         driver.returned.clear();
         Ok(())
     }
@@ -163,7 +164,8 @@ impl ShareConsumer {
             None => self.take_buffered(ctx).into(),
         };
         let Some(driver) = &mut self.driver else { return };
-        (driver.is_polling, driver.has_records) = (false, false);
+        driver.is_polling = false;
+        driver.has_records = false;
         let delivered = records.iter().map(|record| Delivered {
             partition: record.partition.index,
             offset: record.offset,
@@ -187,10 +189,10 @@ impl ShareConsumer {
     /// Marks the acknowledgements for these partitions as sent.
     pub(super) fn note_sent(&mut self, to: BrokerId, partitions: &[PartitionId]) {
         if let Some(driver) = &mut self.driver {
-            let said = driver
+            let sent = driver
                 .unsent
                 .extract_if(.., |(record, _)| partitions.contains(&record.partition));
-            driver.sent.extend(said.map(|(record, kind)| (to, record, kind)));
+            driver.sent.extend(sent.map(|(record, kind)| (to, record, kind)));
         }
     }
 
@@ -208,13 +210,14 @@ impl ShareConsumer {
             if kind == AcknowledgeType::Renew && error == ErrorCode::None {
                 driver.renewed.push(record);
             }
+
             let partition = record.partition.index;
             match driver
                 .callback_results
                 .iter_mut()
-                .find(|told| told.partition == partition && told.error == error)
+                .find(|result| result.partition == partition && result.error == error)
             {
-                Some(told) => told.offsets.push(record.offset),
+                Some(result) => result.offsets.push(record.offset),
                 None => driver.callback_results.push(Acknowledged {
                     partition,
                     offsets: vec![record.offset],

@@ -19,8 +19,11 @@ impl ShareConsumer {
     /// each idle broker holds the consumer up for `fetch.max.wait.ms`.
     pub(super) fn send_fetches(&mut self, wants_more: bool, ctx: &mut Ctx) {
         let asks_all = self.config.acquire_mode == AcquireMode::BatchOptimized;
-        self.fetch_target
-            .take_if(|broker| self.requests.in_flight_to(*broker, Api::ShareFetch) == 0);
+        if let Some(broker) = self.fetch_target
+            && self.requests.in_flight_to(broker, Api::ShareFetch) == 0
+        {
+            self.fetch_target = None;
+        }
         if wants_more && !asks_all && self.fetch_target.is_none() {
             self.fetch_target = self.next_fetch_target(ctx.now());
         }
@@ -37,6 +40,7 @@ impl ShareConsumer {
     /// Picks the available leader whose partition has waited longest for its turn (`ShareConsumeRequestManager.poll`).
     fn next_fetch_target(&mut self, now: Micros) -> Option<BrokerId> {
         let image = self.metadata.image()?;
+        // A partition that has never had a turn has no position, and `None` sorts first.
         let (partition, leader) = (self.assignment().iter())
             .filter_map(|partition| Some((*partition, image.leader(*partition)?)))
             .filter(|(_, leader)| self.requests.can_send_request(*leader, Api::ShareFetch, now))
@@ -71,7 +75,7 @@ impl ShareConsumer {
         let Some(image) = self.metadata.image() else {
             return leaders;
         };
-        let assigned = self.assignment().iter().filter(|_| wants_more);
+        let assigned: &[PartitionId] = if wants_more { self.assignment() } else { &[] };
         for partition in self.acknowledgements.keys().chain(assigned) {
             if let Some(leader) = image.leader(*partition) {
                 let partitions = leaders.or_default(leader);
@@ -92,14 +96,15 @@ impl ShareConsumer {
         ctx: &mut Ctx,
     ) {
         let assigned = self.membership.assignment();
-        let said = &mut self.acknowledgements;
+        let queued = &mut self.acknowledgements;
         let requests = partitions.iter().map(|partition| SharePartitionRequest {
             partition: *partition,
-            acknowledgements: said.remove(partition).unwrap_or_default(),
+            acknowledgements: queued.remove(partition).unwrap_or_default(),
             fetch: wants_more && assigned.contains(partition),
         });
         let requests = requests.collect();
         self.note_sent(to, partitions);
+
         let config = &self.config.consumer;
         let body = RequestBody::ShareFetch(ShareFetchRequest {
             group: config.group.clone(),

@@ -6,7 +6,8 @@ use crate::client::common::CoordinatorLookup;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::{Fact, FatalError};
 use crate::wire::{
-    Api, Channel, FindCoordinatorResponse, RequestBody, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse,
+    Api, Channel, FindCoordinatorResponse, LEAVE_EPOCH, RequestBody, ShareGroupHeartbeatRequest,
+    ShareGroupHeartbeatResponse,
 };
 use std::sync::Arc;
 
@@ -72,7 +73,7 @@ impl ShareConsumer {
     pub(super) fn send_heartbeat(&mut self, ctx: &mut Ctx) {
         let is_due = self.membership.is_due && !self.requests.has_in_flight(Api::ShareGroupHeartbeat);
         let can_send = |broker: &BrokerId| self.requests.can_send(*broker, Channel::Coordinator, ctx.now());
-        if let Some(broker) = self.membership.coordinator.broker().filter(|_| is_due).filter(can_send) {
+        if is_due && let Some(broker) = self.membership.coordinator.broker().filter(can_send) {
             self.membership.is_due = false;
             self.heartbeat(broker, self.membership.epoch, ctx);
         }
@@ -136,10 +137,9 @@ impl ShareConsumer {
 
     /// Leaves the group, if the consumer is a member.
     pub(super) fn leave(&mut self, ctx: &mut Ctx) {
-        let coordinator = self.membership.coordinator.broker();
-        if let Some(broker) = coordinator.filter(|_| self.membership.epoch > 0) {
-            // A heartbeat with member epoch -1 leaves the group.
-            self.heartbeat(broker, -1, ctx);
+        let is_member = self.membership.epoch > 0;
+        if is_member && let Some(broker) = self.membership.coordinator.broker() {
+            self.heartbeat(broker, LEAVE_EPOCH, ctx);
         }
     }
 }

@@ -1,8 +1,8 @@
 //! A share consumer (KIP-932, `ShareConsumerImpl`): a member of a share group, which acquires records instead of
 //! partitions.
 //!
-//! Acknowledgements are sent with the next fetch to the same broker. In `implicit` mode the next `poll()` accepts all records that the last
-//! one returned, and `close()` accepts none of them.
+//! Acknowledgements are sent with the next fetch to the same broker. In `implicit` mode the next `poll()` accepts all
+//! records that the last one returned, and `close()` accepts none of them.
 
 mod config;
 mod driver;
@@ -213,6 +213,7 @@ impl ShareConsumer {
         if self.driver.as_ref().is_some_and(|driver| !driver.has_begun) {
             return false; // The first poll() joins the group.
         }
+
         let config = &self.config.consumer;
         let is_topic_known = self.metadata.knows(&config.topics);
         if !is_topic_known {
@@ -222,6 +223,7 @@ impl ShareConsumer {
         if !is_topic_known {
             return false;
         }
+
         let coordinator = &mut self.membership.coordinator;
         coordinator.find(&config.group, 0, &self.metadata, &mut self.requests, ctx);
         self.send_heartbeat(ctx);
@@ -271,10 +273,10 @@ impl ShareConsumer {
 
     /// Queues an acknowledgement for the next request.
     fn queue_acknowledgement(&mut self, record: &AcquiredRecord, kind: AcknowledgeType) {
-        let said = self.acknowledgements.or_default(record.partition);
-        match said.last_mut() {
+        let batches = self.acknowledgements.or_default(record.partition);
+        match batches.last_mut() {
             Some(batch) if batch.kind == kind && batch.last + 1 == record.offset => batch.last = record.offset,
-            _ => said.push(AcknowledgementBatch {
+            _ => batches.push(AcknowledgementBatch {
                 first: record.offset,
                 last: record.offset,
                 kind,

@@ -21,11 +21,11 @@ impl Consumer {
         let Some(modern) = self.modern.as_ref().filter(|modern| modern.is_in_group()) else {
             return;
         };
-        let has_something_to_say = matches!(modern.state, State::Joining | State::Acknowledging);
+        let is_due = modern.is_due || matches!(modern.state, State::Joining | State::Acknowledging);
         let may_send = self.lifecycle == Lifecycle::Open
             && !self.requests.has_in_flight(Api::ConsumerGroupHeartbeat)
             && self.ready_coordinator(ctx.now()).is_some();
-        if !(modern.is_due || has_something_to_say) || !may_send {
+        if !is_due || !may_send {
             return;
         }
         let Some((topics, _)) = self.metadata.subscribed(&self.config.topics) else {
@@ -62,7 +62,7 @@ impl Consumer {
             }
         }
         self.send_group_request(request, ctx);
-        self.time_group_heartbeat(ctx);
+        self.schedule_group_heartbeat(ctx);
     }
 
     fn send_group_request(&mut self, request: ConsumerGroupHeartbeatRequest, ctx: &mut Ctx) {
@@ -72,7 +72,7 @@ impl Consumer {
 
     /// Sets the timer for the next heartbeat, by the interval that the coordinator has set. Replaces the previous
     /// timer.
-    fn time_group_heartbeat(&mut self, ctx: &mut Ctx) {
+    fn schedule_group_heartbeat(&mut self, ctx: &mut Ctx) {
         self.membership.heartbeat_timer += 1;
         let interval_us = self.modern.as_ref().map_or(0, |modern| modern.interval_us);
         if interval_us > 0 {
@@ -98,7 +98,7 @@ impl Consumer {
             return self.leave_modern(ctx);
         }
         modern.is_due = true;
-        self.time_group_heartbeat(ctx);
+        self.schedule_group_heartbeat(ctx);
         self.send_group_heartbeat(ctx);
     }
 
@@ -156,25 +156,27 @@ impl Consumer {
         if answer.error != ErrorCode::None {
             return self.on_group_error(Api::ConsumerGroupHeartbeat, answer.error, ctx);
         }
+
         modern.interval_us = answer.heartbeat_interval_us;
         modern.is_full = false;
         if let Some(target) = answer.assignment {
             let owned = self.fetcher.owned.iter().map(|owned| owned.id);
             // A joining member reconciles its assignment even if it is empty.
-            let reports_owned = modern.state == State::Joining || !owned.eq(target.iter().copied());
+            let must_reconcile = modern.state == State::Joining || !owned.eq(target.iter().copied());
             modern.target = target;
-            modern.state = if reports_owned {
+            modern.state = if must_reconcile {
                 State::Reconciling
             } else {
                 State::Stable
             };
         }
+
         self.membership.generation = u32::try_from(answer.member_epoch).ok();
         self.membership.state = MemberState::Stable;
         self.membership.heard_of_coordinator(ctx.now());
         self.coordinator.succeeded();
         if !self.modern.as_ref().is_some_and(|modern| modern.is_due) {
-            self.time_group_heartbeat(ctx);
+            self.schedule_group_heartbeat(ctx);
         }
     }
 

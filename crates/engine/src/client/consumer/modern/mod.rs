@@ -142,6 +142,7 @@ fn member_id(random: &mut Random) -> MemberId {
     bits = bits & !(0xf << 76) | 4 << 76; // version 4
     bits = bits & !(3 << 62) | 2 << 62; // variant 2
     let letter = |index: u32| {
+        // 21 letters take 126 bits. The last one has the remaining two, padded with zeros.
         let six = if index < 21 {
             bits >> (122 - 6 * index)
         } else {

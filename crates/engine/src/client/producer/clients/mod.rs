@@ -102,8 +102,8 @@ impl Client {
         let agreeing = others.filter(|other| other.partitioner().by_key.hash() == Some(KeyHash::JAVA));
         agreeing.min_by_key(|other| {
             let current = self.partitioner().without_key;
-            let its = other.partitioner().without_key;
-            (its != current, !its.spreads(), !is_own(other))
+            let keyless = other.partitioner().without_key;
+            (keyless != current, !keyless.spreads(), !is_own(other))
         })
     }
 }

@@ -116,7 +116,7 @@ impl KeyHash {
     /// no partitions.
     #[must_use]
     pub fn partition(self, key: &[u8], partitions: u32) -> Option<u32> {
-        if partitions == 0 || self.skips_empty && key.is_empty() {
+        if partitions == 0 || (self.skips_empty && key.is_empty()) {
             return None;
         }
         Some(match self.algorithm {

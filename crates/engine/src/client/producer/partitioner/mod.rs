@@ -222,10 +222,12 @@ impl Partitioner {
     /// in the lengths and returns the topic's total number of queues, or `None` to keep the stored lengths.
     pub(super) fn note_queues(&mut self, read: impl FnOnce(&mut Vec<(u32, u32)>) -> Option<usize>) {
         if let Some(queues_of_topic) = read(&mut self.queues) {
-            (self.queues_of_topic, self.is_weighed) = (queues_of_topic, false);
+            self.queues_of_topic = queues_of_topic;
+            self.is_weighed = false;
         }
     }
 
+    /// Rebuilds the load statistics if the queue lengths were stored since the last call.
     fn weigh(&mut self) {
         if !self.is_weighed {
             self.load.rebuild(&self.queues, self.queues_of_topic);

@@ -123,7 +123,7 @@ impl TransactionManager {
 
     /// Makes the state transition for a call. Returns whether the call blocks, or the exception if the current state
     /// does not allow it.
-    fn start(&mut self, call: &ProducerCall) -> Result<bool, ThrownException> {
+    fn start(&mut self, call: &ProducerCall) -> Result<CallProgress, ThrownException> {
         match call {
             ProducerCall::Init => self.transition(State::Uninitialized, State::Initializing)?,
             ProducerCall::Begin => self.transition(State::Ready, State::InTransaction)?,
@@ -138,14 +138,19 @@ impl TransactionManager {
             }
             ProducerCall::Abort => {
                 if self.state == State::AbortableError {
-                    (self.state, self.error) = (State::InTransaction, None);
+                    self.state = State::InTransaction;
+                    self.error = None;
                 }
                 self.transition(State::InTransaction, State::Aborting)?;
-                (self.unadded, self.offsets) = (Vec::new(), None);
+                self.unadded = Vec::new();
+                self.offsets = None;
             }
             ProducerCall::Flush | ProducerCall::Close | ProducerCall::Reopen => {}
         }
-        Ok(*call != ProducerCall::Begin)
+        match call {
+            ProducerCall::Begin => Ok(CallProgress::Done),
+            _ => Ok(CallProgress::Blocks),
+        }
     }
 
     /// Whether batches of a partition may be sent (`isSendToPartitionAllowed`).
@@ -221,16 +226,11 @@ impl Producer {
             };
         }
 
+        if *call == ProducerCall::Flush {
+            return Ok(CallProgress::Blocks);
+        }
         match &mut self.transactions {
-            _ if *call == ProducerCall::Flush => Ok(CallProgress::Blocks),
-            Some(transactions) => {
-                let blocks = transactions.start(call)?;
-                Ok(if blocks {
-                    CallProgress::Blocks
-                } else {
-                    CallProgress::Done
-                })
-            }
+            Some(transactions) => transactions.start(call),
             None => Err(Exception::IllegalState.into()),
         }
     }
@@ -317,19 +317,21 @@ impl Producer {
             .calling
             .as_ref()
             .is_some_and(|calling| calling.call == ProducerCall::Reopen);
-        let is_quiet = self.sender.requests.is_empty() && self.accumulator.records() == 0;
-        if let Some(old) = self
-            .transactions
-            .as_deref_mut()
-            .filter(|old| is_asked && old.state != State::Initializing)
-        {
-            if is_quiet && old.in_flight.is_none() {
-                *old = TransactionManager::new(old.next_id.take().unwrap_or_else(|| old.id.clone()));
-                old.state = State::Initializing;
-                self.idempotence = Idempotence::new(true);
-            } else {
-                old.state = State::FatalError;
-            }
+        let Some(old) = self.transactions.as_deref_mut() else {
+            return;
+        };
+        if !is_asked || old.state == State::Initializing {
+            return;
+        }
+
+        let is_idle = self.sender.requests.is_empty() && self.accumulator.records() == 0 && old.in_flight.is_none();
+        if is_idle {
+            *old = TransactionManager::new(old.next_id.take().unwrap_or_else(|| old.id.clone()));
+            old.state = State::Initializing;
+            self.idempotence = Idempotence::new(true);
+        } else {
+            // In this state the old producer drops its queued batches.
+            old.state = State::FatalError;
         }
     }
 
@@ -340,10 +342,12 @@ impl Producer {
         let Some(transactions) = &mut self.transactions else {
             return Ok(());
         };
+        // This changes no state. It only checks that a transaction is open.
         let mut allowed = transactions.transition(State::InTransaction, State::InTransaction);
         if self.calling.as_ref().is_some_and(|calling| calling.until_us.is_none()) {
             allowed = allowed.and(Err(Exception::IllegalState.into()));
         }
+
         if let Err(thrown) = allowed {
             let exception = thrown.cause.unwrap_or(thrown.class).name();
             ctx.record(Fact::CallThrew {
@@ -387,6 +391,8 @@ impl Producer {
         self.enter_error(Exception::Of(error), is_fatal, ctx);
     }
 
+    /// Enters an error state, and makes a waiting call other than `flush()` throw. An error that is not fatal
+    /// counts only while a transaction is open or committing.
     pub(super) fn enter_error(&mut self, error: Exception, is_fatal: bool, ctx: &mut Ctx) {
         let Some(transactions) = &mut self.transactions else {
             return;
@@ -397,11 +403,11 @@ impl Producer {
             State::InTransaction | State::Committing => State::AbortableError,
             _ => return,
         };
-        (transactions.error, transactions.offsets) = (Some(error), None);
-        if self
-            .calling
-            .as_ref()
-            .is_some_and(|calling| calling.call != ProducerCall::Flush)
+        transactions.error = Some(error);
+        transactions.offsets = None;
+
+        if let Some(calling) = &self.calling
+            && calling.call != ProducerCall::Flush
         {
             let thrown = ThrownException {
                 is_fatal,

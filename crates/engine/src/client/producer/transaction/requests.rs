@@ -44,18 +44,20 @@ impl Producer {
     /// Sends the next request that the transaction needs.
     #[inline(never)]
     pub(in crate::client::producer) fn run_transaction(&mut self, ctx: &mut Ctx) {
+        // A producer that is reopened has to drop its batches first, and may be idle right after that.
         self.reopen();
         self.drop_doomed_batches(ctx);
         self.reopen();
+
         let is_flushed = !self.has_incomplete();
-        let Some(transactions) = self
-            .transactions
-            .as_deref_mut()
-            .filter(|manager| manager.in_flight.is_none())
-        else {
+        let Some(transactions) = self.transactions.as_deref() else {
             return;
         };
+        if transactions.in_flight.is_some() {
+            return;
+        }
         let ends = is_flushed && matches!(transactions.state, State::Committing | State::Aborting);
+        // The coordinator knows nothing of an empty transaction, so it needs no EndTxn.
         if ends && !transactions.is_started && transactions.unadded.is_empty() {
             self.complete_transaction(ctx);
         }
@@ -85,6 +87,7 @@ impl Producer {
         }
     }
 
+    /// Returns the request that the transaction needs next. `ends` is whether it is flushed and may send EndTxn.
     fn next_request(&self, ends: bool) -> Option<RequestBody> {
         let transactions = self.transactions.as_ref()?;
         if transactions.state == State::Initializing {
@@ -102,18 +105,17 @@ impl Producer {
         }
 
         let producer = self.transactional()?;
+        if !transactions.unadded.is_empty() {
+            let unadded = transactions.unadded.iter();
+            let ids = unadded.filter_map(|index| self.metadata.partition_id(*index));
+            return Some(RequestBody::AddPartitionsToTxn(AddPartitionsRequest {
+                producer,
+                partitions: ids.collect(),
+                verify_only: false,
+            }));
+        }
+
         Some(match &transactions.offsets {
-            _ if !transactions.unadded.is_empty() => {
-                let ids = transactions
-                    .unadded
-                    .iter()
-                    .filter_map(|index| self.metadata.partition_id(*index));
-                RequestBody::AddPartitionsToTxn(AddPartitionsRequest {
-                    producer,
-                    partitions: ids.collect(),
-                    verify_only: false,
-                })
-            }
             Some(PendingOffsets {
                 commit,
                 is_added: false,
@@ -185,10 +187,8 @@ impl Producer {
     }
 
     pub(in crate::client::producer) fn on_transaction_timer(&mut self, ctx: &mut Ctx) {
-        if self
-            .transactions
-            .as_mut()
-            .is_some_and(|manager| manager.retry_alarm.rang(ctx.now()))
+        if let Some(transactions) = &mut self.transactions
+            && transactions.retry_alarm.rang(ctx.now())
         {
             self.run_sender(ctx);
         }
@@ -211,6 +211,7 @@ impl Producer {
         };
 
         let coordinator = &mut transactions.coordinators[asked.coordinator];
+        // After a lost request the coordinator is looked up again, as after `NOT_COORDINATOR`.
         let error = body.as_ref().map_or(ErrorCode::NotCoordinator, ResponseBody::error);
         if error.is_retriable() {
             if matches!(error, ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable) {
@@ -299,6 +300,7 @@ impl Producer {
                 self.complete_transaction(ctx);
             }
             ResponseBody::AddPartitionsToTxn(_) => {
+                // Partitions that `send()` has listed since the request was sent need another one.
                 let added = transactions.unadded.drain(..adds.min(transactions.unadded.len()));
                 transactions.partitions.extend(added);
                 transactions.is_started = true;
@@ -309,6 +311,7 @@ impl Producer {
                 }
                 transactions.is_started = true;
             }
+            // TxnOffsetCommit completes `sendOffsetsToTransaction()`, unless an error or abort has dropped its offsets.
             _ if transactions.offsets.take().is_some() => self.finish_call(Ok(()), ctx),
             _ => {}
         }
@@ -321,7 +324,8 @@ impl Producer {
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
         };
-        (transactions.partitions, transactions.is_started) = (Vec::new(), false);
+        transactions.partitions = Vec::new();
+        transactions.is_started = false;
         if transactions.needs_new_epoch {
             transactions.state = State::Initializing;
         } else {

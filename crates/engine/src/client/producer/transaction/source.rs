@@ -25,7 +25,8 @@ impl Producer {
         if self.source.is_calling {
             return self.source.waiting.push(call);
         }
-        (self.source.is_calling, self.source.commit_alarm) = (true, Alarm::default());
+        self.source.is_calling = true;
+        self.source.commit_alarm = Alarm::default();
         self.call(call, ctx);
     }
 
@@ -58,14 +59,12 @@ impl Producer {
         if self.source.commit_alarm.rang(ctx.now()) {
             let percent = self.config.abort_percent;
             let aborts = percent > 0 && ctx.random().below(100) < percent.into();
-            self.call_for_source(
-                if aborts {
-                    ProducerCall::Abort
-                } else {
-                    ProducerCall::Commit
-                },
-                ctx,
-            );
+            let call = if aborts {
+                ProducerCall::Abort
+            } else {
+                ProducerCall::Commit
+            };
+            self.call_for_source(call, ctx);
         }
     }
 
@@ -85,11 +84,17 @@ impl Producer {
             .transactions
             .as_ref()
             .is_some_and(|manager| manager.next_id.is_some());
-        let next = match result {
-            Err(thrown) if is_automatic => Some(thrown.remedy(call)),
-            _ if is_ready && has_next_id => Some(ProducerCall::Reopen),
-            _ if is_automatic && is_ready => Some(ProducerCall::Begin),
-            _ => (!self.source.waiting.is_empty()).then(|| self.source.waiting.remove(0)),
+
+        let next = if is_automatic && let Err(thrown) = result {
+            Some(thrown.remedy(call))
+        } else if is_ready && has_next_id {
+            Some(ProducerCall::Reopen)
+        } else if is_ready && is_automatic {
+            Some(ProducerCall::Begin)
+        } else if self.source.waiting.is_empty() {
+            None
+        } else {
+            Some(self.source.waiting.remove(0))
         };
         match next {
             // Without a backoff, a producer that Kafka never accepts would be reopened in a busy loop.
