@@ -207,8 +207,11 @@ impl Batch {
     /// The time at which the broker appended the batch. `None` if the topic does not use `LogAppendTime`, or the batch
     /// is empty.
     pub fn log_append_time(&self) -> Option<Timestamp> {
-        self.extras.as_ref().filter(|extras| extras.is_log_append_time)?;
-        (!self.is_empty()).then(|| self.max_timestamp())
+        let is_log_append_time = self.extras.as_ref().is_some_and(|extras| extras.is_log_append_time);
+        if !is_log_append_time || self.is_empty() {
+            return None;
+        }
+        Some(self.max_timestamp())
     }
 
     /// Number of records.
@@ -303,9 +306,10 @@ impl Batch {
     /// The producer id, if the batch is a part of a transaction or ends one.
     #[inline]
     pub fn transaction(&self) -> Option<ProducerId> {
-        self.sequence()
-            .filter(|_| self.is_transactional)
-            .map(|sequence| sequence.producer_id)
+        if !self.is_transactional {
+            return None;
+        }
+        self.sequence().map(|sequence| sequence.producer_id)
     }
 
     /// Whether this is a control batch. Consumers do not pass these to applications.
@@ -355,7 +359,8 @@ impl Batch {
     pub(super) fn appended_at(&self, now: Timestamp) -> Rc<Self> {
         let mut batch = self.clone();
         let extras = batch.extras.get_or_insert_default();
-        (extras.timestamp, extras.is_log_append_time) = (Some(now), true);
+        extras.timestamp = Some(now);
+        extras.is_log_append_time = true;
         Rc::new(batch)
     }
 
@@ -374,21 +379,23 @@ impl Batch {
             last_sent_us: Some(self.last_sent_us()),
             timestamp: indexes.is_empty().then(|| self.max_timestamp()),
             is_control: self.is_control(),
-            marker: self.marker().filter(|_| has_marker),
+            marker: if has_marker { self.marker() } else { None },
             delete_horizon,
             is_log_append_time: self.log_append_time().is_some(),
             payload: self.extras.as_ref().and_then(|extras| extras.payload.clone()),
             ..Extras::default()
         };
-        let first = indexes
+
+        let first_timestamp = indexes
             .first()
             .map_or(self.max_timestamp(), |first| self.timestamp_at(*first));
-        let delta_ms = |timestamp: Timestamp| (timestamp - delete_horizon.unwrap_or(first)) / 1000;
+        let delta_ms = |timestamp: Timestamp| (timestamp - delete_horizon.unwrap_or(first_timestamp)) / 1000;
         let mut plain_bytes = RECORD_BATCH_OVERHEAD;
         if has_marker {
             // The key of a marker has 4 bytes, and its value 6.
-            plain_bytes += record_bytes(0, delta_ms(first), Some(4), Some(6), NO_HEADER_BYTES);
+            plain_bytes += record_bytes(0, delta_ms(first_timestamp), Some(4), Some(6), NO_HEADER_BYTES);
         }
+
         for &index in indexes {
             let record = &self.records[index];
             let headers = self.headers().get(index);
@@ -396,9 +403,11 @@ impl Batch {
                 .coordinator_records
                 .extend(self.coordinator_records().get(index).cloned());
             extras.headers.extend(headers);
-            let of_letter = self.dead_letter_headers().get(index);
-            extras.dead_letter_headers.extend(of_letter.cloned());
-            let header_bytes = headers.map(|own| own.bytes).or(of_letter.map(DeadLetterHeaders::bytes));
+            let dead_letter = self.dead_letter_headers().get(index);
+            extras.dead_letter_headers.extend(dead_letter.cloned());
+            let header_bytes = headers
+                .map(|own| own.bytes)
+                .or(dead_letter.map(DeadLetterHeaders::bytes));
             extras.timestamps.push(self.timestamp_at(index));
             extras.offset_deltas.push(self.offset_delta(index));
             plain_bytes += record_bytes(
@@ -409,6 +418,7 @@ impl Batch {
                 header_bytes.unwrap_or(NO_HEADER_BYTES),
             );
         }
+
         Rc::new(Self {
             records: Records::Plain(indexes.iter().map(|index| self.records[*index]).collect()),
             size_bytes: self.codec.bytes_of_records(self.content, plain_bytes, indexes.len()),

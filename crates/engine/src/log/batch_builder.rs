@@ -96,12 +96,15 @@ impl BatchBuilder {
         dictionary: &Dictionary,
     ) -> bool {
         let extras = self.extras.get_or_insert_default();
-        if !self.records.is_empty() && extras.headers.is_empty() == headers.is_some() {
+        let has_headers = !extras.headers.is_empty();
+        if !self.records.is_empty() && has_headers != headers.is_some() {
             return false;
         }
+
         let has_timestamps = timestamp.is_some() || !extras.timestamps.is_empty();
         let timestamp = timestamp.unwrap_or(now.cast_signed());
         let base = self.base_timestamp_us.cast_signed();
+        // A record's size depends on how far its timestamp is from that of the first record.
         let first = extras.timestamps.first().copied();
         let first = first.unwrap_or(if self.records.is_empty() { timestamp } else { base });
         let header_bytes = headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes);
@@ -109,11 +112,13 @@ impl BatchBuilder {
         if !self.try_push(record, (size, header_bytes), now, dictionary) {
             return false;
         }
+
         let extras = self.extras.get_or_insert_default();
         extras.headers.extend(headers);
         if has_timestamps {
-            let without = &self.records[extras.timestamps.len()..self.records.len() - 1];
-            let sent = without.iter().map(|record| base + i64::from(record.timestamp_delta_us));
+            // The list has one timestamp per record, so earlier records without their own get the time of `send()`.
+            let earlier = &self.records[extras.timestamps.len()..self.records.len() - 1];
+            let sent = earlier.iter().map(|record| base + i64::from(record.timestamp_delta_us));
             extras.timestamps.extend(sent.chain([timestamp]));
         }
         true

@@ -42,20 +42,25 @@ impl Log {
         let active = self.segments.len() - 1;
         let dirty_from = self.segment_of(first_dirty);
         let dirty = &self.segments[dirty_from..active];
-        let lag_us = config.min_compaction_lag_us.cast_signed();
-        let young = dirty
+
+        let min_lag_us = config.min_compaction_lag_us.cast_signed();
+        let too_young = dirty
             .iter()
-            .find(|segment| lag_us > 0 && segment.largest_timestamp() > now - lag_us);
-        let limit = young.map_or(Offset::MAX, |segment| segment.base);
+            .find(|segment| min_lag_us > 0 && segment.largest_timestamp() > now - min_lag_us);
+        let limit = too_young.map_or(Offset::MAX, |segment| segment.base);
         let until = self.segment_of(limit.min(self.last_stable(high_watermark)).max(first_dirty));
+
         let bytes = |segments: &[Segment]| segments.iter().map(|segment| u64::from(segment.bytes)).sum::<u64>();
         let clean = self.segments.partition_point(|segment| segment.base < first_dirty);
         let clean_bytes = bytes(&self.segments[..clean]);
         let dirty_bytes = bytes(&self.segments[dirty_from..until]);
+
         let oldest = dirty.iter().filter_map(|segment| segment.first_timestamp).min();
-        let lags = oldest.zip(config.max_compaction_lag.0);
-        let is_late = lags.is_some_and(|(oldest, max_us)| now - oldest > max_us.cast_signed());
-        let is_dirty = dirty_bytes * 1_000 > (clean_bytes + dirty_bytes) * u64::from(config.min_dirty_ratio.0);
+        let exceeds_max_lag = oldest
+            .zip(config.max_compaction_lag.0)
+            .is_some_and(|(oldest, max_us)| now - oldest > max_us.cast_signed());
+        let exceeds_dirty_ratio =
+            dirty_bytes * 1_000 > (clean_bytes + dirty_bytes) * u64::from(config.min_dirty_ratio.0);
         debug_assert!(
             dirty_from == until || self.segments[until].base <= self.last_stable(high_watermark),
             "the cleaner stops at the last stable offset"
@@ -65,7 +70,7 @@ impl Log {
             first_uncleanable: self.segments[until].base,
             clean_bytes,
             dirty_bytes,
-            is_due: config.cleanup.compact && dirty_bytes > 0 && (is_late || is_dirty),
+            is_due: config.cleanup.compact && dirty_bytes > 0 && (exceeds_max_lag || exceeds_dirty_ratio),
         }
     }
 
@@ -94,6 +99,7 @@ impl Log {
             latest: self.latest_offsets(cleanable),
             transactions: CleanedTransactionMetadata::from_log(self),
         };
+
         let mut kept = Vec::new();
         let mut segments = Vec::new();
         let count = self.segment_of(end);
@@ -109,6 +115,8 @@ impl Log {
             segments.push(segment);
             first = last + 1;
         }
+
+        // Readers need an aborted transaction in the index only while the log has one of its batches.
         let still_needed = pass.transactions.still_needed;
         let keep = |aborted: &AbortedTransaction| aborted.marker_offset >= end || still_needed.contains(aborted);
         self.producers.retain_aborted(&keep);
@@ -116,6 +124,7 @@ impl Log {
             kept.is_sorted_by(|earlier, later| earlier.end_offset() <= later.base_offset),
             "compaction keeps the order of batches"
         );
+
         self.entries.replace_before(end, kept);
         self.remove_segments(count, now);
         segments.append(&mut self.segments);
@@ -163,7 +172,9 @@ impl Log {
             }
             sums.iter().zip(limits).all(|(sum, limit)| *sum <= limit)
         };
-        first + self.segments[first..end].iter().take_while(fits).count().max(1) - 1
+        // A segment that exceeds a limit by itself is a group of one.
+        let group_len = self.segments[first..end].iter().take_while(fits).count().max(1);
+        first + group_len - 1
     }
 }
 
@@ -208,28 +219,34 @@ impl Pass<'_> {
         let batch = &*entry.batch;
         let can_discard = self.transactions.can_discard(entry);
         let is_past_horizon = batch.delete_horizon().is_some_and(|horizon| self.now >= horizon);
+
         let mut indexes = Vec::new();
         for (index, (offset, record)) in entry.records().enumerate() {
-            if !can_discard && self.is_latest(batch, index, offset) && !(record.is_tombstone() && is_past_horizon) {
+            let is_expired_tombstone = record.is_tombstone() && is_past_horizon;
+            if !can_discard && self.is_latest(batch, index, offset) && !is_expired_tombstone {
                 indexes.push(index);
             } else {
                 removed((batch, index));
             }
         }
+
         let has_marker = batch.marker().is_some() && !(can_discard && is_past_horizon);
         let is_empty = indexes.is_empty() && !has_marker;
         if is_empty && !self.keeps_header(entry) {
             return None;
         }
-        let waits = (has_marker && can_discard) || indexes.iter().any(|index| batch.records()[*index].is_tombstone());
-        let horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
+
+        let needs_horizon =
+            (has_marker && can_discard) || indexes.iter().any(|index| batch.records()[*index].is_tombstone());
+        let new_horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
         let horizon = if is_empty {
             None
-        } else if waits {
-            batch.delete_horizon().or(Some(horizon))
+        } else if needs_horizon {
+            batch.delete_horizon().or(Some(new_horizon))
         } else {
             batch.delete_horizon()
         };
+
         let is_same = indexes.len() == batch.records().len() && horizon == batch.delete_horizon();
         let mut entry = entry.clone();
         if !is_same {
@@ -240,6 +257,7 @@ impl Pass<'_> {
 
     fn is_latest(&self, batch: &Batch, index: usize, offset: Offset) -> bool {
         let is_replaced = |key: &Key| self.latest.get(key).is_some_and(|latest| *latest > offset);
+        // A record without a key is removed. It can date from before the topic became compacted.
         let Some(key) = Key::from_record(batch, index) else {
             return false;
         };
@@ -288,10 +306,12 @@ impl<'a> CleanedTransactionMetadata<'a> {
         let Some(id) = batch.transaction() else {
             return false;
         };
-        let later = &self.aborted[self
+        let ended_before = self
             .aborted
-            .partition_point(|aborted| aborted.marker_offset < entry.base_offset)..];
-        let aborted = later.iter().find(|aborted| aborted.producer_id == id);
+            .partition_point(|aborted| aborted.marker_offset < entry.base_offset);
+        let aborted = self.aborted[ended_before..]
+            .iter()
+            .find(|aborted| aborted.producer_id == id);
         let aborted = aborted.filter(|aborted| aborted.first_offset < entry.end_offset());
         if !batch.is_control() {
             self.with_batches.insert(id);

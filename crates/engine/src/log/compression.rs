@@ -88,15 +88,16 @@ impl Codec {
         }
         let rows = content.measured();
         let next = rows.partition_point(|row| row[0] < plain_bytes).min(rows.len() - 1);
-        let point = |row: &[u32; 5]| (u64::from(row[0]), u64::from(row[self as usize]));
-        let from = point(
-            &next
-                .checked_sub(1)
-                .map_or([RECORD_BATCH_OVERHEAD; 5], |before| rows[before]),
-        );
-        let to = point(&rows[next]);
-        let more = u64::from(plain_bytes).saturating_sub(from.0) * (to.1 - from.1) / (to.0 - from.0);
-        u32::try_from(from.1 + more).unwrap_or(u32::MAX)
+        // Below the smallest measured batch, the line starts at an empty batch, whose header is never compressed.
+        let empty = [RECORD_BATCH_OVERHEAD; 5];
+        let previous = if next == 0 { &empty } else { &rows[next - 1] };
+
+        let sizes = |row: &[u32; 5]| (u64::from(row[0]), u64::from(row[self as usize]));
+        let (from_plain, from_compressed) = sizes(previous);
+        let (to_plain, to_compressed) = sizes(&rows[next]);
+        let more_plain = u64::from(plain_bytes).saturating_sub(from_plain);
+        let more = more_plain * (to_compressed - from_compressed) / (to_plain - from_plain);
+        u32::try_from(from_compressed + more).unwrap_or(u32::MAX)
     }
 
     /// Like [`Codec::batch_bytes`], but also considers the number of records. With a repeated letter as content, the

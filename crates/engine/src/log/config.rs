@@ -181,8 +181,11 @@ impl LogConfig {
 
     /// The age at which a segment rolls (`LogConfig.maxSegmentMs`).
     pub(crate) fn max_segment_us(&self) -> Micros {
-        let lag = self.max_compaction_lag.0.filter(|lag| self.cleanup.compact && *lag > 0);
-        lag.map_or(self.segment_us, |lag| lag.min(self.segment_us))
+        match self.max_compaction_lag.0 {
+            // The cleaner skips the active segment, so that has to roll within `max.compaction.lag.ms`.
+            Some(lag_us) if self.cleanup.compact && lag_us > 0 => lag_us.min(self.segment_us),
+            _ => self.segment_us,
+        }
     }
 
     /// Whether `min.compaction.lag.ms` exceeds `max.compaction.lag.ms` (`LogConfig.validateValues`).

@@ -4,7 +4,7 @@ use super::{CleanupPolicy, Codec, LogConfig, MaxBytes, MaxMillis, MaxRecords, Ra
 use crate::base::Micros;
 
 /// Kafka's `Long.MAX_VALUE`, which some settings use for no limit.
-const LONGEST: &str = "9223372036854775807";
+const LONG_MAX: &str = "9223372036854775807";
 /// Longer times count as no limit, so that sums of times cannot overflow.
 const CENTURY_MS: u64 = 100 * 365 * 86_400_000;
 
@@ -13,19 +13,21 @@ impl LogConfig {
     #[must_use]
     pub fn texts(&self) -> [(&'static str, String); 27] {
         let ms = |us: Micros| (us / 1_000).to_string();
-        let or = |limit: MaxMillis, none: &str| limit.0.map_or(none.to_owned(), ms);
+        let ms_or = |limit: MaxMillis, unlimited: &str| limit.0.map_or(unlimited.to_owned(), ms);
         let bytes = |limit: MaxBytes| limit.0.map_or("-1".to_owned(), |bytes| bytes.to_string());
         let ratio = format!(
             "{}.{:03}",
             self.min_dirty_ratio.0 / 1_000,
             self.min_dirty_ratio.0 % 1_000
         );
+        // Trailing zeros go, but one decimal stays, as in `0.5` and `1.0`.
+        let ratio = &ratio[..ratio.trim_end_matches('0').len().max("1.0".len())];
         let codec = match self.compression {
             None => "producer",
             Some(Codec::None) => "uncompressed",
             Some(codec) => codec.name(),
         };
-        let stamp = if self.log_append_time {
+        let timestamp_type = if self.log_append_time {
             "LogAppendTime"
         } else {
             "CreateTime"
@@ -39,28 +41,28 @@ impl LogConfig {
                 "flush.messages",
                 self.flush_messages
                     .0
-                    .map_or(LONGEST.to_owned(), |records| records.to_string()),
+                    .map_or(LONG_MAX.to_owned(), |records| records.to_string()),
             ),
-            ("flush.ms", or(self.flush_interval, LONGEST)),
+            ("flush.ms", ms_or(self.flush_interval, LONG_MAX)),
             ("index.interval.bytes", self.index_interval_bytes.to_string()),
             ("local.retention.bytes", self.local_retention_bytes.0.to_string()),
             ("local.retention.ms", self.local_retention_ms.0.to_string()),
-            ("max.compaction.lag.ms", or(self.max_compaction_lag, LONGEST)),
+            ("max.compaction.lag.ms", ms_or(self.max_compaction_lag, LONG_MAX)),
             (
                 "max.decompressed.message.bytes",
                 self.max_decompressed_bytes.to_string(),
             ),
             ("max.message.bytes", bytes(self.max_message_bytes)),
-            ("message.timestamp.after.max.ms", or(self.timestamp_after_max, LONGEST)),
+            (
+                "message.timestamp.after.max.ms",
+                ms_or(self.timestamp_after_max, LONG_MAX),
+            ),
             (
                 "message.timestamp.before.max.ms",
-                or(self.timestamp_before_max, LONGEST),
+                ms_or(self.timestamp_before_max, LONG_MAX),
             ),
-            ("message.timestamp.type", stamp.to_owned()),
-            (
-                "min.cleanable.dirty.ratio",
-                ratio[..ratio.trim_end_matches('0').len().max(3)].to_owned(),
-            ),
+            ("message.timestamp.type", timestamp_type.to_owned()),
+            ("min.cleanable.dirty.ratio", ratio.to_owned()),
             ("min.compaction.lag.ms", ms(self.min_compaction_lag_us)),
             ("remote.copy.lag.bytes", self.copy_lag_bytes.0.to_string()),
             ("remote.copy.lag.ms", self.copy_lag_ms.0.to_string()),
@@ -68,7 +70,7 @@ impl LogConfig {
             ("remote.log.delete.on.disable", self.deletes_on_disable.to_string()),
             ("remote.storage.enable", self.is_tiered.to_string()),
             ("retention.bytes", bytes(self.retention_bytes)),
-            ("retention.ms", or(self.retention, "-1")),
+            ("retention.ms", ms_or(self.retention, "-1")),
             ("segment.bytes", self.segment_bytes.to_string()),
             ("segment.index.bytes", self.index_bytes.to_string()),
             ("segment.ms", ms(self.segment_us)),
@@ -89,6 +91,7 @@ impl LogConfig {
             return;
         };
         let text = value.unwrap_or(&default);
+        // -1, which means no limit, gives `None`.
         let number: Option<u64> = text.parse().ok();
         let limit = MaxMillis(number.filter(|ms| *ms < CENTURY_MS).map(|ms| ms * 1_000));
         let time = limit.0.unwrap_or(CENTURY_MS * 1_000);
@@ -107,7 +110,8 @@ impl LogConfig {
             }
             "delete.retention.ms" => self.delete_retention_us = time,
             "file.delete.delay.ms" => self.file_delete_delay_us = time,
-            "flush.messages" => self.flush_messages = MaxRecords(number.filter(|_| text != LONGEST).map(|n| n.max(1))),
+            "flush.messages" if text == LONG_MAX => self.flush_messages = MaxRecords(None),
+            "flush.messages" => self.flush_messages = MaxRecords(number.map(|records| records.max(1))),
             "flush.ms" => self.flush_interval = limit,
             "index.interval.bytes" => self.index_interval_bytes = size,
             "local.retention.bytes" => self.local_retention_bytes.0 = signed,
@@ -129,13 +133,15 @@ impl LogConfig {
             "retention.ms" => self.retention = limit,
             "segment.bytes" => self.segment_bytes = size.max(1 << 20),
             "segment.index.bytes" => self.index_bytes = size.max(24),
+            // Of the names in `texts`, only `segment.ms` is left.
             _ => self.segment_us = time.max(1_000),
         }
     }
 }
 
-fn thousandths(share: &str) -> u16 {
-    match share.split_once('.').unwrap_or((share, "")) {
+/// Parses a ratio such as `0.5`, in thousandths. A ratio of 1 or more gives 1000.
+fn thousandths(ratio: &str) -> u16 {
+    match ratio.split_once('.').unwrap_or((ratio, "")) {
         ("" | "0", fraction) => format!("{fraction:0<3.3}").parse().unwrap_or(0),
         _ => 1_000,
     }

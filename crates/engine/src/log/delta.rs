@@ -55,7 +55,8 @@ fn write_varint(mut number: u64, bytes: &mut Vec<u8>) {
 
 #[inline]
 fn read_varint(bytes: &mut &[u8]) -> u64 {
-    let (mut number, mut shift) = (0, 0);
+    let mut number = 0;
+    let mut shift = 0;
     while let Some(byte) = bytes.split_off_first() {
         number |= u64::from(byte & 0x7f) << shift;
         if *byte < 0x80 {

@@ -158,7 +158,7 @@ fn count_before(entries: &[LogEntry], offset: Offset) -> usize {
     };
     let begun = skipped + entries[skipped..].partition_point(has_begun);
     let is_in_last = begun > 0 && entries[begun - 1].end_offset() > offset;
-    begun - usize::from(is_in_last)
+    if is_in_last { begun - 1 } else { begun }
 }
 
 #[cfg(test)]

@@ -83,6 +83,7 @@ impl ExternalKey {
 
     /// Converts the bytes of a key. A key that is not plain text is shown in hexadecimal, with the prefix `0x`.
     fn new(key: &[u8]) -> Self {
+        // Text that begins with `0x` could equal the hexadecimal form of another key.
         let is_plain = |text: &&str| !text.starts_with("0x") && !text.contains(char::is_control);
         let plain = str::from_utf8(key).ok().filter(is_plain);
         let part = |from: usize, to: usize| match plain {
@@ -97,9 +98,10 @@ impl ExternalKey {
         };
         let end = key.len();
         let half = Self::LONGEST_BYTES / 2;
-        let text = match end > Self::LONGEST_BYTES {
-            true => format!("{}…{}…{:032x}", part(0, half), part(end - half, end), xxh3_128(key)),
-            false => part(0, end),
+        let text = if end > Self::LONGEST_BYTES {
+            format!("{}…{}…{:032x}", part(0, half), part(end - half, end), xxh3_128(key))
+        } else {
+            part(0, end)
         };
         Self {
             text: text.into(),
@@ -165,23 +167,32 @@ impl ExternalBatch {
         let timestamps = self.timestamps(arrival);
         let sent_us = times_of_sending(&timestamps, arrival.now);
         let (first_us, last_us) = sent_us.unwrap_or((arrival.now, arrival.now));
+
         let mut records = Vec::with_capacity(self.records.len());
         let mut other_keys = Vec::new();
         for (record, timestamp) in self.records.iter().zip(&timestamps) {
             let identity = identify(record.key.as_ref());
-            if let Some(key) = record.key.as_ref().filter(|_| identity.is_other_key) {
+            if identity.is_other_key
+                && let Some(key) = &record.key
+            {
                 other_keys.resize(self.records.len(), 0);
                 other_keys[records.len()] = xxh3_64(key.text.as_bytes());
             }
+            let timestamp_delta_us = if sent_us.is_some() {
+                (timestamp.cast_unsigned() - first_us) as u32
+            } else {
+                0
+            };
             records.push(Record {
                 key: record.key.as_ref().map(|_| identity.subject),
                 subject: identity.subject,
                 sequence: identity.sequence,
                 value: record.value_bytes.is_none().then_some(ValueId::NULL),
                 value_bytes: record.value_bytes.unwrap_or(0),
-                timestamp_delta_us: sent_us.map_or(0, |_| (timestamp.cast_unsigned() - first_us) as u32),
+                timestamp_delta_us,
             });
         }
+
         let payload = Payload {
             id: self.payload,
             digest: self.digest(),
@@ -228,10 +239,14 @@ impl ExternalBatch {
     /// Returns the timestamp of each record. A record without one gets the time of arrival, where Kafka would use the
     /// time of the segment file.
     fn timestamps(&self, arrival: BatchArrival) -> Vec<Timestamp> {
-        let timestamp = |record: &ExternalRecord| match self.base_timestamp_ms.saturating_add(record.timestamp_delta_ms)
-        {
-            -1 => arrival.now.cast_signed(),
-            millis => super::calendar::timestamp_since(arrival.start_ms, millis),
+        const NO_TIMESTAMP: i64 = -1;
+        let timestamp = |record: &ExternalRecord| {
+            let millis = self.base_timestamp_ms.saturating_add(record.timestamp_delta_ms);
+            if millis == NO_TIMESTAMP {
+                arrival.now.cast_signed()
+            } else {
+                super::calendar::timestamp_since(arrival.start_ms, millis)
+            }
         };
         self.records.iter().map(timestamp).collect()
     }

@@ -85,9 +85,7 @@ impl LeaderEpochs {
         }
         let above = self.starts.partition_point(|(known, _)| *known <= epoch);
         let (_, end_offset) = *self.starts.get(above)?;
-        let epoch = above
-            .checked_sub(1)
-            .map_or(epoch, |at_or_below| self.starts[at_or_below].0);
+        let epoch = self.starts[..above].last().map_or(epoch, |(known, _)| *known);
         Some(EpochEnd { epoch, end_offset })
     }
 }

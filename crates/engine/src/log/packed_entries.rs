@@ -78,8 +78,8 @@ fn is_packable(batch: &Batch) -> bool {
             _ => false,
         };
         let contents = &extras.coordinator_records;
-        extras.has_only_packable_fields()
-            && (contents.is_empty() || contents.len() == batch.records.len() && contents.iter().all(is_commit))
+        let are_all_commits = || contents.len() == batch.records.len() && contents.iter().all(is_commit);
+        extras.has_only_packable_fields() && (contents.is_empty() || are_all_commits())
     };
     (1..=MAX_RECORDS).contains(&batch.len()) && batch.extras.as_deref().is_none_or(has_packable_extras)
 }
@@ -177,6 +177,7 @@ impl EntryCodec {
                     at_us.wrapping_sub(batch.base_timestamp_us),
                     partition.index.into(),
                     partition.topic.0.into(),
+                    // 0 stands for no epoch.
                     offset.leader_epoch.map_or(0, |epoch| u64::from(epoch) + 1),
                 ];
                 self.commits.write(row, bytes);
@@ -218,13 +219,11 @@ impl EntryCodec {
             has_timestamps,
         ] = self.batches.read(bytes);
         let records = (0..count).map(|_| Record::from_row(self.records.read(bytes))).collect();
-        let mut extras = (has_timestamps != 0).then(|| {
-            let mut extras = Box::<Extras>::default();
-            extras.timestamps = (0..count)
-                .map(|_| self.timestamps.read(bytes)[0].cast_signed())
-                .collect();
-            extras
-        });
+        let mut extras: Option<Box<Extras>> = None;
+        if has_timestamps != 0 {
+            let timestamps = (0..count).map(|_| self.timestamps.read(bytes)[0].cast_signed());
+            extras.get_or_insert_default().timestamps = timestamps.collect();
+        }
         if let Some(group) = committing_group(template) {
             let commits = (0..count).map(|_| self.read_commit(group, sent_us, bytes));
             extras.get_or_insert_default().coordinator_records = commits.collect();

@@ -37,7 +37,15 @@ impl PageCache {
 
     /// Marks everything before `end`, the log end offset, as flushed to the disk.
     pub(super) fn flush(&mut self, end: Offset) {
-        (self.recovery_point, self.written, self.write_back_us) = (end, end, NEVER);
+        self.recovery_point = end;
+        self.mark_written(end);
+    }
+
+    /// Marks everything before `end`, the log end offset, as on the disk, so that no write-back is pending.
+    #[inline]
+    fn mark_written(&mut self, end: Offset) {
+        self.written = end;
+        self.write_back_us = NEVER;
     }
 
     /// Handles a truncation of the log to the end offset `end`.
@@ -92,8 +100,9 @@ impl Log {
         write_back_us: impl FnOnce() -> Micros,
         append: impl FnOnce(&mut Self) -> T,
     ) -> T {
+        // A write-back has no timer, so one that was due is applied here, before the log grows.
         if self.page_cache.write_back_us <= now {
-            (self.page_cache.written, self.page_cache.write_back_us) = (self.end(), NEVER);
+            self.page_cache.mark_written(self.end());
         }
         let appended = append(self);
         if self.page_cache.write_back_us == NEVER && self.page_cache.written < self.end() {
@@ -112,7 +121,7 @@ impl Log {
         if on_disk < start {
             self.restart_at(start, now);
         }
-        (self.page_cache.written, self.page_cache.write_back_us) = (self.end(), NEVER);
+        self.page_cache.mark_written(self.end());
         removed
     }
 }

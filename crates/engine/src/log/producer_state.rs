@@ -9,10 +9,10 @@ pub const BATCHES_KEPT: usize = 5;
 
 /// Adds `by` to a sequence number, wrapping from 2147483647 to 0 (`DefaultRecordBatch.incrementSequence`).
 pub fn sequence_after(sequence: Sequence, by: u32) -> Sequence {
-    sequence.wrapping_add(by) & LARGEST
+    sequence.wrapping_add(by) & MAX_SEQUENCE
 }
 
-const LARGEST: Sequence = 0x7fff_ffff;
+const MAX_SEQUENCE: Sequence = 0x7fff_ffff;
 
 /// The producers of one log (`ProducerStateManager`). Bounded by the producer ids that were used within
 /// `producer.id.expiration.ms`; each process of a producer gets one.
@@ -150,9 +150,13 @@ impl ProducerStates {
             return Ok(Some(duplicate));
         }
         self.check_epoch(sequence)?;
+
         let last = known.and_then(ProducerState::last);
-        let is_ahead = self.verifications.get(&sequence.producer_id).is_some_and(|asked| {
-            sequence.base > asked.lowest_sequence || (asked.supports_epoch_bump && sequence.base != 0 && last.is_none())
+        let is_ahead = self.verifications.get(&sequence.producer_id).is_some_and(|pending| {
+            let overtakes = sequence.base > pending.lowest_sequence;
+            // With `transaction.version` 2 each transaction has its own epoch, whose sequence numbers start at 0.
+            let must_start_at_zero = pending.supports_epoch_bump && last.is_none();
+            overtakes || (must_start_at_zero && sequence.base != 0)
         });
         let expected = known.map_or(sequence.base, |known| match last {
             Some(last) if known.epoch == sequence.epoch => sequence_after(last.last_sequence, 1),
@@ -208,7 +212,7 @@ impl ProducerStates {
         if self.is_open(sequence) {
             return Ok(None);
         }
-        let asked = self
+        let pending = self
             .verifications
             .or_insert_with(sequence.producer_id, || Verification {
                 guard: fresh_guard,
@@ -216,10 +220,12 @@ impl ProducerStates {
                 lowest_sequence: sequence.base,
                 supports_epoch_bump,
             });
-        if sequence.epoch > asked.epoch || (sequence.epoch == asked.epoch && sequence.base < asked.lowest_sequence) {
-            (asked.epoch, asked.lowest_sequence) = (sequence.epoch, sequence.base);
+        let is_new_lowest = sequence.epoch == pending.epoch && sequence.base < pending.lowest_sequence;
+        if sequence.epoch > pending.epoch || is_new_lowest {
+            pending.epoch = sequence.epoch;
+            pending.lowest_sequence = sequence.base;
         }
-        Ok(Some(asked.guard))
+        Ok(Some(pending.guard))
     }
 
     /// Checks that a transaction is open in this partition, or that no marker has arrived since its verification began.
@@ -228,8 +234,8 @@ impl ProducerStates {
     /// `INVALID_PRODUCER_EPOCH` for an older epoch, and else `INVALID_TXN_STATE`.
     pub fn check_verified(&self, sequence: BatchSequence, guard: Option<u64>) -> Result<(), ErrorCode> {
         self.check_epoch(sequence)?;
-        let asked = self.verifications.get(&sequence.producer_id);
-        let is_verified = self.is_open(sequence) || asked.is_some_and(|asked| Some(asked.guard) == guard);
+        let pending = self.verifications.get(&sequence.producer_id);
+        let is_verified = self.is_open(sequence) || pending.is_some_and(|pending| Some(pending.guard) == guard);
         if is_verified {
             Ok(())
         } else {
@@ -248,7 +254,8 @@ impl ProducerStates {
         let Some(known) = self.get(marker.producer_id) else {
             return Ok(());
         };
-        if marker.epoch < known.epoch || (bumps_epoch && marker.epoch == known.epoch && known.open_from.is_some()) {
+        let is_late_duplicate = bumps_epoch && marker.epoch == known.epoch && known.open_from.is_some();
+        if marker.epoch < known.epoch || is_late_duplicate {
             Err(ErrorCode::InvalidProducerEpoch)
         } else if known.coordinator_epoch > Some(marker.coordinator_epoch) {
             Err(ErrorCode::TransactionCoordinatorFenced)
@@ -263,6 +270,7 @@ impl ProducerStates {
     pub fn note(&mut self, batch: &Batch, base_offset: Offset) {
         self.update_first_unstable();
         let Some(sequence) = batch.sequence() else { return };
+        // A producer can set a timestamp from before the start of the run.
         let timestamp_us = batch.max_timestamp().max(0).cast_unsigned();
         // A group coordinator writes the offsets of a transaction without sequence numbers.
         if !batch.is_control() && batch.coordinator_records().is_empty() {
@@ -274,11 +282,13 @@ impl ProducerStates {
         }
     }
 
+    /// Returns the producer's state for a write at `timestamp_us`. Another epoch drops its recent batches.
     fn in_epoch(&mut self, sequence: BatchSequence, timestamp_us: Micros) -> &mut ProducerState {
         let new = || ProducerState::new(sequence.epoch);
         let state = self.producers.or_insert_with(sequence.producer_id, new);
         if state.epoch != sequence.epoch {
-            (state.epoch, state.len) = (sequence.epoch, 0);
+            state.epoch = sequence.epoch;
+            state.len = 0;
         }
         state.last_timestamp_us = timestamp_us;
         state
@@ -289,12 +299,14 @@ impl ProducerStates {
         self.verifications.remove(&sequence.producer_id);
         let state = self.in_epoch(sequence, timestamp_us);
         let Some(marker) = batch.marker() else {
+            // A control batch whose marker compaction has removed opens no transaction.
             if state.open_from.is_none() && !batch.is_control() {
                 state.open_from = Some(offset);
                 self.unstable.push((offset, None));
             }
             return;
         };
+
         state.coordinator_epoch = Some(marker.coordinator_epoch);
         let Some(first_offset) = state.open_from.take() else {
             return;
@@ -304,8 +316,9 @@ impl ProducerStates {
             self.aborted.last().is_none_or(|last| last.marker_offset < offset),
             "aborted transactions are in the order of their markers"
         );
-        if let Some(index) = self.unstable.iter().rposition(|(first, _)| *first == first_offset) {
-            self.unstable[index].1 = Some(offset);
+        // The transaction stays unstable until the high watermark has passed its marker.
+        if let Some((_, marker_offset)) = self.unstable.iter_mut().rfind(|(first, _)| *first == first_offset) {
+            *marker_offset = Some(offset);
         }
         if !marker.commit {
             self.aborted.push(AbortedTransaction {
@@ -407,7 +420,8 @@ impl ProducerStates {
         self.verifications.clear();
         for state in self.producers.values_mut() {
             if let Some(last) = state.last() {
-                (state.len, state.kept[0]) = (1, last);
+                state.kept[0] = last;
+                state.len = 1;
             }
         }
     }

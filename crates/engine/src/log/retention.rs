@@ -43,7 +43,9 @@ impl Log {
     /// or above the high watermark. The active segment can count, too (`UnifiedLog.deletableSegments`).
     pub fn deletable(&self, breach: Breach, high_watermark: Offset, now: Timestamp) -> usize {
         let config = &self.config;
-        let mut spare = config.disk_limits()[1].and_then(|limit| self.bytes().checked_sub(limit));
+        let [_, retention_bytes] = config.disk_limits();
+        // The bytes above the limit. A segment is deleted only if the log still reaches the limit without it.
+        let mut excess = retention_bytes.and_then(|limit| self.bytes().checked_sub(limit));
         let is_due = |(index, segment): &(usize, &Segment)| {
             let is_active = index + 1 == self.segments.len();
             let end = self.segment_end(*index);
@@ -51,8 +53,8 @@ impl Log {
                 Breach::StartOffset => !is_active && end <= self.start,
                 _ if !config.cleanup.delete => false,
                 Breach::Size => {
-                    spare = spare.and_then(|spare| spare.checked_sub(segment.bytes.into()));
-                    spare.is_some()
+                    excess = excess.and_then(|excess| excess.checked_sub(segment.bytes.into()));
+                    excess.is_some()
                 }
                 Breach::Time => self.expires_at(segment).is_some_and(|at| now > at),
             };
@@ -67,8 +69,8 @@ impl Log {
         if !self.config.cleanup.delete {
             return None;
         }
-        let retention_us = self.config.disk_limits()[0]?;
-        Some(segment.largest_timestamp().saturating_add_unsigned(retention_us))
+        let [retention_us, _] = self.config.disk_limits();
+        Some(segment.largest_timestamp().saturating_add_unsigned(retention_us?))
     }
 
     /// Deletes the segments that exceed this retention limit, and moves the log start offset to the first remaining
@@ -79,16 +81,20 @@ impl Log {
         if count == 0 {
             return None;
         }
+        // A log always has an active segment.
         if count == self.segments.len() {
             self.roll();
         }
+
         let base = self.segments[count].base;
         debug_assert!(base <= high_watermark, "retention deletes only committed records");
         let entries: Vec<LogEntry> = self.entries_between(0, base).cloned().collect();
+        // The producer state is rebuilt from the snapshot, so that has to cover the deleted batches.
         for entry in &entries {
             self.snapshot.note(&entry.batch, entry.base_offset);
         }
         let are_aborted = entries.iter().map(|entry| self.is_aborted(entry)).collect();
+
         self.entries.replace_before(base, Vec::new());
         self.remove_segments(count, now);
         self.delete_records_before(base);

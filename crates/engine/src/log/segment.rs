@@ -101,7 +101,9 @@ impl Segment {
         let largest = self.largest.map(|(timestamp, _)| timestamp);
         let is_new = largest > self.last_indexed;
         self.last_indexed = largest;
-        self.time_entries += u32::from(is_new);
+        if is_new {
+            self.time_entries += 1;
+        }
         is_new
     }
 

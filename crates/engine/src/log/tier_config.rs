@@ -12,6 +12,10 @@ const AS_TOTAL: i64 = -2;
 
 /// The suffixes of the time and size settings. Every pair of limits in this file has this order.
 const UNITS: [&str; 2] = ["ms", "bytes"];
+/// The index of the time in a pair of limits.
+const TIME: usize = 0;
+/// The index of the size in a pair of limits.
+const SIZE: usize = 1;
 
 impl LogConfig {
     /// Whether closed segments are copied to the remote store. Only then does `local.retention.*` apply.
@@ -35,7 +39,7 @@ impl LogConfig {
     pub fn disk_limits(&self) -> [Option<u64>; 2] {
         let total = [self.retention.0, self.retention_bytes.0];
         let local = self.local_limits();
-        [0, 1].map(|unit| match local[unit] {
+        [TIME, SIZE].map(|unit| match local[unit] {
             limit if limit != AS_TOTAL && self.is_copy_enabled() => in_engine_units(limit, unit),
             _ => total[unit],
         })
@@ -45,7 +49,7 @@ impl LogConfig {
     /// limit, and is `None` if there is no such limit.
     pub(super) fn copy_lags(&self) -> [Option<u64>; 2] {
         let lags = [self.copy_lag_ms.0, self.copy_lag_bytes.0];
-        [0, 1].map(|unit| in_engine_units(lags[unit], unit).or(self.disk_limits()[unit]))
+        [TIME, SIZE].map(|unit| in_engine_units(lags[unit], unit).or(self.disk_limits()[unit]))
     }
 
     /// Validates the tiered storage settings (`LogConfig.validateTopicLogConfigValues`). `was_tiered` says whether the
@@ -54,27 +58,28 @@ impl LogConfig {
     /// # Errors
     /// Fails where Kafka throws an `InvalidConfigurationException`, with the same message.
     pub(crate) fn check_tiers(&self, was_tiered: bool, has_store: bool) -> Result<(), ConfigError> {
-        let refusal = match self.is_tiered {
-            false if was_tiered && !self.deletes_on_disable => {
-                "It is invalid to disable remote storage without deleting remote data. If you want to keep the remote \
-                 data and turn to read only, please set `remote.storage.enable=true,remote.log.copy.disable=true`. If \
-                 you want to disable remote storage and delete all remote data, please set \
-                 `remote.storage.enable=false,remote.log.delete.on.disable=true`."
+        let refusal = if !self.is_tiered {
+            if !was_tiered || self.deletes_on_disable {
+                return Ok(());
             }
-            false => return Ok(()),
-            true if !has_store => {
-                "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log \
-                 storage."
-            }
-            true if self.cleanup.compact => {
-                "Remote log storage only supports topics with cleanup.policy=delete or cleanup.policy being an empty \
-                 list."
-            }
-            true => return self.check_limits(1).and_then(|()| self.check_limits(0)),
+            "It is invalid to disable remote storage without deleting remote data. If you want to keep the remote \
+             data and turn to read only, please set `remote.storage.enable=true,remote.log.copy.disable=true`. If \
+             you want to disable remote storage and delete all remote data, please set \
+             `remote.storage.enable=false,remote.log.delete.on.disable=true`."
+        } else if !has_store {
+            "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log \
+             storage."
+        } else if self.cleanup.compact {
+            "Remote log storage only supports topics with cleanup.policy=delete or cleanup.policy being an empty \
+             list."
+        } else {
+            self.check_limits(SIZE)?;
+            return self.check_limits(TIME);
         };
         Err(ConfigError::Other(refusal.to_owned()))
     }
 
+    /// Checks that the total limit, the local limit and the copy lag fit together, for [`TIME`] or for [`SIZE`].
     fn check_limits(&self, index: usize) -> Result<(), ConfigError> {
         let unit = UNITS[index];
         let total = self.total_limits()[index];
@@ -127,7 +132,12 @@ impl LogConfig {
     }
 }
 
-/// Converts a limit from ms to µs (`unit` 0), or keeps it in bytes (`unit` 1). `None` for a negative limit.
+/// Converts a limit from ms to µs ([`TIME`]), or keeps it in bytes ([`SIZE`]). `None` for a negative limit.
 fn in_engine_units(limit: i64, unit: usize) -> Option<u64> {
-    Some(u64::try_from(limit).ok()?.saturating_mul([1_000, 1][unit]))
+    let limit = u64::try_from(limit).ok()?;
+    Some(if unit == TIME {
+        limit.saturating_mul(1_000)
+    } else {
+        limit
+    })
 }

@@ -39,6 +39,7 @@ impl Log {
         }
     }
 
+    /// Remembers how far the remote store has this log, for [`Log::latest_tiered`].
     pub(crate) fn note_copied(&mut self, stored: RemoteSegments) {
         let end = self.tiered_end.max(self.copied_end(stored).unwrap_or(0));
         self.tiered_end = if self.config.is_tiered { end } else { 0 };
@@ -48,7 +49,8 @@ impl Log {
     pub(crate) fn earliest_pending_upload(&self) -> Option<Offset> {
         match self.latest_tiered() {
             Some(last) => Some(self.start.max(last + 1)),
-            None => Some(self.start).filter(|start| self.config.is_tiered && *start == self.local_start()),
+            None if self.config.is_tiered && self.start == self.local_start() => Some(self.start),
+            None => None,
         }
     }
 
@@ -99,9 +101,11 @@ impl Log {
         now: Micros,
     ) -> usize {
         let due = self.deletable(breach, high_watermark, now.cast_signed());
+        // While nothing is copied, nothing may be deleted.
         let copied_end = self.copied_end(stored).unwrap_or(0);
-        let closed = self.segments[1..].iter().take(due);
-        let count = closed.take_while(|next| next.base <= copied_end).count();
+        // A closed segment ends where its successor begins.
+        let successors = self.segments[1..].iter().take(due);
+        let count = successors.take_while(|next| next.base <= copied_end).count();
         if due == self.segments.len() && count + 1 == due {
             self.roll();
         }
@@ -188,19 +192,24 @@ impl Log {
         let mut entries = Vec::<LogEntry>::new();
         let mut next = start;
         for remote in stored {
-            let end = remote.shared_end(&last.epochs, local_start).unwrap_or(0);
+            let Some(end) = remote.shared_end(&last.epochs, local_start) else {
+                continue;
+            };
             let end = end.min(local_start);
             if end <= next {
                 continue;
             }
             if remote.segment.base > next {
                 // The segments before this one were deleted after the leader's response.
-                (entries, start) = (Vec::new(), remote.segment.base);
+                entries = Vec::new();
+                start = remote.segment.base;
             }
             let is_new = |entry: &&LogEntry| entry.end_offset() > next && entry.end_offset() <= end;
             entries.extend(remote.entries.iter().filter(is_new).cloned());
             next = end;
         }
+
+        // Appending rebuilds the leader epochs and the producer state. The batches then count as locally deleted.
         self.restart_at(start, now);
         self.append_as_follower(entries);
         self.continue_at(local_start);

@@ -9,13 +9,15 @@ impl Log {
     /// from producers and need not ascend. Kafka searches only the first segment that has such a record, even if that
     /// record is deleted.
     pub fn offset_for_timestamp(&self, from: Timestamp) -> Option<(Offset, Timestamp)> {
-        let freed = Some(self.start..self.local_start()).filter(|freed| !freed.is_empty());
-        let in_store = freed.and_then(|freed| self.search(freed, from, self.start));
-        in_store.or_else(|| {
-            let mut segments = self.segments.iter();
-            let index = segments.position(|segment| segment.largest_timestamp() >= from)?;
-            self.search_segment(index, from, self.start)
-        })
+        let only_remote = self.start..self.local_start();
+        if !only_remote.is_empty()
+            && let Some(found) = self.search(only_remote, from, self.start)
+        {
+            return Some(found);
+        }
+        let mut segments = self.segments.iter();
+        let index = segments.position(|segment| segment.largest_timestamp() >= from)?;
+        self.search_segment(index, from, self.start)
     }
 
     /// Returns the offset and timestamp of the first record with the largest timestamp (KIP-734), which can be before
@@ -41,6 +43,8 @@ impl Log {
         )
     }
 
+    /// Finds the first record or marker in the batches at `offsets` with a timestamp of at least `from`. Skips the
+    /// records before `start`.
     fn search(&self, offsets: Range<Offset>, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {
         let entries = self.scan_between(offsets.start, offsets.end);
         for entry in entries.filter(|entry| entry.batch.max_timestamp() >= from) {

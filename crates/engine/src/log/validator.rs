@@ -19,8 +19,8 @@ impl LogConfig {
         } else {
             self.timestamp_before_max
         };
-        let is_off = !self.log_append_time && limit.0.is_some_and(|limit| ahead_us.unsigned_abs() > limit);
-        is_off.then_some(ErrorCode::InvalidTimestamp)
+        let is_out_of_range = !self.log_append_time && limit.0.is_some_and(|limit| ahead_us.unsigned_abs() > limit);
+        is_out_of_range.then_some(ErrorCode::InvalidTimestamp)
     }
 
     /// Whether a compressed batch has a record above `max.decompressed.message.bytes`. Then the whole batch is refused
@@ -63,6 +63,7 @@ impl LogConfig {
         if self.log_append_time {
             batch = batch.appended_at(now.cast_signed());
         }
+        // Another codec can have made the batch larger.
         if u64::from(batch.size_bytes()) > max_bytes {
             Err(ErrorCode::MessageTooLarge)
         } else if batch.size_bytes() > self.segment_size() {

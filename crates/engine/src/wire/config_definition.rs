@@ -193,9 +193,12 @@ impl ConfigDefinition {
         let wrong = |shown: &str, why: &str| Err(ConfigError::invalid_value(name, shown, why));
         let (min, max) = self.bounds().unwrap_or_default();
         let value = value.trim();
-        if let Some(plain) = without_exponent(value).filter(|_| self.kind == "DOUBLE") {
+        if self.kind == "DOUBLE"
+            && let Some(plain) = without_exponent(value)
+        {
             return self.check(name, &plain);
         }
+
         let number = match self.kind {
             "INT" if self.name == "compression.gzip.level" && value == "0" => {
                 return wrong(value, "Value must be between 1 and 9 or equal to -1");
@@ -207,6 +210,7 @@ impl ConfigDefinition {
             }
             "INT" => value.parse::<i32>().ok().map(i64::from),
             "LONG" => value.parse().ok(),
+            // The bounds are whole numbers, so the rounded value is within them only if the exact one is.
             "DOUBLE" => parse_rounded_away_from_zero(value),
             "BOOLEAN" => {
                 let value = value.to_ascii_lowercase();
@@ -233,6 +237,7 @@ impl ConfigDefinition {
                 };
             }
         };
+
         match number {
             None => wrong(value, &format!("Not a number of type {}", self.kind)),
             Some(_) if self.kind == "DOUBLE" && !value.contains('.') => self.check(name, &format!("{value}.0")),
@@ -253,7 +258,11 @@ impl ConfigDefinition {
 fn without_exponent(text: &str) -> Option<String> {
     let (digits, exponent) = text.split_once(['e', 'E'])?;
     let exponent: i8 = exponent.parse().ok()?;
-    parse_rounded_away_from_zero(digits).filter(|number| *number >= 0)?;
+    if parse_rounded_away_from_zero(digits)? < 0 {
+        return None;
+    }
+
+    // Zeros on both sides leave room to move the decimal point in either direction.
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let zeros = "0".repeat(exponent.unsigned_abs().into());
     let mut plain = format!("{zeros}{whole}{fraction}{zeros}");
@@ -264,11 +273,17 @@ fn without_exponent(text: &str) -> Option<String> {
 /// Parses a decimal number, and rounds it away from zero. Returns `None` if `text` is not a plain decimal.
 pub fn parse_rounded_away_from_zero(text: &str) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let size: i64 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
+    // The leading 0 makes `.5` valid.
+    let mut magnitude: i64 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
     let is_number =
         fraction.bytes().all(|digit| digit.is_ascii_digit()) && text.bytes().any(|digit| digit.is_ascii_digit());
-    let size = size.saturating_add(fraction.bytes().any(|digit| digit != b'0').into());
-    is_number.then_some(if text.starts_with('-') { -size } else { size })
+    if !is_number {
+        return None;
+    }
+    if fraction.bytes().any(|digit| digit != b'0') {
+        magnitude = magnitude.saturating_add(1);
+    }
+    Some(if text.starts_with('-') { -magnitude } else { magnitude })
 }
 
 /// Formats a decimal number as Java prints a `double`: `0.5`, `1048576.0`, and from ten million on `1.0E7`.

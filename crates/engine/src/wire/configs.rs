@@ -40,6 +40,7 @@ impl ConfigEntry {
     /// Returns the `AlterClientQuotas` request that applies this entry, if it is the default quota of all client ids.
     pub(crate) fn default_quota(&self) -> Option<AdminRequest> {
         let (quota, _) = self.client_quota().filter(|(_, entity)| entity.is_default_id())?;
+        // An entry that deletes the config has no value, and 0 removes the quota.
         let bytes_per_s = self.bytes_per_s().unwrap_or(0);
         Some(AdminRequest::AlterClientQuotas { quota, bytes_per_s })
     }
@@ -51,6 +52,7 @@ impl ConfigEntry {
         let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
         let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
         let fraction = fraction.trim_end_matches('0');
+        // The number is whole only if the exponent covers all digits of the fraction.
         let zeros = exponent
             .parse::<u32>()
             .ok()?
@@ -136,6 +138,7 @@ impl DynamicConfigs {
         let of_broker = node_id.map(|id| format!("{ALL_BROKERS}{id}")).unwrap_or_default();
         let resource = format!("topics/{topic}");
         let mut config = own.clone();
+        // The broker's values come last, so that they override the cluster's.
         for (synonym, value) in self.of(ALL_BROKERS).chain(self.of(&of_broker)) {
             if let Some(ConfigDefinition { name, .. }) = ConfigDefinition::from_synonym(synonym)
                 && self.get(&resource, name).is_none()

@@ -76,9 +76,16 @@ pub fn metadata_name(level: u8) -> Option<&'static str> {
 /// `None` for an unknown name.
 pub fn metadata_level(name: &str) -> Option<u8> {
     let newest = KafkaVersion::V4_4.metadata_level();
-    (OLDEST_METADATA..=newest + 1)
-        .rev()
-        .find(|level| metadata_name(*level).is_some_and(|own| own == name || (own[..3] == *name && *level <= newest)))
+    // The level after the newest is not released, so only its full name selects it.
+    (OLDEST_METADATA..=newest + 1).rev().find(|level| {
+        let is_released = *level <= newest;
+        metadata_name(*level).is_some_and(|own| own == name || (is_released && release_of(own) == name))
+    })
+}
+
+/// Returns the release in the name of a level of `metadata.version`: `4.0` for `4.0-IV3`.
+fn release_of(name: &str) -> &str {
+    &name[..3]
 }
 
 impl Feature {
@@ -209,7 +216,7 @@ impl FeatureLevels {
 
     /// The release that `metadata.version` belongs to, such as `3.9`.
     pub fn release(self) -> &'static str {
-        metadata_name(self.of(Feature::Metadata)).map_or("3.2", |name| &name[..3])
+        metadata_name(self.of(Feature::Metadata)).map_or("3.2", release_of)
     }
 }
 

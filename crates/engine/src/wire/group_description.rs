@@ -25,7 +25,10 @@ pub struct GroupDescription {
 impl GroupDescription {
     /// Returns the type of the group: `classic`, `consumer` or `share` (`GroupType`).
     pub fn group_type(&self) -> &str {
-        self.assignment_epoch.map_or("classic", |_| &self.protocol_type)
+        match self.assignment_epoch {
+            Some(_) => &self.protocol_type,
+            None => "classic",
+        }
     }
 }
 

@@ -40,7 +40,9 @@ impl InjectedError {
         };
         let partitions = body.partitions().map(|(_, all)| all).unwrap_or_default();
         partitions.into_iter().any(|id| self.is_for_partition(id, image))
-            || (body.needs()).any(|need| need.resource_type == ResourceType::Topic && need.name == topic)
+            || body
+                .needs()
+                .any(|need| need.resource_type == ResourceType::Topic && need.name == topic)
     }
 
     pub(crate) fn is_for_partition(&self, partition: PartitionId, image: &MetadataImage) -> bool {

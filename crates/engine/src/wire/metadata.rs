@@ -298,7 +298,10 @@ impl MetadataImage {
             MetadataRecord::LeaderChange { .. } => {}
             MetadataRecord::Config(entry) => {
                 self.configs.apply(entry);
-                if let Some((quota, entity)) = entry.client_quota().filter(|(_, entity)| !entity.is_default_id()) {
+                // The default quota of all client ids has a record of its own, `ClientQuota`.
+                if let Some((quota, entity)) = entry.client_quota()
+                    && !entity.is_default_id()
+                {
                     let quotas = self.entity_quotas.or_default(quota);
                     match entry.bytes_per_s() {
                         Some(bytes_per_s) => quotas.insert(entity, bytes_per_s),
@@ -308,7 +311,11 @@ impl MetadataImage {
             }
             MetadataRecord::AccessControlEntry { acl, is_added } => {
                 let others = self.acls.iter().filter(|other| *other != &**acl);
-                self.acls = others.chain(is_added.then_some(&**acl)).cloned().collect();
+                let mut acls: Vec<Acl> = others.cloned().collect();
+                if *is_added {
+                    acls.push(Acl::clone(acl));
+                }
+                self.acls = acls.into();
             }
             MetadataRecord::ProducerIds { next } => self.next_producer_id = *next,
             MetadataRecord::TopicConfig {
@@ -367,6 +374,7 @@ impl MetadataImage {
     pub fn is_deleted(&self, topic: TopicId) -> bool {
         topic.0 < self.next_topic_id
             && !self.topics.contains_key(&topic)
+            // A topic that the user may not describe is missing from the image, but still exists.
             && self.unauthorized.iter().all(|(_, hidden)| *hidden != Some(topic))
     }
 

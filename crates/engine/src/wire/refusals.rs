@@ -19,14 +19,14 @@ pub fn check_new_partitions(
     let (id, state) = image.topic(topic).ok_or(ErrorCode::UnknownTopicOrPartition)?;
     let before = i64::from(state.partitions);
     if count <= before {
-        let message = match count == before {
-            true => format!("Topic already has {count} partition(s)."),
-            false => {
-                format!("The topic {topic} currently has {before} partition(s); {count} would not be an increase.")
-            }
+        let message = if count == before {
+            format!("Topic already has {count} partition(s).")
+        } else {
+            format!("The topic {topic} currently has {before} partition(s); {count} would not be an increase.")
         };
         return Err(AdminRefusal::new(ErrorCode::InvalidPartitions, message));
     }
+
     let Some(lists) = manual_replica_counts else {
         return Ok(());
     };
@@ -108,10 +108,14 @@ pub fn check_thread_count(name: &str, wanted: &str, current: &str) -> Result<(),
         "num.recovery.threads.per.data.dir",
         "background.threads",
     ];
+    if !POOLS.contains(&name) {
+        return Ok(());
+    }
+
     let current: u64 = current.parse().unwrap_or(1);
-    let rule = match wanted.trim().parse::<u64>().ok().filter(|_| POOLS.contains(&name)) {
-        Some(wanted) if wanted > current.saturating_mul(2) => "should not be greater than double",
-        Some(wanted @ 1..) if wanted < current / 2 => "should be at least half",
+    let rule = match wanted.trim().parse::<u64>() {
+        Ok(wanted) if wanted > current.saturating_mul(2) => "should not be greater than double",
+        Ok(wanted @ 1..) if wanted < current / 2 => "should be at least half",
         _ => return Ok(()),
     };
     let message = format!(

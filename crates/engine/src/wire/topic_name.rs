@@ -52,11 +52,15 @@ pub fn check_new_topic(name: &str, image: &MetadataImage) -> Result<(), AdminRef
 /// Returns the rule that the name breaks.
 pub fn check_topic_name(name: &str) -> Result<(), TopicNameError> {
     let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
-    match name {
-        "" => Err(TopicNameError::Empty),
-        "." | ".." => Err(TopicNameError::Reserved(name.to_owned())),
-        _ if name.len() > MAX_NAME_LENGTH => Err(TopicNameError::TooLong(name.to_owned())),
-        _ if !name.bytes().all(is_legal) => Err(TopicNameError::IllegalCharacter(name.to_owned())),
-        _ => Ok(()),
+    if name.is_empty() {
+        Err(TopicNameError::Empty)
+    } else if matches!(name, "." | "..") {
+        Err(TopicNameError::Reserved(name.to_owned()))
+    } else if name.len() > MAX_NAME_LENGTH {
+        Err(TopicNameError::TooLong(name.to_owned()))
+    } else if !name.bytes().all(is_legal) {
+        Err(TopicNameError::IllegalCharacter(name.to_owned()))
+    } else {
+        Ok(())
     }
 }

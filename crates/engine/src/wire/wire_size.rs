@@ -67,8 +67,8 @@ fn request_bytes(body: &RequestBody) -> u32 {
         RequestBody::Fetch(r) => elements(r.partitions.len(), ELEMENT),
         RequestBody::ListOffsets(r) => elements(r.partitions.len(), ELEMENT),
         RequestBody::ShareFetch(r) => {
-            let said = |p: &SharePartitionRequest| ELEMENT + elements(p.acknowledgements.len(), 20);
-            NAMED + r.partitions.iter().map(said).sum::<u32>()
+            let partition_bytes = |p: &SharePartitionRequest| ELEMENT + elements(p.acknowledgements.len(), 20);
+            NAMED + r.partitions.iter().map(partition_bytes).sum::<u32>()
         }
         RequestBody::AlterShareGroupOffsets(r) | RequestBody::DeleteShareGroupOffsets(r) => {
             NAMED + elements(r.offsets.len(), ELEMENT)

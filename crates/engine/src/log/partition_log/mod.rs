@@ -218,7 +218,7 @@ impl Log {
     /// accepted only by an empty log: the leader's log start offset can be inside that batch
     /// (`Partition.appendRecordsToFollowerOrFutureReplica`).
     pub(crate) fn can_follow(&self, first: &LogEntry) -> bool {
-        first.base_offset >= self.end || self.start == self.end && self.bytes() == 0
+        first.base_offset >= self.end || (self.start == self.end && self.bytes() == 0)
     }
 
     /// Drops the segments of a log that has no records left, if `first` begins before its end. Retention may not have
@@ -232,17 +232,18 @@ impl Log {
     /// Appends fetched batches to one segment with the leader's offsets, if the log [can](Self::can_follow) accept
     /// them. A compacted leader leaves gaps. Returns by how many offsets the log end has advanced.
     pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {
-        let Some(first) = entries
-            .first()
-            .filter(|entry| self.can_follow(entry))
-            .map(|entry| entry.base_offset)
-        else {
-            return 0;
+        let first = match entries.first() {
+            Some(entry) if self.can_follow(entry) => entry.base_offset,
+            _ => return 0,
         };
         if first < self.end {
-            (self.segments, self.start, self.end) = (vec![Segment::at(first)], first, first);
+            // The log is empty, and starts inside the first batch. A batch is only stored whole.
+            self.segments = vec![Segment::at(first)];
+            self.start = first;
+            self.end = first;
             self.page_cache.flush(first);
         }
+
         let mut bytes = 0u32;
         let mut timestamp = Timestamp::MIN;
         for entry in &entries {
@@ -250,9 +251,12 @@ impl Log {
             timestamp = timestamp.max(entry.batch.max_timestamp());
         }
         self.maybe_roll(bytes, timestamp, first);
+
         let before = self.end;
         for entry in entries {
-            if entry.base_offset > self.end || entry.batch.len() < entry.batch.offsets() && !entry.batch.is_control() {
+            // A marker also has an offset without a record, but that is not a gap.
+            let is_compacted = entry.batch.len() < entry.batch.offsets() && !entry.batch.is_control();
+            if entry.base_offset > self.end || is_compacted {
                 self.gaps_before = entry.end_offset();
             }
             self.push(entry);
@@ -338,6 +342,7 @@ impl Log {
         for entry in self.scan_between(0, latest) {
             producers.note(&entry.batch, entry.base_offset);
         }
+        // The replay so far stands for the snapshot, which holds only the last batch of each producer.
         producers.keep_last_batches();
         for entry in self.scan_from(latest) {
             producers.note(&entry.batch, entry.base_offset);
@@ -356,6 +361,7 @@ impl Log {
         if offset >= self.end {
             return None;
         }
+
         let mut removed = TruncatedRecords {
             records: 0,
             first: Vec::new(),
@@ -366,6 +372,7 @@ impl Log {
             }
             removed.records += u64::from(entry.batch.len());
         }
+
         self.entries.truncate(offset);
         if offset < self.segments[0].base {
             self.segments = vec![Segment::at(offset)];
@@ -377,12 +384,14 @@ impl Log {
         let active = self.segment_of(offset);
         self.segments.truncate(active + 1);
         self.segments[active] = self.reread_segment(active).0;
+
         self.cleaned_to = self.cleaned_to.min(self.segments[active].base);
         self.gaps_before = self.gaps_before.min(offset);
         self.tiered_end = self.tiered_end.min(offset);
         self.end = offset;
         self.page_cache.truncate(offset);
         self.start = self.start.min(offset);
+
         self.snapshot_offsets.retain(|earlier| *earlier <= offset);
         self.rebuild_producers();
         self.snapshot_offsets.push(offset);
@@ -412,10 +421,10 @@ impl Log {
     pub fn delete_records_before(&mut self, offset: Offset) {
         let offset = offset.min(self.end);
         if offset > self.start {
-            let had_freed = self.start < self.segments[0].base;
+            let starts_in_remote_store = self.start < self.segments[0].base;
             self.start = offset;
             self.epochs.truncate_from_start(offset);
-            if had_freed {
+            if starts_in_remote_store {
                 self.forget_freed();
             }
         }
@@ -450,8 +459,8 @@ impl Log {
                 up_to = up_to.min(self.segment_end(self.segment_of(entry.base_offset)));
             }
             let may_exceed = at_least_one && taken.is_empty();
-            let full = !may_exceed && bytes + size > u64::from(max_bytes);
-            if entry.end_offset() > up_to || full {
+            let is_full = !may_exceed && bytes + size > u64::from(max_bytes);
+            if entry.end_offset() > up_to || is_full {
                 break;
             }
             bytes += size;

@@ -21,8 +21,8 @@ impl Broker {
             if !is_wanted || self.image.topic(name).is_some() || check_new_topic(name, &self.image).is_err() {
                 continue;
             }
-            let creations = || self.controller.creations();
-            if creations().count() < MAX_CREATIONS && creations().all(|other| other != name) {
+            let is_pending = self.controller.creations().any(|other| other == name);
+            if !is_pending && self.controller.creations().count() < MAX_CREATIONS {
                 let topic = CreatableTopic {
                     name: name.clone(),
                     ..CreatableTopic::default()
@@ -54,8 +54,9 @@ impl Broker {
     /// Answers ListGroups with the groups that this broker coordinates.
     pub(super) fn list_groups(&mut self, to: ReplyTo, ctx: &mut Ctx) {
         let mut groups: Vec<_> = self.coordinator.groups().map(Group::describe).collect();
-        let shared = self.coordinator.share_groups().map(ShareGroup::id);
-        for id in shared.chain(ctx.share_states().groups()) {
+        // A share group can have stored state although this coordinator does not know it.
+        let share_groups = self.coordinator.share_groups().map(ShareGroup::id);
+        for id in share_groups.chain(ctx.share_states().groups()) {
             if groups.iter().all(|listed| listed.group != *id) && self.coordinates(id) {
                 groups.push(self.coordinator.share_groups.describe(id, &self.image));
             }

@@ -88,6 +88,7 @@ impl Broker {
         let because = waiting.values().map(|proposed| proposed.cause).min().unwrap_or(0);
         let request = AlterPartitionRequest {
             broker: self.id,
+            // A broker has no epoch while it registers again. The controller then refuses, and the request is retried.
             broker_epoch: self.controller.broker_epoch().unwrap_or(0),
             partitions: waiting
                 .iter()

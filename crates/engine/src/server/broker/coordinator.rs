@@ -64,7 +64,8 @@ impl Broker {
         ctx: &mut Ctx,
     ) -> FindCoordinatorResponse {
         let partition = partition_of(id, topic, &self.image);
-        if partition.is_none() && !std::mem::replace(&mut self.controller.is_creating_topic, true) {
+        if partition.is_none() && !self.controller.is_creating_topic {
+            self.controller.is_creating_topic = true;
             let name = topic.into();
             self.ask_controller(
                 RequestBody::CreateTopics {
@@ -77,10 +78,14 @@ impl Broker {
             );
         }
         let coordinator = partition.and_then(|partition| self.image.leader(partition));
-        let error = coordinator.map_or(ErrorCode::CoordinatorNotAvailable, |_| ErrorCode::None);
+        let error = match coordinator {
+            Some(_) => ErrorCode::None,
+            None => ErrorCode::CoordinatorNotAvailable,
+        };
         FindCoordinatorResponse { error, coordinator }
     }
 
+    /// Passes an event to the coordinator, carries out its effects, and sends the markers that are then due.
     pub(super) fn coordinate(&mut self, event: CoordinatorEvent, ctx: &mut Ctx) {
         let effects = self.coordinator.on(event, &self.image, ctx);
         self.carry_out(effects, ctx);
@@ -99,10 +104,11 @@ impl Broker {
         };
         let effects = {
             let mut entries = replica.log.scan_from(replica.log.start());
+            let log_end = replica.log.end();
             let event = CoordinatorEvent::Elected {
                 partition,
                 log: &mut entries,
-                uncommitted_end: Some(replica.log.end()).filter(|end| *end > replica.high_watermark),
+                uncommitted_end: (log_end > replica.high_watermark).then_some(log_end),
             };
             self.coordinator.on(event, &self.image, ctx)
         };

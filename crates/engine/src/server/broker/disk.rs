@@ -54,7 +54,15 @@ impl Capacity {
     fn from_config(config: &BrokerConfig) -> Self {
         // With TLS a real broker needed 1.3 times the processor time for the same records
         // (`tests/measured/tls-cost.sh`).
-        let limit = |n: u64| (n > 0).then(|| if config.is_secured { (n * 10 / 13).max(1) } else { n });
+        let limit = |per_s: u64| {
+            if per_s == 0 {
+                None
+            } else if config.is_secured {
+                Some((per_s * 10 / 13).max(1))
+            } else {
+                Some(per_s)
+            }
+        };
         Self {
             records_per_s: limit(config.records_per_s),
             bytes_per_s: limit(config.bytes_per_s),
@@ -68,11 +76,12 @@ impl Capacity {
 
     /// The load in thousandths of the capacity: of records or of bytes, whichever is higher. `None` without a limit.
     pub fn heat_permille(&self, records_per_s: u64, bytes_per_s: u64) -> Option<u32> {
-        let of = |asked: u64, can: Option<u64>| {
-            let can = u128::from(can?.max(1));
-            u32::try_from((u128::from(asked) * 1000 + can / 2) / can).map_or(Some(u32::MAX), Some)
+        let permille = |load: u64, limit: Option<u64>| {
+            let limit = u128::from(limit?.max(1));
+            let rounded = (u128::from(load) * 1000 + limit / 2) / limit;
+            Some(u32::try_from(rounded).unwrap_or(u32::MAX))
         };
-        of(records_per_s, self.records_per_s).max(of(bytes_per_s, self.bytes_per_s))
+        permille(records_per_s, self.records_per_s).max(permille(bytes_per_s, self.bytes_per_s))
     }
 }
 
@@ -165,8 +174,8 @@ impl Disk {
 
     /// Returns the bytes that deleted replicas still take up.
     pub(super) fn deleted_logs_bytes(&self, now: Micros) -> u64 {
-        let there = self.deleted_logs.iter().filter(|(until_us, _)| *until_us > now);
-        there.map(|(_, bytes)| bytes).sum()
+        let remaining = self.deleted_logs.iter().filter(|(until_us, _)| *until_us > now);
+        remaining.map(|(_, bytes)| bytes).sum()
     }
 
     /// Removes all files.
@@ -210,6 +219,7 @@ impl Disk {
         self.bytes_until.max(self.records_until).saturating_add(self.flush_us)
     }
 
+    /// Starts the write at the head of the queue, and sets the alarm for its end.
     fn begin_first(&mut self, ctx: &mut Ctx) {
         if let Some(first) = self.queue.front() {
             self.flush_us = first.flush_us;
@@ -226,6 +236,7 @@ impl Disk {
     /// unchanged.
     fn set_rate(&mut self, bytes_per_s: Option<u64>, ctx: &mut Ctx) {
         let left = u128::from(self.bytes_until.saturating_sub(ctx.now()));
+        // Without a limit, the bytes took no time, so none are left.
         let left_bytes = left * u128::from(self.capacity().bytes_per_s.unwrap_or(0)) / 1_000_000;
         self.slow_bytes_per_s = bytes_per_s;
         let capacity = self.capacity();
@@ -261,16 +272,22 @@ impl Broker {
     /// Queues an append for the disk, or performs it at once if there is no throughput limit and none of its logs has
     /// `flush.messages`. Halts the broker if the disk is full.
     pub(super) fn write(&mut self, work: PendingAppend, ctx: &mut Ctx) {
-        let size = self.config.disk_bytes;
-        if size > 0 && work.size().0 > size.saturating_sub(self.stored_bytes(ctx.now())) {
-            return self.fail_log_dir(ctx);
+        if self.config.disk_bytes > 0 {
+            let (bytes, _) = work.size();
+            let free_bytes = self.config.disk_bytes.saturating_sub(self.stored_bytes(ctx.now()));
+            if bytes > free_bytes {
+                return self.fail_log_dir(ctx);
+            }
         }
+
         let flushes = if self.may_flush { self.flushes(&work) } else { None };
         if !self.disk.is_slow() && flushes.is_none() {
-            return self.done(work, ctx);
+            return self.perform_append(work, ctx);
         }
+
         let (bytes, records) = work.size();
         let records = records + self.recompression(&work);
+        // A fetch response without records writes nothing, so it does not halt the broker.
         if self.disk.is_full() && records > 0 {
             return self.fail_log_dir(ctx);
         }
@@ -301,8 +318,8 @@ impl Broker {
             codec.is_some_and(|codec| codec != Codec::None)
         };
         let plain = request.batches.iter().filter(|(_, batch)| batch.codec() == Codec::None);
-        let again = plain.filter(|(partition, _)| is_compressed(*partition));
-        again.map(|(_, batch)| u64::from(batch.len())).sum::<u64>() * 2 / 5
+        let recompressed = plain.filter(|(partition, _)| is_compressed(*partition));
+        recompressed.map(|(_, batch)| u64::from(batch.len())).sum::<u64>() * 2 / 5
     }
 
     /// Halts the process without a controlled shutdown, because its only log directory cannot be written
@@ -332,11 +349,11 @@ impl Broker {
     fn written(&mut self, write: Write, ctx: &mut Ctx) {
         let cause = ctx.cause();
         ctx.set_cause(write.cause);
-        self.done(write.work, ctx);
+        self.perform_append(write.work, ctx);
         ctx.set_cause(cause);
     }
 
-    fn done(&mut self, work: PendingAppend, ctx: &mut Ctx) {
+    fn perform_append(&mut self, work: PendingAppend, ctx: &mut Ctx) {
         match work {
             PendingAppend::Produce(to, request, guards) => self.append_produced(to, request, &guards, ctx),
             PendingAppend::Fetched(leader, response) => self.append_fetched(leader, response, ctx),

@@ -73,6 +73,7 @@ impl Broker {
     #[inline(never)]
     pub(super) fn fetch(&mut self, to: ReplyTo, mut request: FetchRequest, ctx: &mut Ctx) {
         request.max_bytes = self.fetch_max_bytes(to, &request);
+        // A quota can have lowered `max_bytes`, and a fetch must not wait for more than it may return.
         request.min_bytes = request.min_bytes.min(request.max_bytes);
         if !ctx.shortcuts.take(Shortcut::IdlePartitions) {
             let active = |wanted: &FetchPartition| FetchPartition {
@@ -88,8 +89,8 @@ impl Broker {
         self.note_follower(to, &request, &mut read, ctx);
         read.count_unchanged(&request);
 
-        let enough = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
-        let is_ready = enough || read.must_respond || request.max_wait_us == 0 || request.partitions.is_empty();
+        let has_min_bytes = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
+        let is_ready = has_min_bytes || read.must_respond || request.max_wait_us == 0 || request.partitions.is_empty();
         if is_ready && !read.needs_store {
             return self.answer_fetch(to, request.replica.is_some(), read.response, ctx);
         }
@@ -139,7 +140,8 @@ impl Broker {
                 Ok((replica, readable)) => {
                     fetched.last_stable = replica.log.last_stable(replica.high_watermark);
                     fetched.high_watermark = replica.high_watermark;
-                    (fetched.log_start, fetched.log_end) = (replica.log.start(), replica.log.end());
+                    fetched.log_start = replica.log.start();
+                    fetched.log_end = replica.log.end();
                     if follower.is_none() {
                         fetched.served_by = self.served_by(replica, readable, request, wanted);
                     }
@@ -176,7 +178,8 @@ impl Broker {
     fn refuse_partition(&self, error: ErrorCode, fetched: &mut FetchedPartition) {
         // In Kafka, a follower gets these offsets with a separate ListOffsets request.
         if let Some(replica) = self.replicas.get(fetched.partition) {
-            (fetched.log_start, fetched.log_end) = (replica.log.start(), replica.log.end());
+            fetched.log_start = replica.log.start();
+            fetched.log_end = replica.log.end();
             if !replica.is_leader() {
                 fetched.served_by = ServedBy::Follower;
             }
@@ -206,6 +209,7 @@ impl Broker {
     fn note_follower(&mut self, to: ReplyTo, request: &FetchRequest, read: &mut Read, ctx: &mut Ctx) {
         let Some(follower) = request.replica else { return };
         let response = &mut read.response;
+        // The response has the partitions in the order of the request, but leaves out those without news.
         let mut next = 0;
 
         // A partition can become active or idle in this loop.
@@ -309,6 +313,7 @@ impl Broker {
         let request = &parked.request;
         let enough = u64::from(request.min_bytes.max(1));
         let follower = request.replica.map(|replica| replica.broker);
+        // An error or a divergence counts as enough, because it is reported at once.
         let available = |wanted: &FetchPartition| {
             let Some(replica) = self.replicas.get(wanted.partition) else {
                 return enough;
@@ -327,7 +332,7 @@ impl Broker {
         };
         // The other partitions matter only if the changed one adds something, but not enough.
         let added = available(changed);
-        added >= enough || added > 0 && all().sum::<u64>() >= enough
+        added >= enough || (added > 0 && all().sum::<u64>() >= enough)
     }
 
     pub(super) fn on_fetch_timeout(&mut self, ctx: &mut Ctx) {

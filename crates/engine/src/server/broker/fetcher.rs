@@ -159,8 +159,8 @@ impl Broker {
         for (&partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.has_failed) {
             let rate = self.throttle.rate(partition, self.id, &self.image);
             is_throttled |= rate.is_some();
-            let held = rate.and_then(|rate| self.throttle.holds_until(rate, now));
-            let due = held.unwrap_or(0).max(following.delayed_until);
+            let throttled_until = rate.and_then(|rate| self.throttle.holds_until(rate, now));
+            let due = throttled_until.unwrap_or(0).max(following.delayed_until);
             if due > now {
                 next_due = Some(next_due.map_or(due, |next| next.min(due)));
             } else if let Some(replica) = self.replicas.get(partition) {
@@ -180,9 +180,9 @@ impl Broker {
     /// Sends the next fetch to a leader, unless one is in flight.
     fn send_fetch(&mut self, leader: BrokerId, ctx: &mut Ctx) {
         debug_assert!(leader != self.id, "a broker does not fetch from itself");
-        let free = self.fetchers.get(&leader).filter(|fetcher| fetcher.in_flight.is_none());
-        let Some(is_incremental) = free.map(|fetcher| fetcher.is_incremental) else {
-            return;
+        let is_incremental = match self.fetchers.get(&leader) {
+            Some(fetcher) if fetcher.in_flight.is_none() => fetcher.is_incremental,
+            _ => return,
         };
 
         if !is_incremental {
@@ -209,6 +209,7 @@ impl Broker {
         let request = FetchRequest {
             replica: Some(FetchingReplica {
                 broker: self.id,
+                // A broker has no epoch while it registers again. To the leader, 0 is a stale one.
                 epoch: self.controller.broker_epoch().unwrap_or(0),
             }),
             rack: None,
@@ -257,12 +258,14 @@ impl Broker {
         let Some(fetcher) = self.fetchers.get_mut(&leader) else {
             return;
         };
+        // A response that has arrived is still written, and the next fetch follows that.
         if fetcher.in_flight.is_none_or(|in_flight| in_flight.answered) {
             return;
         }
         fetcher.in_flight = None;
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::ConnectionLost { with: leader.into() });
+
         let until = ctx.now() + self.config.replica_fetch_backoff_us;
         fetcher.is_incremental = false;
         for asked in std::mem::take(&mut fetcher.requested).iter() {
@@ -332,7 +335,7 @@ impl Broker {
 
     /// Handles the response for the partition that has this index in the last request.
     fn take_fetched(&mut self, leader: BrokerId, index: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
-        let until = ctx.now() + self.config.replica_fetch_backoff_us;
+        let retry_us = ctx.now() + self.config.replica_fetch_backoff_us;
         let Some(fetcher) = self.fetchers.get_mut(&leader) else {
             return;
         };
@@ -373,10 +376,10 @@ impl Broker {
             }
             ErrorCode::OffsetMovedToTieredStorage => {
                 if !self.follow_after_store(&fetched, ctx) {
-                    self.fetchers.or_default(leader).delay(fetched.partition, until);
+                    self.fetchers.or_default(leader).delay(fetched.partition, retry_us);
                 }
             }
-            _ => fetcher.delay(fetched.partition, until),
+            _ => fetcher.delay(fetched.partition, retry_us),
         }
     }
 
@@ -411,8 +414,8 @@ impl Broker {
             end_offset: leader.end_offset,
         });
         // Before KIP-279 the leader reported only an offset, and the follower relied on the first response.
-        let trusts = ctx.has_bug(Bug::SingleEpochLookup) && !answered_before;
-        let to = if trusts {
+        let trusts_offset = ctx.has_bug(Bug::SingleEpochLookup) && !answered_before;
+        let to = if trusts_offset {
             leader.end_offset.min(replica.log.end())
         } else {
             replica.truncation_offset(leader)
@@ -494,6 +497,7 @@ impl Broker {
         if let Some(to) = moved {
             ctx.record_as_cause(Fact::HighWatermarkMoved { partition, to });
         }
+        // The follower adopts the leader's log start offset, but deletes nothing above its own high watermark.
         replica.log.delete_records_before(log_start.min(replica.high_watermark));
         // Consumers that fetch from this follower may be waiting (`ReplicaFetcherThread.completeDelayedFetchRequests`).
         if moved.is_some() {

@@ -31,11 +31,11 @@ impl BrokerConfig {
     /// Returns when Linux writes back a file that is changed at `now`: in the first writeback cycle after the dirty
     /// pages expire.
     fn write_back_us(&self, broker: BrokerId, now: Micros) -> Micros {
-        let round_us = Micros::from(self.dirty_writeback_cs.max(1)) * CENTISECOND_US;
+        let cycle_us = Micros::from(self.dirty_writeback_cs.max(1)) * CENTISECOND_US;
         let expired = now + Micros::from(self.dirty_expire_cs) * CENTISECOND_US;
         // The writeback cycles of different machines are out of phase.
-        let ahead = round_us * (Micros::from(broker.0) * 5 % 13) / 13;
-        (expired + ahead + 1).next_multiple_of(round_us) - ahead
+        let phase_us = cycle_us * (Micros::from(broker.0) * 5 % 13) / 13;
+        (expired + phase_us + 1).next_multiple_of(cycle_us) - phase_us
     }
 }
 
@@ -62,12 +62,15 @@ impl Broker {
     /// Returns the number of flushes that `work` would trigger now. `None` if it appends to no log with
     /// `flush.messages`.
     pub(super) fn flushes(&self, work: &PendingAppend) -> Option<u64> {
-        let mut flushes = None;
+        let mut flushes: Option<u64> = None;
         work.each_append(|partition, records| {
             if let Some(Replica { log, .. }) = self.replicas.get(partition)
                 && let Some(max_unflushed) = self.config.flush_messages_of(log.config())
             {
-                *flushes.get_or_insert(0) += u64::from(log.unflushed() + records >= max_unflushed);
+                let count = flushes.get_or_insert(0);
+                if log.unflushed() + records >= max_unflushed {
+                    *count += 1;
+                }
             }
         });
         flushes

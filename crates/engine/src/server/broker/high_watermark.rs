@@ -10,6 +10,7 @@ use crate::wire::effective_min_isr;
 impl Replica {
     /// `min.insync.replicas`, but at most the number of replicas (`Partition.effectiveMinIsr`).
     pub fn effective_min_isr(&self, min_insync_replicas: u8) -> usize {
+        // Only a leader knows the number of replicas.
         let replicas = self
             .leading()
             .map_or(usize::MAX, |leading| leading.followers.len().saturating_add(1));
@@ -54,10 +55,10 @@ impl Replica {
         let mut reached = end;
         for follower in &leading.followers {
             // A follower without a fetch has an unknown log end, which holds the high watermark back.
-            let has = follower.log_end.unwrap_or(0);
-            let joins = || follower.is_caught_up(end, context) && follower.is_eligible(context);
-            if has < reached && (leading.is_in_maximal_isr(follower.broker) || joins()) {
-                reached = has;
+            let log_end = follower.log_end.unwrap_or(0);
+            let may_join = || follower.is_caught_up(end, context) && follower.is_eligible(context);
+            if log_end < reached && (leading.is_in_maximal_isr(follower.broker) || may_join()) {
+                reached = log_end;
             }
         }
         Some(reached)

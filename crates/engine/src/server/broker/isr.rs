@@ -235,7 +235,7 @@ impl Replica {
         &mut self,
         by: FetchingReplica,
         offset: Offset,
-        heard: EventId,
+        last_fetch_event: EventId,
         context: &ReplicaContext,
     ) -> Result<bool, ErrorCode> {
         let leader_end = self.log.end();
@@ -251,7 +251,7 @@ impl Replica {
         }
         let before = follower.log_end;
         follower.fetched(offset, leader_end, context.now, by.epoch);
-        follower.last_fetch_event = heard;
+        follower.last_fetch_event = last_fetch_event;
         Ok(follower.log_end != before)
     }
 
@@ -266,6 +266,8 @@ impl Replica {
         }
         let known = leading.followers.iter().find(|known| known.broker == follower)?;
         let reaches = |offset: Offset| known.log_end.is_some_and(|end| end >= offset);
+        // A new leader's high watermark can be behind that of the previous leader, so records up to the start of the
+        // epoch may be committed already.
         let in_sync = reaches(self.high_watermark) && reaches(leading.epoch_start);
         if !known.is_eligible(context) || !(in_sync || context.has_bug(Bug::IsrExpandsEarly)) {
             return None;
@@ -407,6 +409,7 @@ impl Replica {
         });
         left_out
             .map(|follower| follower.last_fetch_event)
-            .find(|heard| *heard > 0)
+            // A follower that has never fetched has the event 0.
+            .find(|event| *event > 0)
     }
 }

@@ -109,6 +109,6 @@ impl Broker {
     /// (`SocketServer.enableRequestProcessing`). At the start of a run only a secured broker waits, because the users
     /// and their permissions are metadata.
     pub(super) fn is_open(&self) -> bool {
-        self.has_caught_up || self.incarnations == 0 && !self.config.is_secured
+        self.has_caught_up || (self.incarnations == 0 && !self.config.is_secured)
     }
 }

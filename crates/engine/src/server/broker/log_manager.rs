@@ -97,7 +97,11 @@ impl Broker {
         if replica.log.config().is_copy_enabled() && breach != Breach::StartOffset {
             return self.free_copied_segments(partition, breach, ctx);
         }
-        let now = ctx.now() + u64::from(ctx.has_bug(Bug::RetentionTooEarly)) * 1_000_000;
+
+        let mut now = ctx.now();
+        if ctx.has_bug(Bug::RetentionTooEarly) {
+            now += 1_000_000;
+        }
         let Some(deletion) = replica.log.delete_old_segments(breach, replica.high_watermark, now) else {
             return;
         };
@@ -125,9 +129,12 @@ impl Broker {
         let at = now + self.config.log_cleaner_backoff_us;
         self.log_tasks.cleaner.arm(at, BrokerTimer::LogCleaner, ctx);
 
-        let has_closed_segments = |(partition, replica): (_, &Replica)| {
-            (self.has_caught_up && replica.log.segments().len() > 1).then_some(partition)
-        };
+        if !self.has_caught_up {
+            return;
+        }
+
+        let has_closed_segments =
+            |(partition, replica): (_, &Replica)| (replica.log.segments().len() > 1).then_some(partition);
         for partition in self.replicas().filter_map(has_closed_segments).collect::<Vec<_>>() {
             let replica = self.replicas.or_default(partition);
             replica
@@ -181,7 +188,8 @@ impl Broker {
         let to = self.leader_of(partition).and_then(|replica| {
             if before > replica.high_watermark {
                 return Err(ErrorCode::OffsetOutOfRange);
-            } else if !replica.log.config().cleanup.delete && replica.log.config().cleanup.compact {
+            }
+            if replica.log.config().cleanup == CleanupPolicy::COMPACT {
                 return Err(ErrorCode::PolicyViolation);
             }
             replica.report_deleted(partition, before, ctx);
@@ -206,7 +214,8 @@ impl Replica {
     /// Compacts the log, and returns the number of removed records. They do not count as lost.
     fn clean(&mut self, partition: PartitionId, cleanable: &Cleanable, ctx: &mut Ctx) -> u32 {
         let mut records = 0;
-        let (now, dictionary) = (ctx.now(), ctx.dictionary());
+        let now = ctx.now();
+        let dictionary = ctx.dictionary();
         self.log.clean(cleanable, now, dictionary, &mut |(batch, index)| {
             records += 1;
             let delta = batch.offset_delta(index);

@@ -107,7 +107,8 @@ impl Broker {
         sent.partitions.retain(|partition| !done.contains(partition));
         let marked = CoordinatorEvent::Marked(sent.id.clone(), sent.decision, done);
         if !sent.partitions.is_empty() {
-            (sent.correlation, sent.retry_at_us) = (None, ctx.now() + RETRY_US);
+            sent.correlation = None;
+            sent.retry_at_us = ctx.now() + RETRY_US;
             self.peers.wake_at(sent.retry_at_us, ctx);
             self.peers.markers.push(sent);
         }
@@ -122,7 +123,9 @@ impl Broker {
         let mut waits = Vec::new();
         for &partition in &request.partitions {
             let appended = self.append_marker(partition, request.marker, request.bumps_epoch, ctx);
-            waits.extend(appended.map(|offset| (partition, offset + 1)));
+            if let Ok(offset) = appended {
+                waits.push((partition, offset + 1));
+            }
             results.push(ProducedPartition {
                 partition,
                 error: appended.err().unwrap_or(ErrorCode::None),
@@ -182,6 +185,7 @@ impl Broker {
                 producer_id,
                 epoch: state.epoch,
                 commit: false,
+                // Only an epoch below that of the last marker is fenced. Before the first marker, any is valid.
                 coordinator_epoch: state.coordinator_epoch.unwrap_or(0),
             })
         });

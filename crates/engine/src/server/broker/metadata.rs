@@ -67,10 +67,10 @@ impl Broker {
     /// (`BrokerMetadataPublisher.onMetadataUpdate`), so a lower value affects the high watermark only at the next
     /// append or fetch.
     fn refresh_min_isr(&mut self) {
-        let of_cluster = self.image.configs.min_insync_replicas();
+        let cluster_default = self.image.configs.min_insync_replicas();
         self.topic_min_isr.clear();
         for (topic, state) in self.image.topics.iter() {
-            if let Some(minimum) = state.min_insync_replicas.or(of_cluster) {
+            if let Some(minimum) = state.min_insync_replicas.or(cluster_default) {
                 self.topic_min_isr.insert(*topic, minimum);
             }
         }
@@ -93,20 +93,20 @@ impl Broker {
     fn apply_partitions(&mut self, changed: &ShortMap<PartitionId, EventId>, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let image = self.image.clone();
-        let mut led = Vec::new();
+        let mut applied = Vec::new();
         for (partition, because) in changed.iter() {
             ctx.set_cause(*because);
             match image.partitions.get(partition) {
                 Some(state) if state.replicas.contains(&self.id) => {
                     self.apply_partition(*partition, state, ctx);
-                    led.push((*partition, ctx.cause()));
+                    applied.push((*partition, ctx.cause()));
                 }
                 _ => self.drop_replica(*partition, ctx),
             }
         }
         ctx.set_cause(cause);
         self.send_fetches(ctx);
-        for (partition, because) in led {
+        for (partition, because) in applied {
             // The ISR may have shrunk, which can move a leader's high watermark.
             ctx.set_cause(because);
             self.advance_high_watermark(partition, ctx);

@@ -30,20 +30,22 @@ impl Broker {
         self.answer(to, ResponseBody::OffsetForLeaderEpoch(ends), ctx);
     }
 
+    /// Returns the partition's replica if it leads, and the client's leader epoch is not a different one.
     fn leader_in_epoch(&self, partition: PartitionId, epoch: Option<LeaderEpoch>) -> Result<&Replica, ErrorCode> {
         let replica = self
             .replicas
             .get(partition)
             .ok_or_else(|| self.missing_replica_error(partition))?;
         replica.check_leader_epoch(epoch)?;
-        replica
-            .is_leader()
-            .then_some(replica)
-            .ok_or(ErrorCode::NotLeaderOrFollower)
+        if !replica.is_leader() {
+            return Err(ErrorCode::NotLeaderOrFollower);
+        }
+        Ok(replica)
     }
 }
 
 impl Replica {
+    /// Builds this partition's entry of a ListOffsets response.
     fn listed(
         &self,
         wanted: &ListOffsetsPartition,
@@ -57,6 +59,7 @@ impl Replica {
             wanted.spec,
             OffsetSpec::Timestamp(_) | OffsetSpec::Since(_) | OffsetSpec::ByDuration(_) | OffsetSpec::MaxTimestamp
         );
+        // The log still has locally deleted batches, but a broker could search them only in the remote store.
         if is_by_time && self.is_only_remote(offset) {
             self.read_remote(wanted.partition, offset, false, ctx)?;
         }
@@ -64,6 +67,7 @@ impl Replica {
         let timestamp = match entry {
             Some(entry) if is_by_time => Some(match entry.record_at(offset) {
                 Some((index, _)) => entry.batch.timestamp_at(index),
+                // A transaction marker has a timestamp, but no record.
                 None => entry.batch.max_timestamp(),
             }),
             _ => None,

@@ -15,6 +15,7 @@ pub(super) struct Peers {
     pub(super) client: NetworkClient,
     pub(super) verifying: Vec<PendingVerification>,
     pub(super) markers: Vec<SentMarkers>,
+    /// The last number that was used as a verification guard.
     pub(super) last_guard: u64,
     alarm: Alarm,
 }
@@ -82,18 +83,22 @@ impl Broker {
             Timer::Client(ClientTimer::RequestTimeout) => lost = peers.client.close_overdue(ctx),
             Timer::Client(ClientTimer::Reconnect) => _ = peers.client.on_reconnect_timer(ctx),
             _ if peers.alarm.rang(now) => {
+                // Once its backoff is over, a marker counts as not sent, so `send_markers` sends it again.
                 peers
                     .markers
                     .retain(|sent| sent.correlation.is_some() || sent.retry_at_us > now);
                 let is_due = |open: &mut PendingVerification| open.correlation.is_none() && open.retry_at_us <= now;
                 let due: Vec<PendingVerification> = peers.verifying.extract_if(.., is_due).collect();
+
                 let markers = peers.markers.iter().map(|sent| sent.retry_at_us);
                 let later = markers.chain(peers.verifying.iter().map(|open| open.retry_at_us));
                 if let Some(next) = later.filter(|at| *at > now).min() {
                     peers.wake_at(next, ctx);
                 }
-                due.into_iter()
-                    .for_each(|verifying| self.ask_transaction_coordinator(verifying, ctx));
+
+                for verifying in due {
+                    self.ask_transaction_coordinator(verifying, ctx);
+                }
                 self.send_markers(ctx);
                 self.send_dead_letters(ctx);
             }

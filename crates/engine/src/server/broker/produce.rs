@@ -28,8 +28,8 @@ impl Broker {
                 _ => Ok(()),
             };
             let admitted = verified.and_then(|()| self.admit(partition, &batch, request.acks, &mut record_errors, ctx));
-            let (error, base_offset) = match admitted.and_then(|batch| self.append(partition, batch, request.acks, ctx))
-            {
+            let appended = admitted.and_then(|batch| self.append(partition, batch, request.acks, ctx));
+            let (error, base_offset) = match appended {
                 Ok(base_offset) => (ErrorCode::None, base_offset),
                 Err(error) => {
                     ctx.record(Fact::AppendRefused { partition, error });
@@ -88,10 +88,12 @@ impl Broker {
         record_errors: &mut Vec<(PartitionId, u32)>,
         ctx: &Ctx,
     ) -> Result<Rc<Batch>, ErrorCode> {
+        // Only a real client's batch has a payload.
         if batch.payload().is_some() && self.is_internal(partition) {
             return Err(ErrorCode::InvalidTopicException);
         }
         self.check_min_isr(partition, acks)?;
+
         let max_bytes = self.config.message_max_bytes;
         let now = ctx.now();
         let config = self.leader_of(partition)?.log.config();
@@ -341,6 +343,6 @@ impl Replica {
             let known = batch.transaction().and_then(|id| self.log.producers().get(id));
             known.is_some_and(|known| Some(known.epoch) > batch.sequence().map(|sequence| sequence.epoch))
         };
-        ctx.has_bug(Bug::NoSequenceCheck) || ctx.has_bug(Bug::ProducerNotFenced) && is_fenced()
+        ctx.has_bug(Bug::NoSequenceCheck) || (ctx.has_bug(Bug::ProducerNotFenced) && is_fenced())
     }
 }

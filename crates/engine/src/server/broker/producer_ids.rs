@@ -64,16 +64,19 @@ impl Broker {
     /// Keeps a producer id ready for the transaction coordinator.
     pub(super) fn reserve_producer_id(&mut self, ctx: &mut Ctx) {
         let spare_id = &mut self.coordinator.transactions.spare_id;
-        *spare_id = spare_id.or_else(|| self.producer_ids.take());
+        if spare_id.is_none() {
+            *spare_id = self.producer_ids.take();
+        }
         if self.producer_ids.is_short() {
             self.ask_for_producer_ids(ctx);
         }
     }
 
     fn ask_for_producer_ids(&mut self, ctx: &mut Ctx) {
-        let (ids, Some(broker_epoch)) = (&mut self.producer_ids, self.controller.broker_epoch()) else {
+        let Some(broker_epoch) = self.controller.broker_epoch() else {
             return;
         };
+        let ids = &mut self.producer_ids;
         if ids.asked || ctx.now() < ids.not_before {
             return;
         }

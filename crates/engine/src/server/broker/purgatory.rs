@@ -30,11 +30,11 @@ pub(super) struct ParkedProduce {
 
 impl ParkedProduce {
     /// Stops waiting for each partition for which the callback returns a result, and records any error in the response.
-    pub(super) fn settle(&mut self, mut how: impl FnMut(PartitionId, Offset) -> Option<ErrorCode>) {
+    pub(super) fn settle(&mut self, mut result_of: impl FnMut(PartitionId, Offset) -> Option<ErrorCode>) {
         let completion = &mut self.completion;
         let first_error = &mut self.error;
         self.waits.retain(|(partition, until)| {
-            let Some(error) = how(*partition, *until) else {
+            let Some(error) = result_of(*partition, *until) else {
                 return true;
             };
             if error == ErrorCode::None {
@@ -48,8 +48,9 @@ impl ParkedProduce {
                 Completion::Markers(_, _, results) => results,
                 Completion::Stored(_) => &mut [],
             };
-            let of_partition = results.iter_mut().filter(|p| p.partition == *partition);
-            of_partition.for_each(|produced| produced.error = error);
+            for result in results.iter_mut().filter(|result| result.partition == *partition) {
+                result.error = error;
+            }
             false
         });
     }
@@ -94,10 +95,10 @@ impl Purgatory {
     pub(super) fn settled_produce(
         &mut self,
         partition: PartitionId,
-        how: impl Fn(Offset) -> Option<ErrorCode>,
+        result_of: impl Fn(Offset) -> Option<ErrorCode>,
     ) -> Option<ParkedProduce> {
         for (index, parked) in self.produces.iter_mut().enumerate() {
-            parked.settle(|waiting, until| if waiting == partition { how(until) } else { None });
+            parked.settle(|waiting, until| if waiting == partition { result_of(until) } else { None });
             if parked.waits.is_empty() {
                 return Some(self.produces.remove(index));
             }

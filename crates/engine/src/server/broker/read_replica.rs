@@ -21,8 +21,10 @@ impl Broker {
         request: &FetchRequest,
         wanted: &FetchPartition,
     ) -> ServedBy {
+        if !replica.is_leader() {
+            return ServedBy::Follower;
+        }
         match (&request.rack, readable) {
-            _ if !replica.is_leader() => ServedBy::Follower,
             // Kafka's consumer validates its position at the leader before it fetches, so a divergence takes precedence
             // over a redirect.
             (Some(rack), Readable::UpTo(_)) if self.config.is_rack_aware => self

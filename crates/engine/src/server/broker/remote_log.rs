@@ -37,6 +37,7 @@ impl Broker {
     fn copy_segments(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         let replica = self.replicas.or_default(partition);
         let now = ctx.now().cast_signed();
+        // If nothing is copied yet, `next_remote_segment` begins at the log start offset.
         let mut from = replica
             .log
             .copied_end(ctx.remote_store.segments(partition))

@@ -124,8 +124,10 @@ impl Broker {
             let partition = wanted.partition;
             let offset = wanted.fetch_offset;
             let replica = self.replicas.get(partition)?;
-            let is_remote = replica.is_only_remote(offset);
-            is_remote.then(|| (partition, replica.read_remote(partition, offset, is_late, ctx)))
+            if !replica.is_only_remote(offset) {
+                return None;
+            }
+            Some((partition, replica.read_remote(partition, offset, is_late, ctx)))
         };
         let results: Vec<RemoteResult> = parked.request.partitions.iter().filter_map(read).collect();
         let read = self.read_parked(parked, &results, ctx.bug);
@@ -139,13 +141,15 @@ impl Broker {
     pub(super) fn start_for_follower(&self, replica: &Replica, wanted: &FetchPartition) -> Option<EpochEnd> {
         let dynamic = self.dynamic_config("follower.fetch.last.tiered.offset.enable");
         let is_enabled = dynamic.map_or(self.config.follows_from_last_tiered, |value| value == "true");
-        let skips = is_enabled && wanted.fetch_offset == wanted.log_start;
-        let pending = if skips {
-            replica.log.earliest_pending_upload().unwrap_or(0)
-        } else {
-            0
-        };
-        let end_offset = replica.log.local_start().max(pending.min(replica.high_watermark));
+        let is_follower_empty = wanted.fetch_offset == wanted.log_start;
+
+        let mut end_offset = replica.log.local_start();
+        if is_enabled
+            && is_follower_empty
+            && let Some(pending) = replica.log.earliest_pending_upload()
+        {
+            end_offset = end_offset.max(pending.min(replica.high_watermark));
+        }
         let epoch = replica.log.epochs().at(end_offset - 1)?;
         Some(EpochEnd { epoch, end_offset })
     }
@@ -181,6 +185,7 @@ impl Broker {
             return true;
         }
         let read = RemoteRead::Follower(partition, self.replicas.or_default(partition).leader_epoch, remote);
+        // The backoff can be 0, and time has to pass between the retries.
         let at = ctx.now() + self.config.replica_fetch_backoff_us.max(1_000);
         self.remote_reads.add(at, read, ctx);
         false

@@ -76,6 +76,7 @@ impl Replica {
     /// `LogLoader`).
     pub(super) fn restarted(&self) -> Self {
         Self {
+            // Since the checkpoint, the log can have lost records at either end.
             high_watermark: self.checkpoint.clamp(self.log.local_start(), self.log.end()),
             log: self.log.clone(),
             truncation: self.truncation.clone(),

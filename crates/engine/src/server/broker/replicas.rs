@@ -60,6 +60,7 @@ impl Replicas {
     }
 
     pub(super) fn remove(&mut self, partition: PartitionId) -> Option<Replica> {
+        // This makes the partition active, so that the next fetch of each session reports that it is gone.
         self.get_mut(partition)?;
         self.by_partition.remove(partition)
     }
@@ -110,10 +111,13 @@ impl Replicas {
         request: &'r FetchRequest,
         partition: PartitionId,
     ) -> Option<&'r FetchPartition> {
-        let is_it = |wanted: &&FetchPartition| wanted.partition == partition;
+        let is_partition = |wanted: &&FetchPartition| wanted.partition == partition;
         match self.active_indexes(to, request) {
-            Some(active) => active.iter().map(|index| &request.partitions[*index]).find(is_it),
-            None => request.partitions.iter().find(is_it),
+            Some(active) => active
+                .iter()
+                .map(|index| &request.partitions[*index])
+                .find(is_partition),
+            None => request.partitions.iter().find(is_partition),
         }
     }
 

@@ -14,8 +14,10 @@ const LOOK_AGAIN_US: Micros = 1_000_000;
 pub(super) struct Throttle {
     /// The broker's `node.id`, by which configs name it.
     pub(super) node_id: u32,
-    /// The time of the last throttled fetch, and the bytes that were in excess of the rate limit at that time.
-    debt: (Micros, u64),
+    /// The time of the last throttled fetch.
+    last_fetch_us: Micros,
+    /// The bytes that were in excess of the rate limit at that time.
+    excess_bytes: u64,
 }
 
 impl Throttle {
@@ -28,7 +30,11 @@ impl Throttle {
         let topic = format!("topics/{}", image.topics.get(&partition.topic)?.name);
         let listed = image.configs.get(&topic, "follower.replication.throttled.replicas")?;
         let replica = format!("{}:{}", partition.index, self.node_id);
-        listed.split(',').find(|one| [&*replica, "*"].contains(&one.trim()))?;
+        let is_listed = listed.split(',').map(str::trim).any(|one| one == replica || one == "*");
+        if !is_listed {
+            return None;
+        }
+
         let broker_override = image.configs.get(&format!("brokers/{}", self.node_id), RATE);
         let rate: u64 = broker_override.or(image.configs.get(ALL_BROKERS, RATE))?.parse().ok()?;
         Some(rate.max(1))
@@ -36,12 +42,14 @@ impl Throttle {
 
     /// Returns when to try fetching again, or `None` if the broker is within `rate` (bytes per second).
     pub(super) fn holds_until(&self, rate: u64, now: Micros) -> Option<Micros> {
-        let until = self.debt.0 + self.debt.1.saturating_mul(1_000_000) / rate;
+        let until = self.last_fetch_us + self.excess_bytes.saturating_mul(1_000_000) / rate;
         (until > now).then(|| until.min(now + LOOK_AGAIN_US))
     }
 
+    /// Counts the `bytes` of a throttled fetch against `rate` (bytes per second).
     pub(super) fn count(&mut self, bytes: u64, rate: u64, now: Micros) {
-        let paid = (now - self.debt.0).saturating_mul(rate) / 1_000_000;
-        self.debt = (now, self.debt.1.saturating_sub(paid) + bytes);
+        let allowed_bytes = (now - self.last_fetch_us).saturating_mul(rate) / 1_000_000;
+        self.excess_bytes = self.excess_bytes.saturating_sub(allowed_bytes) + bytes;
+        self.last_fetch_us = now;
     }
 }

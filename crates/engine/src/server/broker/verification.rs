@@ -82,6 +82,7 @@ impl Broker {
         self.ask_transaction_coordinator(verifying, ctx);
     }
 
+    /// Sends AddPartitionsToTxn for the partitions that need verification, or writes at once if none does.
     pub(super) fn ask_transaction_coordinator(&mut self, mut verifying: PendingVerification, ctx: &mut Ctx) {
         let guarded = verifying
             .writes
@@ -102,6 +103,7 @@ impl Broker {
         let request = AddPartitionsRequest {
             producer: verifying.producer.clone(),
             partitions,
+            // With `transaction.version` 2 the leader adds the partitions. Before, the producer has added them.
             verify_only: !verifying.producer.bumps_epoch,
         };
         ctx.set_cause(verifying.cause);
@@ -114,8 +116,10 @@ impl Broker {
     pub(super) fn on_verified(&mut self, mut verifying: PendingVerification, error: ErrorCode, ctx: &mut Ctx) {
         let bumps_epoch = verifying.producer.bumps_epoch;
         let error = match error {
+            // The coordinator is still writing this producer's state, or the markers of its previous transaction.
             ErrorCode::ConcurrentTransactions if bumps_epoch && ctx.now() < verifying.since_us + RETRIES_FOR_US => {
-                (verifying.correlation, verifying.retry_at_us) = (None, ctx.now() + RETRY_US);
+                verifying.correlation = None;
+                verifying.retry_at_us = ctx.now() + RETRY_US;
                 self.peers.wake_at(verifying.retry_at_us, ctx);
                 return self.peers.verifying.push(verifying);
             }
@@ -143,6 +147,8 @@ impl Broker {
         if let RequestBody::Produce(request) = body {
             return self.write(PendingAppend::Produce(to, request, guards), ctx);
         }
+
+        // What is left is a TxnOffsetCommit, which writes only to its group's partition of `__consumer_offsets`.
         let (partition, sequence) = writes[0];
         let error = match self.check_verified(partition, sequence, guards[0]) {
             Ok(()) => return self.coordinate(CoordinatorEvent::Request(to, body), ctx),

@@ -26,14 +26,15 @@ impl Broker {
     pub(super) fn with_own_defaults(&self, mut config: Arc<LogConfig>, topic: &str) -> Arc<LogConfig> {
         if self.version() == KafkaVersion::V3_9 {
             let topic_config = |name| self.image.configs.get(&format!("topics/{topic}"), name);
-            let both = topic_config(REMOVED_TIMESTAMP_LIMIT).and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
+            let difference_max_us =
+                topic_config(REMOVED_TIMESTAMP_LIMIT).and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
             let config = Arc::make_mut(&mut config);
             if config.timestamp_after_max == LogConfig::default().timestamp_after_max
                 && topic_config("message.timestamp.after.max.ms").is_none()
             {
-                config.timestamp_after_max = MaxMillis(both);
+                config.timestamp_after_max = MaxMillis(difference_max_us);
             }
-            config.timestamp_before_max = MaxMillis(config.timestamp_before_max.0.or(both));
+            config.timestamp_before_max = MaxMillis(config.timestamp_before_max.0.or(difference_max_us));
         }
         config
     }

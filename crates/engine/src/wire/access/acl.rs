@@ -196,12 +196,14 @@ impl Acl {
 
     /// Whether this ACL applies to the resource with that type and name.
     pub fn covers(&self, resource_type: ResourceType, name: &str) -> bool {
-        self.resource_type == resource_type
-            && if self.is_prefixed {
-                name.starts_with(&*self.name)
-            } else {
-                *self.name == *name || *self.name == *"*"
-            }
+        if self.resource_type != resource_type {
+            return false;
+        }
+        if self.is_prefixed {
+            name.starts_with(&*self.name)
+        } else {
+            *self.name == *name || *self.name == *"*"
+        }
     }
 }
 

@@ -111,7 +111,11 @@ impl AdminApi {
             Self::DeleteRecords => user.allows(need.operation, need.resource_type, name),
             _ => need.is_met(user),
         };
-        is_allowed.then_some(()).ok_or(need.resource_type.error())
+        if is_allowed {
+            Ok(())
+        } else {
+            Err(need.resource_type.error())
+        }
     }
 
     pub(super) fn need(self, name: &str) -> RequiredPermission<'_> {

@@ -113,12 +113,15 @@ impl<'a> Permissions<'a> {
                     && self.matches_principal_and_host(acl)
             })
         };
-        let is_all = |acl: &Acl| !acl.is_prefixed && *acl.name == *"*";
+        let denies = || own(true);
+        let mut allows = own(false);
+
+        let is_wildcard = |acl: &Acl| !acl.is_prefixed && *acl.name == *"*";
         // A literal Deny does not cancel a prefixed Allow: the other names with that prefix stay allowed.
         let is_denied = |allow: &Acl| {
-            own(true).any(|deny| deny.covers(resource_type, &allow.name) && (deny.is_prefixed || !allow.is_prefixed))
+            denies().any(|deny| deny.covers(resource_type, &allow.name) && (deny.is_prefixed || !allow.is_prefixed))
         };
-        !own(true).any(is_all) && own(false).any(|allow| is_all(allow) || !is_denied(allow))
+        !denies().any(is_wildcard) && allows.any(|allow| is_wildcard(allow) || !is_denied(allow))
     }
 
     fn is_super_user(&self) -> bool {
@@ -158,6 +161,7 @@ fn has_host(pattern: &str, address: &str) -> bool {
             _ => return None,
         };
         let free_bits = width.checked_sub(bits.parse().ok()?)?;
+        // The shift overflows only for the IPv6 range `/0`, which contains every address.
         Some(differing.checked_shr(free_bits).unwrap_or(0) == 0)
     };
     pattern == "*" || pattern == address || is_in_range() == Some(true)

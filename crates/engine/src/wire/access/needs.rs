@@ -73,6 +73,7 @@ impl RequestBody {
     fn first_need(&self) -> Option<RequiredPermission<'_>> {
         match self {
             Self::Produce(request) => transaction(&request.transaction.as_ref()?.id),
+            // A consumer's fetch needs permissions only for its topics.
             Self::Fetch(request) => request.replica.and(cluster(ClusterAction)),
             Self::FindCoordinator(id) | Self::OffsetFetch(id) | Self::DescribeGroups(id) => group(Describe, id),
             Self::JoinGroup(request) => group(Read, &request.group),
@@ -122,20 +123,21 @@ impl RequestBody {
     /// Returns the operation that the request needs on its topics, and its partitions in request order. `None` if the
     /// request is not authorized per partition.
     pub(crate) fn partitions(&self) -> Option<(AclOperation, Vec<PartitionId>)> {
-        let first = |offsets: &[(PartitionId, _)]| offsets.iter().map(|(id, _)| *id).collect();
+        let partitions_of = |offsets: &[(PartitionId, _)]| offsets.iter().map(|(id, _)| *id).collect();
         Some(match self {
             Self::Produce(request) => (Write, request.batches.iter().map(|(id, _)| *id).collect()),
             Self::Fetch(request) => (Read, request.partitions.iter().map(|one| one.partition).collect()),
             Self::ShareFetch(request) => (Read, request.partitions.iter().map(|one| one.partition).collect()),
             Self::ListOffsets(request) => (Describe, request.partitions.iter().map(|one| one.partition).collect()),
             Self::OffsetForLeaderEpoch(queries) => (Describe, queries.iter().map(|one| one.partition).collect()),
-            Self::OffsetCommit(request) => (Read, first(&request.offsets)),
-            Self::TxnOffsetCommit(request) => (Read, first(&request.commit.offsets)),
+            Self::OffsetCommit(request) => (Read, partitions_of(&request.offsets)),
+            Self::TxnOffsetCommit(request) => (Read, partitions_of(&request.commit.offsets)),
             Self::OffsetDelete(request) => (Read, request.1.clone()),
             Self::AddPartitionsToTxn(request) => (Write, request.partitions.clone()),
             Self::DeleteRecords((partition, _)) => (Delete, vec![*partition]),
             Self::ConsumerGroupHeartbeat(request) => {
                 let topics = request.subscription.as_deref()?.iter();
+                // Permissions are per topic, so the first partition stands for each subscribed topic.
                 (Describe, topics.map(|topic| topic.partition_at(0)).collect())
             }
             _ => return None,

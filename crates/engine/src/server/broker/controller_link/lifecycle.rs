@@ -1,7 +1,7 @@
 //! A broker's life cycle as the controller sees it: registered, fenced, unfenced, shutting down
 //! (`BrokerLifecycleManager`).
 
-use super::{InFlight, PAUSE_US};
+use super::{BACKOFF_US, InFlight};
 use crate::base::{BrokerEpoch, ErrorCode, EventId, Micros, NodeId};
 use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::server::broker::Broker;
@@ -29,6 +29,7 @@ pub(super) struct Lifecycle {
     unfenced: bool,
     /// Whether this process has ever been unfenced.
     has_run: bool,
+    /// Whether a heartbeat has reported that the broker has applied its own registration.
     told_caught_up: bool,
     in_flight: Option<InFlight>,
     /// Time of the next registration or heartbeat. `None` while a response is awaited, or when none is due.
@@ -87,12 +88,14 @@ impl Lifecycle {
         self.shut_down.is_some()
     }
 
+    /// Ends the request in flight if this response belongs to it, and returns whether it did.
     pub(super) fn answered(&mut self, from: NodeId, correlation: u32) -> bool {
         self.in_flight
             .take_if(|request| request.is(from, correlation))
             .is_some()
     }
 
+    /// Abandons the request in flight if it matches `which`, and returns whether it did.
     pub(super) fn lost(&mut self, which: impl Fn(&InFlight) -> bool) -> bool {
         self.in_flight.take_if(|request| which(request)).is_some()
     }
@@ -117,6 +120,7 @@ impl Broker {
         let Some(active) = self.controller.observer.active_controller() else {
             return;
         };
+
         let body = match lifecycle.registered_at {
             None => self.registration(),
             Some(epoch) => self.heartbeat(epoch, ctx.now()),
@@ -127,6 +131,7 @@ impl Broker {
         ctx.set_cause(shut_down.unwrap_or(link.since));
         let in_flight = link.request(active, body, self.config.session_timeout_us, ctx);
         ctx.set_cause(cause);
+
         let lifecycle = &mut self.controller.lifecycle;
         lifecycle.in_flight = Some(in_flight);
         lifecycle.next_us = None;
@@ -146,6 +151,7 @@ impl Broker {
     fn heartbeat(&mut self, broker_epoch: BrokerEpoch, now: Micros) -> RequestBody {
         let metadata_offset = self.image.offset;
         let lifecycle = &mut self.controller.lifecycle;
+        // A broker's epoch is the offset of its registration record.
         lifecycle.told_caught_up |= metadata_offset > broker_epoch;
         lifecycle.heartbeats_us.truncate(HEARTBEATS - 1);
         lifecycle.heartbeats_us.push_front(now);
@@ -176,9 +182,9 @@ impl Broker {
     pub(super) fn communicate_after_failure(&mut self, ctx: &mut Ctx) {
         let max_backoff_us = self.config.session_timeout_us;
         let lifecycle = &mut self.controller.lifecycle;
-        let pause = (PAUSE_US << lifecycle.failures.min(16)).min(max_backoff_us);
+        let backoff_us = (BACKOFF_US << lifecycle.failures.min(16)).min(max_backoff_us);
         lifecycle.failures += 1;
-        self.communicate_in(pause, ctx);
+        self.communicate_in(backoff_us, ctx);
     }
 
     fn communicate_now(&mut self, ctx: &mut Ctx) {
@@ -196,15 +202,19 @@ impl Broker {
             return;
         }
         let lifecycle = &self.controller.lifecycle;
-        if lifecycle.shut_down.is_some_and(|it| !it.over && it.by_us <= now) {
+        if lifecycle
+            .shut_down
+            .is_some_and(|shut_down| !shut_down.over && shut_down.by_us <= now)
+        {
             self.stop_waiting(ctx);
             return;
         }
         self.communicate(ctx);
         let lifecycle = &mut self.controller.lifecycle;
-        let by_us = lifecycle.shut_down.filter(|it| !it.over).map(|it| it.by_us);
-        let moments = [lifecycle.next_us.filter(|at| *at > now), by_us];
-        if let Some(next) = moments.into_iter().flatten().min() {
+        let shutting_down = lifecycle.shut_down.filter(|shut_down| !shut_down.over);
+        let by_us = shutting_down.map(|shut_down| shut_down.by_us);
+        let deadlines = [lifecycle.next_us.filter(|at| *at > now), by_us];
+        if let Some(next) = deadlines.into_iter().flatten().min() {
             lifecycle.alarm.arm(next, BrokerTimer::BrokerHeartbeat, ctx);
         }
     }
@@ -248,7 +258,7 @@ impl Broker {
                 if lifecycle.is_shutting_down() {
                     self.stop_waiting(ctx);
                 } else {
-                    self.communicate_in(PAUSE_US, ctx);
+                    self.communicate_in(BACKOFF_US, ctx);
                 }
                 return;
             }
@@ -305,6 +315,7 @@ impl Broker {
         }
     }
 
+    /// Ends a shutdown, with or without the controller's permission: the process exits.
     fn stop_waiting(&mut self, ctx: &mut Ctx) {
         let lifecycle = &mut self.controller.lifecycle;
         lifecycle.next_us = None;

@@ -19,7 +19,7 @@ use observer::Observer;
 use std::sync::Arc;
 
 /// The backoff before a request to a controller is retried (`NodeToControllerRequestThread.doWork`).
-const PAUSE_US: Micros = 100_000;
+const BACKOFF_US: Micros = 100_000;
 
 #[derive(Debug, Clone)]
 pub(super) struct ControllerLink {
@@ -101,8 +101,8 @@ impl ControllerLink {
 
     /// Returns the topics whose creation the broker itself has requested and is still waiting for.
     pub(super) fn creations(&self) -> impl Iterator<Item = &Arc<str>> {
-        let not_forwarded = self.requests.0.iter().filter(|ask| ask.client.is_none());
-        not_forwarded.filter_map(|ask| match &ask.body {
+        let not_forwarded = self.requests.0.iter().filter(|queued| queued.client.is_none());
+        not_forwarded.filter_map(|queued| match &queued.body {
             RequestBody::Envelope(envelope) if let ForwardedRequest::CreateTopic(topic) = &envelope.request => {
                 Some(&topic.name)
             }
@@ -112,17 +112,17 @@ impl ControllerLink {
 
     /// Drops the forwarded request of a client whose connection has closed.
     pub(super) fn forget_client(&mut self, node: NodeId, channel: Channel) {
-        let is_its = |client: ReplyTo| (client.node, client.channel) == (node, channel);
-        self.requests.0.retain(|ask| !ask.client.is_some_and(is_its));
+        let is_closed = |client: ReplyTo| (client.node, client.channel) == (node, channel);
+        self.requests.0.retain(|queued| !queued.client.is_some_and(is_closed));
     }
 
-    /// Sends a request to a controller, with a timeout of `patience_us`.
-    fn request(&mut self, to: NodeId, body: RequestBody, patience_us: Micros, ctx: &mut Ctx) -> InFlight {
+    /// Sends a request to a controller, with a timeout of `timeout_us`.
+    fn request(&mut self, to: NodeId, body: RequestBody, timeout_us: Micros, ctx: &mut Ctx) -> InFlight {
         self.correlation = self.correlation.wrapping_add(1);
         let in_flight = InFlight {
             to,
             correlation: self.correlation,
-            deadline_us: ctx.now() + patience_us,
+            deadline_us: ctx.now() + timeout_us,
         };
         ctx.request(to, Channel::Data, in_flight.correlation, body);
         self.arm(in_flight.deadline_us, ctx);
@@ -170,13 +170,13 @@ impl Broker {
         }
         if self.controller.lifecycle.answered(from, correlation) {
             if not_controller {
-                self.communicate_in(PAUSE_US, ctx);
+                self.communicate_in(BACKOFF_US, ctx);
                 return None;
             }
             return Some(body);
         }
         if not_controller {
-            self.retry_controller_requests(|ask| ask.is(from, correlation), ctx);
+            self.retry_controller_requests(|request| request.is(from, correlation), ctx);
             return None;
         }
         let Some(client) = self.controller.requests.answered(from, correlation)?.client else {
@@ -190,9 +190,9 @@ impl Broker {
     pub(super) fn on_controller_disconnect(&mut self, from: NodeId, ctx: &mut Ctx) {
         self.lose_metadata_fetch(|fetch| fetch.to == from, ctx);
         if self.controller.lifecycle.lost(|request| request.to == from) {
-            self.communicate_in(PAUSE_US, ctx);
+            self.communicate_in(BACKOFF_US, ctx);
         }
-        self.retry_controller_requests(|ask| ask.to == from, ctx);
+        self.retry_controller_requests(|request| request.to == from, ctx);
     }
 
     /// Handles timeouts and retries.
@@ -201,23 +201,25 @@ impl Broker {
         if !self.controller.alarm.rang(now) {
             return;
         }
-        let late = |request: &InFlight| request.deadline_us <= now;
-        self.lose_metadata_fetch(late, ctx);
+
+        let is_overdue = |request: &InFlight| request.deadline_us <= now;
+        self.lose_metadata_fetch(is_overdue, ctx);
         self.fetch_metadata_log(ctx);
-        if self.controller.lifecycle.lost(late) {
+        if self.controller.lifecycle.lost(is_overdue) {
             self.communicate_after_failure(ctx);
         }
         self.communicate(ctx);
-        self.retry_controller_requests(late, ctx);
+        self.retry_controller_requests(is_overdue, ctx);
         self.send_controller_requests(ctx);
+
         let controller = &self.controller;
-        let moments = [
+        let deadlines = [
             controller.observer.next_deadline(),
             controller.lifecycle.next_deadline(),
             controller.requests.next_deadline(),
         ];
         // An overdue request is waiting for an active controller, so it needs no timer.
-        if let Some(next) = moments.into_iter().flatten().filter(|at| *at > now).min() {
+        if let Some(next) = deadlines.into_iter().flatten().filter(|at| *at > now).min() {
             self.controller.arm(next, ctx);
         }
     }
@@ -248,15 +250,16 @@ struct QueuedControllerRequest {
 impl ControllerRequestQueue {
     /// Removes the request that this response answers.
     fn answered(&mut self, from: NodeId, correlation: u32) -> Option<QueuedControllerRequest> {
-        let is_it = |ask: &QueuedControllerRequest| ask.in_flight.is_some_and(|request| request.is(from, correlation));
-        let index = self.0.iter().position(is_it);
+        let is_answered =
+            |queued: &QueuedControllerRequest| queued.in_flight.is_some_and(|request| request.is(from, correlation));
+        let index = self.0.iter().position(is_answered);
         index.map(|index| self.0.remove(index))
     }
 
     fn next_deadline(&self) -> Option<Micros> {
-        let moments = self.0.iter();
-        moments
-            .map(|ask| ask.in_flight.map_or(ask.at, |request| request.deadline_us))
+        self.0
+            .iter()
+            .map(|queued| queued.in_flight.map_or(queued.at, |request| request.deadline_us))
             .min()
     }
 }
@@ -286,14 +289,14 @@ impl Broker {
         };
         let now = ctx.now();
         let cause = ctx.cause();
-        let patience = self.config.session_timeout_us;
+        let timeout_us = self.config.session_timeout_us;
         for index in 0..self.controller.requests.0.len() {
-            let ask = &self.controller.requests.0[index];
-            if ask.in_flight.is_none() && ask.at <= now {
-                ctx.set_cause(ask.cause);
-                let body = ask.body.clone();
+            let queued = &self.controller.requests.0[index];
+            if queued.in_flight.is_none() && queued.at <= now {
+                ctx.set_cause(queued.cause);
+                let body = queued.body.clone();
                 self.controller.requests.0[index].in_flight =
-                    Some(self.controller.request(active, body, patience, ctx));
+                    Some(self.controller.request(active, body, timeout_us, ctx));
             }
         }
         ctx.set_cause(cause);
@@ -301,12 +304,12 @@ impl Broker {
 
     /// Schedules a retry, after a backoff, of the in-flight requests that match `which`.
     fn retry_controller_requests(&mut self, which: impl Fn(&InFlight) -> bool, ctx: &mut Ctx) {
-        let at = ctx.now() + PAUSE_US;
+        let at = ctx.now() + BACKOFF_US;
         let mut lost = false;
-        for ask in &mut self.controller.requests.0 {
-            if ask.in_flight.as_ref().is_some_and(&which) {
-                ask.in_flight = None;
-                ask.at = at;
+        for queued in &mut self.controller.requests.0 {
+            if queued.in_flight.as_ref().is_some_and(&which) {
+                queued.in_flight = None;
+                queued.at = at;
                 lost = true;
             }
         }

@@ -1,6 +1,6 @@
 //! Follows the metadata log as an observer of the quorum, and learns the active controller from it.
 
-use super::{InFlight, PAUSE_US};
+use super::{BACKOFF_US, InFlight};
 use crate::base::{ErrorCode, Micros, NodeId, Offset, QuorumEpoch};
 use crate::node::Ctx;
 use crate::server::broker::{Broker, Replica};
@@ -10,8 +10,8 @@ use std::sync::Arc;
 
 /// `controller.quorum.request.timeout.ms` and `controller.quorum.fetch.timeout.ms`.
 const FETCH_TIMEOUT_US: Micros = 2_000_000;
-/// The maximum backoff between metadata fetches. The backoff starts at [`PAUSE_US`] and doubles.
-const PAUSE_MAX_US: Micros = 250_000;
+/// The maximum backoff between metadata fetches. The backoff starts at [`BACKOFF_US`] and doubles.
+const MAX_BACKOFF_US: Micros = 250_000;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Observer {
@@ -64,15 +64,16 @@ impl Observer {
         is_news
     }
 
-    fn pause(&mut self, now: Micros) -> Micros {
-        self.retry_us = now + (PAUSE_US << self.failures.min(8)).min(PAUSE_MAX_US);
+    /// Counts a failed fetch, and returns the time of the retry.
+    fn back_off(&mut self, now: Micros) -> Micros {
+        self.retry_us = now + (BACKOFF_US << self.failures.min(8)).min(MAX_BACKOFF_US);
         self.failures += 1;
         self.retry_us
     }
 
     /// Chooses the voter to fetch from: the leader, or a random voter if the leader is unknown or does not respond
     /// (`KafkaRaftClient.pollFollowerAsObserver`).
-    fn whom_to_ask(&self, voters: &[NodeId], ctx: &mut Ctx) -> NodeId {
+    fn choose_voter(&self, voters: &[NodeId], ctx: &mut Ctx) -> NodeId {
         if let Some(leader) = self.leader
             && !self.suspects_leader
         {
@@ -107,7 +108,8 @@ impl Broker {
             last_fetched_epoch: if applied == from { epoch } else { 0 },
             high_watermark: from,
         };
-        let voter = link.observer.whom_to_ask(&link.voters, ctx);
+
+        let voter = link.observer.choose_voter(&link.voters, ctx);
         link.observer.asked = Some(voter);
         let cause = ctx.cause();
         ctx.set_cause(link.since);
@@ -124,7 +126,7 @@ impl Broker {
             return;
         };
         observer.suspects_leader |= observer.leader == Some(lost.to);
-        let retry_us = observer.pause(ctx.now());
+        let retry_us = observer.back_off(ctx.now());
         self.controller.arm(retry_us, ctx);
     }
 
@@ -142,13 +144,15 @@ impl Broker {
             observer.failures = 0;
             observer.retry_us = ctx.now();
         } else {
-            let retry_us = observer.pause(ctx.now());
+            let retry_us = observer.back_off(ctx.now());
             self.controller.arm(retry_us, ctx);
         }
+
         let observer = &mut self.controller.observer;
         // After an error from the leader, another voter may know of a newer one. If it does not, the leader is tried
         // again.
         observer.suspects_leader = !served && !is_news && observer.leader == Some(from);
+
         if is_news && observer.leader.is_some() {
             self.on_active_controller_known(ctx);
         }
@@ -176,7 +180,8 @@ impl Broker {
         }
         let until = ctx.now() + self.config.resign_delay_us;
         let observer = &mut self.controller.observer;
-        (observer.has_waited, observer.retry_us) = (true, until);
+        observer.has_waited = true;
+        observer.retry_us = until;
         self.controller.arm(until, ctx);
         true
     }

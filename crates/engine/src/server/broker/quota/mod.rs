@@ -57,58 +57,74 @@ impl Broker {
     /// The quota of a `client.id` at this broker for a client that does not authenticate, in bytes per second
     /// (`DefaultQuotaCallback.quotaLimit`). 0 means unlimited. `None` means that no quota of that type was ever set, so
     /// nothing is measured (`ClientQuotaManager.quotasEnabled`).
-    pub fn quota_of(&self, of: QuotaType, client_id: &str) -> Option<u64> {
-        let client_quota = self.best_quota(of, Login::ANONYMOUS, client_id);
-        client_quota.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
+    pub fn quota_of(&self, quota_type: QuotaType, client_id: &str) -> Option<u64> {
+        let client_quota = self.best_quota(quota_type, Login::ANONYMOUS, client_id);
+        client_quota
+            .map(|(_, quota)| *quota)
+            .or_else(|| self.default_quota(quota_type))
     }
 
     /// The default quota for all client ids, in bytes per second. Applies only if no more specific quota matches.
-    fn default_quota(&self, of: QuotaType) -> Option<u64> {
-        let from_start = match of {
+    fn default_quota(&self, quota_type: QuotaType) -> Option<u64> {
+        let from_start = match quota_type {
             QuotaType::Produce => self.config.producer_byte_rate,
             QuotaType::Fetch => self.config.consumer_byte_rate,
         };
-        let altered = self.image.client_quotas.get(&of).copied();
-        let default = altered.or(Some(from_start).filter(|quota| *quota > 0));
-        default.or(self.image.entity_quotas.get(&of).map(|_| 0))
+        if let Some(altered) = self.image.client_quotas.get(&quota_type) {
+            Some(*altered)
+        } else if from_start > 0 {
+            Some(from_start)
+        } else if self.image.entity_quotas.contains_key(&quota_type) {
+            // Once any client has had a quota of this type, the others are measured too, without a limit.
+            Some(0)
+        } else {
+            None
+        }
     }
 
-    fn best_quota(&self, of: QuotaType, user: &str, client_id: &str) -> Option<(&QuotaEntity, &u64)> {
-        let all = self.image.entity_quotas.get(&of)?.iter();
+    /// Returns the most specific quota that matches a user and a `client.id`, with its entity.
+    fn best_quota(&self, quota_type: QuotaType, user: &str, client_id: &str) -> Option<(&QuotaEntity, &u64)> {
+        let all = self.image.entity_quotas.get(&quota_type)?.iter();
         let fitting = all.filter_map(|(entity, quota)| Some((entity.rank_for(user, client_id)?, (entity, quota))));
         fitting.min_by_key(|(rank, _)| *rank).map(|(_, best)| best)
     }
 
-    fn own_quota(&self, of: QuotaType, client: ReplyTo) -> Option<(&QuotaEntity, &u64)> {
+    fn own_quota(&self, quota_type: QuotaType, client: ReplyTo) -> Option<(&QuotaEntity, &u64)> {
         // Most runs have no quotas for specific users or client ids, and can skip the lookup.
         if self.image.entity_quotas.is_empty() {
             return None;
         }
         let id = self.quotas.client_id(client).map_or("", |id| id);
-        self.best_quota(of, self.user_of(client), id)
+        self.best_quota(quota_type, self.user_of(client), id)
     }
 
-    fn quota(&self, of: QuotaType, client: ReplyTo) -> Option<u64> {
-        let client_quota = self.own_quota(of, client);
-        client_quota.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
+    fn quota(&self, quota_type: QuotaType, client: ReplyTo) -> Option<u64> {
+        let client_quota = self.own_quota(quota_type, client);
+        client_quota
+            .map(|(_, quota)| *quota)
+            .or_else(|| self.default_quota(quota_type))
     }
 
-    fn rate(&mut self, of: QuotaType, client: ReplyTo) -> &mut Rate {
+    /// Returns the rate that the client's bytes count towards. It is shared with the clients that share its quota.
+    fn rate(&mut self, quota_type: QuotaType, client: ReplyTo) -> &mut Rate {
         let parts = |(entity, _): (&QuotaEntity, _)| (entity.user.is_some(), entity.client_id.is_some());
-        let (by_user, by_id) = self.own_quota(of, client).map_or((false, true), parts);
-        let sharers = QuotaMetricTags {
+        // The default quota applies to each `client.id` separately.
+        let (by_user, by_id) = self.own_quota(quota_type, client).map_or((false, true), parts);
+        let tags = QuotaMetricTags {
             user: by_user.then(|| self.user_of(client).into()),
             client_id: by_id.then(|| self.quotas.client_id(client).cloned().ok_or(client.node)),
         };
-        self.quotas.rates.or_default((of, sharers))
+        self.quotas.rates.or_default((quota_type, tags))
     }
 
     /// Counts transferred bytes and returns the throttle time.
-    fn record_and_throttle_ms(&mut self, of: QuotaType, client: ReplyTo, bytes: u64, ctx: &Ctx) -> u64 {
-        let Some(quota) = self.quota(of, client) else { return 0 };
+    fn record_and_throttle_ms(&mut self, quota_type: QuotaType, client: ReplyTo, bytes: u64, ctx: &Ctx) -> u64 {
+        let Some(quota) = self.quota(quota_type, client) else {
+            return 0;
+        };
         let window = Window::from_config(&self.config);
         let quota = if quota == 0 { u64::MAX } else { quota };
-        let rate = self.rate(of, client);
+        let rate = self.rate(quota_type, client);
         rate.record_and_throttle_ms(bytes, quota, window, ctx.now() / 1_000)
     }
 
@@ -135,15 +151,15 @@ impl Broker {
     /// Answers a fetch. A consumer that would exceed its quota gets an empty response, which is not counted, and its
     /// connection is muted (`KafkaApis.handleFetchRequest`, `unrecordQuotaSensor`).
     pub(super) fn answer_fetch(&mut self, to: ReplyTo, is_follower: bool, mut response: FetchResponse, ctx: &mut Ctx) {
-        let of = QuotaType::Fetch;
-        if is_follower || self.quota(of, to).is_none() {
+        let quota_type = QuotaType::Fetch;
+        if is_follower || self.quota(quota_type, to).is_none() {
             return self.answer(to, ResponseBody::Fetch(response), ctx);
         }
         let bytes = response.wire_bytes();
-        let throttle_ms = self.record_and_throttle_ms(of, to, bytes, ctx);
+        let throttle_ms = self.record_and_throttle_ms(quota_type, to, bytes, ctx);
         if throttle_ms > 0 {
             let window = Window::from_config(&self.config);
-            let rate = self.rate(of, to);
+            let rate = self.rate(quota_type, to);
             let bytes = i64::try_from(bytes).unwrap_or(i64::MAX / 2);
             rate.record(-bytes, window, ctx.now() / 1_000);
             response = FetchResponse {

@@ -26,10 +26,13 @@ impl Broker {
                 Some(AuthenticationFailure::Password),
             ),
             Proof::Password(_) | Proof::Checked => {
-                let lasts_us = Some(self.config.max_reauth_us).filter(|us| *us > 0);
+                let expires_us = match self.config.max_reauth_us {
+                    0 => Micros::MAX,
+                    lifetime_us => ctx.now() + lifetime_us,
+                };
                 *session = Some(Box::new(Session {
                     login: login.clone(),
-                    expires_us: lasts_us.map_or(Micros::MAX, |us| ctx.now() + us),
+                    expires_us,
                     refused: Vec::new(),
                     topics: [].into(),
                 }));

@@ -24,11 +24,13 @@ impl Broker {
             });
             permission.resource_type.error()
         };
+
         let missing = body.needs().find(|need| !need.is_met(&permissions));
-        let of_request = missing.map(|need| {
+        let request_error = missing.map(|need| {
             let permission = Permission::new(user, need.operation, need.resource_type, need.name, ctx.dictionary());
             deny(permission, ctx)
         });
+
         let (operation, partitions) = body.partitions().unwrap_or((AclOperation::Describe, Vec::new()));
         let operation = if ctx.has_bug(Bug::DescribeIsEnough) {
             AclOperation::Describe
@@ -37,19 +39,26 @@ impl Broker {
         };
         let mut refused: Vec<RefusedPartition> = Vec::new();
         for (index, &partition) in partitions.iter().enumerate() {
-            let of_same_topic = refused.iter().find(|before| before.partition.topic == partition.topic);
-            let error = of_request.or(of_same_topic.map(|before| before.error)).or_else(|| {
+            // Later partitions of a denied topic reuse its error, so that the denial is recorded only once.
+            let same_topic = refused.iter().find(|before| before.partition.topic == partition.topic);
+            let error = request_error.or(same_topic.map(|before| before.error)).or_else(|| {
                 // An unknown topic is left to the request handler to report.
                 let name = &self.image.topics.get(&partition.topic)?.name;
                 let permission = Permission::on_topic(user, operation, partition.topic, ctx.dictionary());
-                (!permissions.allows(operation, ResourceType::Topic, name)).then(|| deny(permission, ctx))
+                if permissions.allows(operation, ResourceType::Topic, name) {
+                    return None;
+                }
+                Some(deny(permission, ctx))
             });
-            refused.extend(error.map(|error| RefusedPartition {
-                index,
-                partition,
-                error,
-            }));
+            if let Some(error) = error {
+                refused.push(RefusedPartition {
+                    index,
+                    partition,
+                    error,
+                });
+            }
         }
+
         let mut topics = [].into();
         if let RequestBody::TopicMetadata(names) = &mut body {
             // The broker auto-creates missing topics, so remove those that the user may not create.
@@ -65,16 +74,22 @@ impl Broker {
             };
             let is_withheld = |name: &str| self.image.topic(name).is_none() && !may_create(name);
             let (withheld, rest): (Vec<_>, Vec<_>) = names.iter().cloned().partition(|name| is_withheld(name));
-            (topics, *names) = (withheld.into(), rest.into());
+            topics = withheld.into();
+            *names = rest.into();
         }
 
         let is_refused = |id: PartitionId| refused.iter().any(|one| one.partition == id);
-        let error = of_request.or(refused.first().map(|first| first.error));
+        let error = request_error.or(refused.first().map(|first| first.error));
         let has_rest = error.is_none() || (refused.len() < partitions.len() && body.leave_out(&is_refused));
         let session = self.connections.session(to)?.as_mut()?;
-        (session.refused, session.topics) = (refused, topics);
+        session.refused = refused;
+        session.topics = topics;
+        if has_rest {
+            return Some(body);
+        }
+
         match &body {
-            _ if has_rest => return Some(body),
+            // acks=0 has no response that could carry the error.
             RequestBody::Produce(request) if request.acks == Acks::None => self.hang_up(to, ctx),
             _ => self.answer(
                 to,

@@ -156,6 +156,7 @@ impl Broker {
     fn copy_original(&self, headers: &mut DeadLetterHeaders) -> Option<Record> {
         let entry = self.entry_at(headers.partition, headers.offset)?;
         let (index, original) = entry.record_at(headers.offset)?;
+        // A record in a compressed batch can only be read by decompressing all of it.
         let bytes_to_read = match entry.batch.codec() {
             Codec::None => original.value_bytes,
             _ => entry.batch.plain_bytes(),
@@ -189,8 +190,8 @@ impl Broker {
             .configs
             .get(&format!("topics/{name}"), ConfigEntry::ACCEPTS_DEAD_LETTERS)?;
         let index = headers.partition.index.checked_rem(state.partitions)?;
-        (name.starts_with(DEAD_LETTER_PREFIX) && enabled.eq_ignore_ascii_case("true"))
-            .then(|| topic.partition_at(index))
+        let accepts_dead_letters = name.starts_with(DEAD_LETTER_PREFIX) && enabled.eq_ignore_ascii_case("true");
+        accepts_dead_letters.then(|| topic.partition_at(index))
     }
 
     /// Sends the dead letters that are due, with at most one request in flight to each leader. Then archives the
@@ -231,10 +232,11 @@ impl Broker {
         let is_done = |letter: &mut PendingLetter| matches!(letter.state, LetterState::Written | LetterState::Failed);
         let done: Vec<_> = letters.extract_if(.., is_done).collect();
         self.sharing.dead_letters = letters;
-        for same in
-            done.chunk_by(|a, b| a.headers.partition == b.headers.partition && a.headers.group == b.headers.group)
-        {
-            self.archive_originals(same, ctx);
+        let is_same_share_partition = |a: &PendingLetter, b: &PendingLetter| {
+            a.headers.partition == b.headers.partition && a.headers.group == b.headers.group
+        };
+        for letters in done.chunk_by(is_same_share_partition) {
+            self.archive_originals(letters, ctx);
         }
     }
 

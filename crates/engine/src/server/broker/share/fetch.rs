@@ -63,8 +63,8 @@ impl Broker {
         ctx: &mut Ctx,
     ) {
         let found = self.acquire(&request, ctx);
-        let wants = request.partitions.iter().any(|partition| partition.fetch);
-        if !found.is_empty() || request.max_wait_us == 0 || !wants {
+        let only_acknowledges = !request.partitions.iter().any(|partition| partition.fetch);
+        if !found.is_empty() || request.max_wait_us == 0 || only_acknowledges {
             return self.answer_share_fetch(to, found, acknowledged, ctx);
         }
         let deadline_us = ctx.now() + request.max_wait_us;
@@ -93,7 +93,7 @@ impl Broker {
                 Some(found) => found.acknowledge_error = error,
                 None => partitions.push(SharePartitionResponse {
                     acknowledge_error: error,
-                    ..nothing(partition, ErrorCode::None)
+                    ..empty_response(partition, ErrorCode::None)
                 }),
             }
         }
@@ -106,7 +106,7 @@ impl Broker {
         request: &mut ShareFetchRequest,
         ctx: &mut Ctx,
     ) -> Vec<(PartitionId, ErrorCode)> {
-        let mut heard = Vec::new();
+        let mut results = Vec::new();
         for SharePartitionRequest {
             partition,
             acknowledgements,
@@ -116,10 +116,10 @@ impl Broker {
             let batches = std::mem::take(acknowledgements);
             if !batches.is_empty() {
                 let result = self.acknowledge(&request.group, request.member, *partition, &batches, ctx);
-                heard.push((*partition, result.err().unwrap_or(ErrorCode::None)));
+                results.push((*partition, result.err().unwrap_or(ErrorCode::None)));
             }
         }
-        heard
+        results
     }
 
     fn acknowledge(
@@ -247,15 +247,16 @@ impl Broker {
                 Ok(Some(part)) => {
                     let bytes: u32 = part.entries.iter().map(|entry| entry.batch.size_bytes()).sum();
                     left_bytes = left_bytes.saturating_sub(bytes);
-                    left_records = left_records.saturating_sub(count(&part.acquired));
+                    left_records = left_records.saturating_sub(record_count(&part.acquired));
                     found.push(part);
                 }
-                Err(error) => found.push(nothing(wanted.partition, error)),
+                Err(error) => found.push(empty_response(wanted.partition, error)),
             }
         }
         found
     }
 
+    /// Acquires records of one partition for the member. Returns `None` if it gets none.
     fn acquire_from(
         &mut self,
         request: &ShareFetchRequest,
@@ -279,6 +280,7 @@ impl Broker {
 
         let start = self.replicas.get(partition).map_or(0, |replica| replica.log.start());
         let shared = self.shared(group, partition, ctx)?;
+        // The records before the log start offset are deleted, and can never be delivered.
         shared.archive_missing(0..start);
         let from = shared.next_fetch_offset();
 
@@ -336,7 +338,7 @@ impl Broker {
         Ok(Some(SharePartitionResponse {
             entries,
             acquired,
-            ..nothing(partition, ErrorCode::None)
+            ..empty_response(partition, ErrorCode::None)
         }))
     }
 
@@ -403,7 +405,10 @@ impl Broker {
             .parked
             .retain(|parked| !is_closed(parked.to.node, parked.to.channel));
 
-        let ended: Vec<ShareMember> = (self.sharing.sessions.iter())
+        let ended: Vec<ShareMember> = self
+            .sharing
+            .sessions
+            .iter()
             .filter(|(member, session)| is_closed(member.node, session.channel))
             .map(|(member, _)| *member)
             .collect();
@@ -426,18 +431,18 @@ impl Broker {
         }
     }
 
-    /// Releases records by applying `how` to each share partition, then completes the fetches that wait for them. A
+    /// Releases records by applying `release` to each share partition, then completes the fetches that wait for them. A
     /// share partition whose state cannot be persisted is dropped from the cache, unless `counts_unwritten` is set
     /// (`SharePartition.releaseAcquisitionLockOnTimeout`).
     fn release_records(
         &mut self,
-        how: impl Fn(&mut SharePartition) -> Vec<Transition>,
+        release: impl Fn(&mut SharePartition) -> Vec<Transition>,
         counts_unwritten: bool,
         ctx: &mut Ctx,
     ) {
         let mut changed = Vec::new();
         self.sharing.partitions.retain(|(partition, group), shared| {
-            let transitions = how(shared);
+            let transitions = release(shared);
             if transitions.is_empty() {
                 return true;
             }
@@ -455,7 +460,7 @@ impl Broker {
     }
 }
 
-fn nothing(partition: PartitionId, error: ErrorCode) -> SharePartitionResponse {
+fn empty_response(partition: PartitionId, error: ErrorCode) -> SharePartitionResponse {
     SharePartitionResponse {
         partition,
         error,
@@ -465,7 +470,7 @@ fn nothing(partition: PartitionId, error: ErrorCode) -> SharePartitionResponse {
     }
 }
 
-fn count(acquired: &[AcquiredRecords]) -> u32 {
+fn record_count(acquired: &[AcquiredRecords]) -> u32 {
     let records: u64 = acquired.iter().map(|range| range.last - range.first + 1).sum();
     u32::try_from(records).unwrap_or(u32::MAX)
 }
