@@ -20,7 +20,10 @@ impl ReplicaAssignment {
     ) -> Option<Vec<Vec<BrokerId>>> {
         let fits = self.0.len() == usize::from(partitions)
             && self.0.iter().all(|own| own.len() == usize::from(replication_factor));
+        if !fits {
+            return None;
+        }
         let to_brokers = |own: &Vec<u32>| own.iter().map(|id| ids.find(*id, brokers).ok()).collect();
-        fits.then(|| self.0.iter().map(to_brokers).collect())?
+        self.0.iter().map(to_brokers).collect()
     }
 }

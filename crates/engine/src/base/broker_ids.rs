@@ -27,6 +27,7 @@ impl BrokerIds {
     /// The `node.id` of a broker.
     pub fn of(&self, broker: BrokerId) -> u32 {
         let listed = usize::from(broker.0).min(self.0.len());
+        // Without a list, the ids continue from 0, so the first broker gets 1.
         let last = self.0[..listed].last().copied().unwrap_or(0);
         last + u32::from(broker.0) - listed as u32
     }

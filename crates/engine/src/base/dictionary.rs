@@ -154,7 +154,9 @@ impl Dictionary {
     pub(crate) fn value_with_headers(&mut self, text: &str, headers: Option<&str>) -> Option<ValueId> {
         let id = ValueId(next_id(self.values.len())?);
         self.values.push(text.into());
-        self.headers.extend(headers.map(|headers| (id, headers.into())));
+        if let Some(headers) = headers {
+            self.headers.push((id, headers.into()));
+        }
         Some(id)
     }
 
@@ -191,16 +193,22 @@ impl Dictionary {
 
     /// The key with this index, from 0.
     pub fn key_at(&self, index: usize) -> Option<KeyId> {
-        let number = u32::try_from(index + 1).ok().filter(|_| index < self.keys.len())?;
+        if index >= self.keys.len() {
+            return None;
+        }
+        let number = u32::try_from(index + 1).ok()?;
         NonZeroU32::new(number).map(KeyId)
     }
 
     /// Finds or adds the real client with this `client.id`, and returns its number, from 1. All clients after the first
     /// 254 share number 255.
     pub(crate) fn client(this: &mut Arc<Self>, client_id: &str) -> u8 {
-        let id = match this.clients.iter().any(|known| **known == *client_id) {
-            false if this.clients.len() >= 254 => "(other clients)",
-            _ => client_id,
+        let is_known = this.clients.iter().any(|known| **known == *client_id);
+        let is_full = this.clients.len() >= 254;
+        let id = if is_known || !is_full {
+            client_id
+        } else {
+            "(other clients)"
         };
         let index = this.clients.iter().position(|known| **known == *id).unwrap_or_else(|| {
             Arc::make_mut(this).clients.push(id.into());

@@ -116,6 +116,7 @@ impl NodeSet {
         if self == Self::ALL {
             return "all".to_owned();
         }
+        // The number 0 stands for all nodes of a kind, which are written as the prefix alone.
         let name = |node: NodeId| match node.number() {
             0 => node.to_string().replace('0', ""),
             _ => ids.node(node),

@@ -22,8 +22,10 @@ impl Command {
             value.set("host", &acl.host);
         }
         // A colon distinguishes a principal from a plain user name.
-        let user = Some(acl.user()).filter(|user| !user.is_empty() && !user.contains(':'));
-        let resource = Resource(user.unwrap_or(&acl.principal).to_owned());
+        let user = acl.user();
+        let is_plain_name = !user.is_empty() && !user.contains(':');
+        let name: &str = if is_plain_name { user } else { &acl.principal };
+        let resource = Resource(name.to_owned());
         let call = if is_added {
             AdminCall::CreateAcl
         } else {
@@ -70,6 +72,7 @@ impl Fields {
         if user.contains(':') {
             acl.principal = user.into();
         }
+
         let mut resources = 0;
         for (field, value) in self.iter() {
             let resource_type = ResourceType::ALL.into_iter().find(|one| one.option() == field);
@@ -81,7 +84,9 @@ impl Fields {
                 ("prefixed" | "deny" | "cluster", ..) => return Err(ParseAclError::UnexpectedValue(field.to_owned())),
                 ("host", Some(host), _) => acl.host = host.into(),
                 (_, Some(name), Some(resource_type)) => {
-                    (acl.resource_type, acl.name, resources) = (resource_type, name.into(), resources + 1);
+                    acl.resource_type = resource_type;
+                    acl.name = name.into();
+                    resources += 1;
                 }
                 ("host", ..) | (.., Some(_)) => return Err(ParseAclError::MissingValue(field.to_owned())),
                 _ => return Err(ParseAclError::UnknownField),

@@ -189,24 +189,31 @@ impl Command {
 
     /// Formats the command in the syntax of scenario files. Returns `None` if it has no `ActionForm`.
     pub(crate) fn written(&self) -> Option<String> {
-        let text = self.form().map(|(form, arguments)| written(form.pattern, &arguments))?;
-        let has_no_fields = matches!(self, Self::Admin { value, .. } if value.0.is_empty());
-        Some(text[..text.len() - usize::from(has_no_fields)].to_owned())
+        let (form, arguments) = self.form()?;
+        let mut text = written(form.pattern, &arguments);
+        // An admin call without fields would end in the colon before them.
+        if matches!(self, Self::Admin { value, .. } if value.0.is_empty()) {
+            text.pop();
+        }
+        Some(text)
     }
 
     /// Returns the label and the hint of the command's menu button. Both are empty if they depend on more than the
     /// command.
     #[must_use]
     pub fn button(&self) -> (String, &'static str) {
-        self.form().map_or((String::new(), ""), |(form, arguments)| {
-            (written(form.button.0, &arguments), form.button.1)
-        })
+        let Some((form, arguments)) = self.form() else {
+            return (String::new(), "");
+        };
+        let (label, hint) = form.button;
+        (written(label, &arguments), hint)
     }
 }
 
 /// Replaces each name in braces by that argument, in the syntax of scenario files.
 fn written(template: &str, arguments: &Arguments) -> String {
     let mut text = String::new();
+    // The parts alternate between literal text and the names in braces.
     for (index, part) in template.split(['{', '}']).enumerate() {
         match arguments.iter().find(|(name, _)| *name == part) {
             Some((name, value)) if index % 2 == 1 => text.push_str(&value.write(name)),
@@ -232,6 +239,7 @@ impl CommandFact {
     pub fn text(&self, which: fn(&CommandTexts) -> &'static str, style: &dyn Style) -> String {
         let mut values: Vec<(&str, FieldValue)> = Vec::new();
         let texts = self.texts(&mut |name, value| values.push((name, value)));
+        // The plural suffix agrees with the last argument.
         fill(which(texts), style, &mut |name| match (name, values.last()) {
             ("s", Some((_, FieldValue::Number(1)))) => Some(FieldValue::Text("")),
             ("s", _) => Some(FieldValue::Text("s")),

@@ -83,34 +83,39 @@ impl Controller {
         self.elect_among(&|id| id.topic == topic, unclean, ctx)
     }
 
+    /// Holds the election of [`Self::elect_leaders`] in the partitions that `is_selected` accepts.
     pub(super) fn elect_among(
         &mut self,
-        is_meant: &dyn Fn(PartitionId) -> bool,
+        is_selected: &dyn Fn(PartitionId) -> bool,
         unclean: bool,
         ctx: &mut Ctx,
     ) -> Result<(), ErrorCode> {
         let mut needed: Vec<PartitionId> = Vec::new();
-        for (&id, state) in self.image.partitions.iter().filter(|(id, _)| is_meant(**id)) {
-            let is_as_it_should_be = if unclean {
+        for (&id, state) in self.image.partitions.iter().filter(|(id, _)| is_selected(**id)) {
+            let has_right_leader = if unclean {
                 state.leader.is_some()
             } else {
                 state.leader.as_ref() == state.replicas.first()
             };
-            if !is_as_it_should_be {
+            if !has_right_leader {
                 needed.push(id);
             }
         }
+
         let concerns = |id, _: &PartitionState| needed.contains(&id);
-        let occasion = if unclean {
+        let reason = if unclean {
             PartitionChangeReason::Unclean
         } else {
             PartitionChangeReason::Preferred
         };
-        match self.change_partitions(concerns, occasion, ctx) {
-            0 if needed.is_empty() => Err(ErrorCode::ElectionNotNeeded),
-            0 if unclean => Err(ErrorCode::EligibleLeadersNotAvailable),
-            0 => Err(ErrorCode::PreferredLeaderNotAvailable),
-            _ => Ok(()),
+        if self.change_partitions(concerns, reason, ctx) > 0 {
+            Ok(())
+        } else if needed.is_empty() {
+            Err(ErrorCode::ElectionNotNeeded)
+        } else if unclean {
+            Err(ErrorCode::EligibleLeadersNotAvailable)
+        } else {
+            Err(ErrorCode::PreferredLeaderNotAvailable)
         }
     }
 
@@ -232,6 +237,7 @@ impl Controller {
         self.write(MetadataRecord::ClientQuota { quota, bytes_per_s }, ctx.cause());
     }
 
+    /// Clears the ELR and the last known leader of all partitions of a topic.
     pub(super) fn clear_eligible(&mut self, topic: TopicId, ctx: &mut Ctx) {
         let has_any = |state: &PartitionState| !state.elr.is_empty() || state.last_known_leader.is_some();
         let all: Vec<(PartitionId, PartitionState)> = self

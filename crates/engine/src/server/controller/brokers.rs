@@ -86,8 +86,8 @@ impl Controller {
             ctx.record_as_cause(Fact::BrokerFenced { broker, why });
         }
         let last_epoch = existing.map(|existing| existing.epoch);
-        let is_clean = last_epoch.is_some() && clean_shutdown_of == last_epoch || !self.keeps_eligible_leaders();
-        if is_clean {
+        let was_clean = last_epoch.is_some() && clean_shutdown_of == last_epoch;
+        if was_clean || !self.keeps_eligible_leaders() {
             self.remove_from_isrs(broker, ctx);
         } else {
             let holds = |_, state: &PartitionState| state.isr.contains(&broker) || state.elr.contains(&broker);
@@ -109,24 +109,27 @@ impl Controller {
             self.answer_heartbeat(to, error, BrokerControlState::Fenced, ctx);
             return;
         }
-        let heard = ctx.cause();
-        let (now, next) = self.control_state(&request);
-        if now != next {
+
+        let cause = ctx.cause();
+        let (current, next) = self.control_state(&request);
+        if current != next {
             match next {
                 BrokerControlState::Unfenced => self.unfence(broker, ctx),
                 BrokerControlState::ShuttingDown => self.start_shutdown(broker, ctx),
                 BrokerControlState::Fenced => {}
-                BrokerControlState::ShutDownNow if now == BrokerControlState::Fenced => {}
+                BrokerControlState::ShutDownNow if current == BrokerControlState::Fenced => {}
                 BrokerControlState::ShutDownNow => self.fence(broker, FenceWhy::ShutDown, ctx),
             }
         }
-        let others_must_know = self.image.offset;
-        ctx.set_cause(heard);
+
+        // The log now includes the leader changes of a shutdown, which the other brokers must apply before it ends.
+        let log_end = self.image.offset;
+        ctx.set_cause(cause);
         self.extend_session(broker, request.broker_epoch, ctx);
         if let Some(session) = self.active_state.sessions.get_mut(broker) {
             session.metadata_offset = request.metadata_offset;
             session.shut_down_at = match next {
-                BrokerControlState::ShuttingDown => session.shut_down_at.or(Some(others_must_know)),
+                BrokerControlState::ShuttingDown => session.shut_down_at.or(Some(log_end)),
                 BrokerControlState::Fenced | BrokerControlState::Unfenced | BrokerControlState::ShutDownNow => None,
             };
         }
@@ -160,10 +163,12 @@ impl Controller {
                 (BrokerControlState::Fenced, next)
             }
             None => {
-                let next = match request.want_shut_down {
-                    true if leads() => BrokerControlState::ShuttingDown,
-                    true => BrokerControlState::ShutDownNow,
-                    false => BrokerControlState::Unfenced,
+                let next = if !request.want_shut_down {
+                    BrokerControlState::Unfenced
+                } else if leads() {
+                    BrokerControlState::ShuttingDown
+                } else {
+                    BrokerControlState::ShutDownNow
                 };
                 (BrokerControlState::Unfenced, next)
             }

@@ -16,6 +16,7 @@ impl Controller {
     /// `UNKNOWN_TOPIC_OR_PARTITION`, the errors of [`check_configs`], or `POLICY_VIOLATION` if there would be more than
     /// [`DynamicConfigs::MAX`](crate::wire::DynamicConfigs::MAX) configs.
     pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        // Only Kafka 3.9 supports this config, so there it bypasses the checks of the later versions.
         let is_of_3_9 =
             |entry: &&ConfigEntry| self.version() == KafkaVersion::V3_9 && *entry.name == *REMOVED_TIMESTAMP_LIMIT;
         let (removed, entries): (Vec<&ConfigEntry>, Vec<&ConfigEntry>) = entries.iter().partition(is_of_3_9);
@@ -26,7 +27,7 @@ impl Controller {
         if !self.image.configs.has_capacity_for(entries) {
             return Err(ErrorCode::PolicyViolation);
         }
-        let minimum = entries.iter().rfind(|entry| *entry.name == *MINIMUM);
+
         let mut concerned = Vec::new();
         if let Some(name) = first.resource.strip_prefix("topics/") {
             let topic = self.topic_named(name)?;
@@ -38,9 +39,12 @@ impl Controller {
         for entry in entries {
             self.write(MetadataRecord::Config(entry.clone()), ctx.cause());
         }
+
         // Replicas that left the ISR under the old minimum may lack committed records (KIP-966).
-        for topic in concerned.into_iter().filter(|_| minimum.is_some()) {
-            self.clear_eligible(topic, ctx);
+        if entries.iter().any(|entry| *entry.name == *MINIMUM) {
+            for topic in concerned {
+                self.clear_eligible(topic, ctx);
+            }
         }
         Ok(())
     }
@@ -67,6 +71,7 @@ impl Controller {
         if log.has_conflicting_lags() || log.check_tiers(was_tiered, self.config.has_remote_store).is_err() {
             return Err(ErrorCode::InvalidConfig);
         }
+
         let cause = ctx.record_as_cause(Fact::TopicConfigured { topic });
         let elections = MetadataRecord::TopicConfig {
             topic,

@@ -66,20 +66,22 @@ impl Controller {
         if let Some((node, version)) = nodes.find(|(_, version)| !version.supported(feature).contains(&level)) {
             return Err(FeatureRefusal::Unsupported(node, version));
         }
-        let now = self.features().seen_by(self.version(), feature);
+
+        let current = self.features().seen_by(self.version(), feature);
         let is_upgrade = update.kind == UpgradeType::Upgrade;
-        if level < now && is_upgrade {
+        if level < current && is_upgrade {
             return Err(FeatureRefusal::IsLower);
         }
-        if level > now && !is_upgrade {
+        if level > current && !is_upgrade {
             return Err(FeatureRefusal::IsHigher);
         }
-        if feature == Feature::Kraft && level < now && self.version() != KafkaVersion::V3_9 {
+        if feature == Feature::Kraft && level < current && self.version() != KafkaVersion::V3_9 {
             return Err(FeatureRefusal::IsFinal);
         }
-        if feature == Feature::Metadata && ONE_WAY.iter().any(|step| level < *step && *step <= now) {
-            return Err(FeatureRefusal::LosesMetadata(now));
+        if feature == Feature::Metadata && ONE_WAY.iter().any(|step| level < *step && *step <= current) {
+            return Err(FeatureRefusal::LosesMetadata(current));
         }
+
         // The same update may raise `metadata.version`.
         let metadata = update.levels.iter().rfind(|(named, _)| *named == Feature::Metadata);
         let metadata = metadata.map_or(self.features().of(Feature::Metadata), |(_, level)| *level);
@@ -95,34 +97,46 @@ impl Controller {
     /// `INVALID_UPDATE_VERSION` if a level is refused: see [`Controller::refused_features`].
     pub(super) fn update_features(&mut self, update: &FeatureUpdate, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let refused = self.refused_features(update);
+        let result = if refused.is_empty() {
+            Ok(())
+        } else {
+            Err(ErrorCode::InvalidUpdateVersion)
+        };
+
+        // Kafka 3.9 applies each feature by itself. Later versions apply all or none.
+        let applies_one_by_one = self.version() == KafkaVersion::V3_9;
         let before = self.features();
         let mut levels = before;
         for &(feature, level) in &update.levels {
-            let is_alone = self.version() == KafkaVersion::V3_9;
-            if refused.iter().all(|(other, ..)| is_alone && *other != feature) {
+            let is_refused = refused.iter().any(|(other, ..)| *other == feature);
+            if refused.is_empty() || (applies_one_by_one && !is_refused) {
                 levels.set(self.version(), feature, level);
             }
         }
-        if let ([(Feature::EligibleLeaders, level)], []) = (&update.levels[..], &refused[..]) {
+
+        // An update of ELR alone has an event of its own, which is recorded even if the level stays the same.
+        if refused.is_empty()
+            && let [(Feature::EligibleLeaders, level)] = &update.levels[..]
+        {
             ctx.record_as_cause(Fact::EligibleLeadersChanged { on: *level > 0 });
         } else if levels == before {
-            return refused.first().map_or(Ok(()), |_| Err(ErrorCode::InvalidUpdateVersion));
+            return result;
         }
         let cause = ctx.cause();
-        for feature in Feature::ALL
-            .into_iter()
-            .filter(|one| levels.of(*one) != before.of(*one))
-        {
-            if update.levels.len() > 1 || feature != Feature::EligibleLeaders {
-                let (feature, level) = (feature.name(), levels.of(feature));
+        for feature in Feature::ALL {
+            let level = levels.of(feature);
+            let has_own_event = update.levels.len() <= 1 && feature == Feature::EligibleLeaders;
+            if level != before.of(feature) && !has_own_event {
+                let feature = feature.name();
                 ctx.record(Fact::FeatureChanged { feature, level });
             }
         }
+
         if levels.has(Feature::EligibleLeaders) && !before.has(Feature::EligibleLeaders) {
             self.take_over_minimum(ctx);
         }
         self.write(MetadataRecord::FeatureLevels(levels), cause);
-        refused.first().map_or(Ok(()), |_| Err(ErrorCode::InvalidUpdateVersion))
+        result
     }
 
     /// Makes `min.insync.replicas` a cluster-level config, as eligible leader replicas require. Deletes the per-broker

@@ -17,6 +17,7 @@ impl Controller {
     pub(super) fn on_envelope(&mut self, to: ReplyTo, envelope: &Envelope, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let result = if envelope.validate_only {
+            // The request runs on a clone, so it passes through the same checks and changes nothing.
             ctx.without_effects(|ctx| self.clone().carry_out(&envelope.request, ctx))
         } else {
             self.carry_out(&envelope.request, ctx)
@@ -36,7 +37,11 @@ impl Controller {
             ForwardedRequest::CreatePartitions { topic, count, replicas } => {
                 check_not_internal(topic)?;
                 let replica_counts: Vec<usize> = replicas.iter().map(Vec::len).collect();
-                let by_hand = Some(&replica_counts[..]).filter(|replica_counts| !replica_counts.is_empty());
+                let by_hand = if replicas.is_empty() {
+                    None
+                } else {
+                    Some(&replica_counts[..])
+                };
                 check_new_partitions(topic, (*count).into(), by_hand, &self.image)?;
                 self.check_registered(replicas.iter().flatten())?;
                 let before = self.image.topic(topic).map_or(*count, |(_, state)| state.partitions);
@@ -89,12 +94,15 @@ impl Controller {
         check_new_topic(&topic.name, &self.image)?;
         check_not_internal(&topic.name)?;
         if !topic.replicas.is_empty() && (topic.partitions.is_some() || topic.replication_factor.is_some()) {
-            let field = topic
-                .replication_factor
-                .map_or("numPartitions", |_| "replication factor");
+            let field = if topic.replication_factor.is_some() {
+                "replication factor"
+            } else {
+                "numPartitions"
+            };
             let message = format!("A manual partition assignment was specified, but {field} was not set to -1.");
             return Err(AdminRefusal::new(ErrorCode::InvalidRequest, message));
-        } else if topic.replication_factor == Some(0) {
+        }
+        if topic.replication_factor == Some(0) {
             let message = "Replication factor must be larger than 0, or -1 to use the default value.";
             return Err(AdminRefusal::new(ErrorCode::InvalidReplicationFactor, message));
         }
@@ -106,9 +114,11 @@ impl Controller {
         self.check_entries(&configs)?;
         let partitions = topic.partitions.map_or(topic.replicas.len(), usize::from);
         self.check_capacity(partitions)?;
+
         let new = NewTopic {
             name: topic.name.clone(),
             partitions: partitions as u16,
+            // A manual assignment needs no replication factor.
             replication_factor: topic.replication_factor.unwrap_or(0),
             replicas: topic.replicas.clone(),
             ..NewTopic::default()
@@ -123,6 +133,7 @@ impl Controller {
         }
     }
 
+    /// Changes the configs of a resource. With `replaces_all`, also deletes those that `changes` does not name.
     fn alter_for_client(
         &mut self,
         resource: &Arc<str>,
@@ -135,22 +146,25 @@ impl Controller {
             name: name.into(),
             value,
         };
-        if let Some(topic) = resource
-            .strip_prefix("topics/")
-            .filter(|name| self.image.topic(name).is_none())
+        if let Some(topic) = resource.strip_prefix("topics/")
+            && self.image.topic(topic).is_none()
         {
             let message = format!("The topic '{topic}' does not exist.");
             return Err(AdminRefusal::new(ErrorCode::UnknownTopicOrPartition, message));
         }
+
         let mut entries = Vec::new();
-        for (name, _) in self.image.configs.of(resource).filter(|_| replaces_all) {
-            if changes.iter().all(|(changed, _)| **changed != *name) {
-                entries.push(entry(name, None));
+        if replaces_all {
+            for (name, _) in self.image.configs.of(resource) {
+                if changes.iter().all(|(changed, _)| **changed != *name) {
+                    entries.push(entry(name, None));
+                }
             }
         }
         for (name, change) in changes {
             entries.push(entry(name, self.changed_value(resource, name, change)?));
         }
+
         if let Some(broker) = resource.strip_prefix("brokers/")
             && self.keeps_eligible_leaders()
         {
@@ -164,6 +178,8 @@ impl Controller {
         }
         self.check_entries(&entries)?;
         self.alter_dynamic_configs(&entries, ctx)?;
+
+        // Default quotas and the settings of share groups also have metadata records of their own.
         for entry in &entries {
             if let Some(request) = entry.default_quota() {
                 self.try_admin(&request, ctx)?;
@@ -232,11 +248,11 @@ impl Controller {
     }
 
     fn check_registered<'a>(&self, mut brokers: impl Iterator<Item = &'a BrokerId>) -> Result<(), AdminRefusal> {
-        match brokers.all(|broker| self.image.brokers.contains_key(broker)) {
-            true => Ok(()),
-            // The message cannot name the broker, because only the gateway knows the id that the client used.
-            false => Err(AdminRefusal::of_unknown_broker("a broker")),
+        if brokers.all(|broker| self.image.brokers.contains_key(broker)) {
+            return Ok(());
         }
+        // The message cannot name the broker, because only the gateway knows the id that the client used.
+        Err(AdminRefusal::of_unknown_broker("a broker"))
     }
 
     fn check_capacity(&self, more_partitions: usize) -> Result<(), AdminRefusal> {
@@ -254,12 +270,12 @@ impl Controller {
 
 /// Checks that a reassignment, or its cancellation, does not change the partition's replication factor (KIP-860).
 fn check_same_factor(state: &PartitionState, wanted: Option<&[BrokerId]>) -> Result<(), AdminRefusal> {
-    let now = state.replicas.len().saturating_sub(state.removing.len());
-    let then = wanted.map_or(state.replicas.len().saturating_sub(state.adding.len()), <[_]>::len);
-    if now == then {
+    let before = state.replicas.len().saturating_sub(state.removing.len());
+    let after = wanted.map_or(state.replicas.len().saturating_sub(state.adding.len()), <[_]>::len);
+    if before == after {
         return Ok(());
     }
-    let message = format!("The replication factor is changed from {now} to {then}");
+    let message = format!("The replication factor is changed from {before} to {after}");
     Err(AdminRefusal::new(ErrorCode::InvalidReplicationFactor, message))
 }
 

@@ -96,6 +96,7 @@ impl Controller {
     /// requests with `NOT_CONTROLLER` (`QuorumController.renounce`).
     fn step_down(&mut self, ctx: &mut Ctx) {
         self.active = None;
+        // An image cannot undo records, so it is built again from the committed ones.
         self.image = MetadataImage::default();
         self.apply_committed();
         let cause = ctx.cause();
@@ -151,6 +152,7 @@ impl Controller {
     }
 }
 
+/// Applies the entries from the image's own offset up to `to`.
 fn replay(image: &mut MetadataImage, entries: &[MetadataEntry], to: Offset) {
     let from = usize::try_from(image.offset).unwrap_or(usize::MAX);
     let to = usize::try_from(to).unwrap_or(usize::MAX).min(entries.len());

@@ -154,11 +154,12 @@ impl<'a> PartitionChange<'a> {
         self.keep_eligible();
         let elected = self.elect(&is_active);
         let moved = elected.leader != self.before.leader;
-        let mut lost_isr = None;
+
+        let mut unclean_isr = None;
         let mut recovery = self.recovery;
         if moved && let Some(leader) = elected.leader {
             if elected.unclean {
-                lost_isr = Some(vec![leader]);
+                unclean_isr = Some(vec![leader]);
                 // A recovery state proposed by the leader (KIP-704) has precedence.
                 if self.recovery == self.before.recovery {
                     recovery = LeaderRecovery::Recovering;
@@ -169,12 +170,12 @@ impl<'a> PartitionChange<'a> {
                 self.elr.retain(|member| *member != leader);
             }
         }
-        if lost_isr.is_some() || !self.rules.elr {
+        if unclean_isr.is_some() || !self.rules.elr {
             self.elr.clear();
         }
         // Without ELR, the ISR never becomes empty: it has to remember which replica may lead again without loss.
         let keeps_isr = self.isr.is_empty() && !self.rules.elr;
-        let isr = lost_isr.unwrap_or(if keeps_isr { self.before.isr.to_vec() } else { self.isr });
+        let isr = unclean_isr.unwrap_or(if keeps_isr { self.before.isr.to_vec() } else { self.isr });
 
         // Each new leader gets a new epoch. So does a removal of replicas, because it tells them that they are no
         // longer followers. A smaller ISR needs no new epoch since 3.6 (KAFKA-15021).
@@ -195,6 +196,7 @@ impl<'a> PartitionChange<'a> {
         if self.rules.elr {
             remember_leader(self.before, &mut next);
         }
+
         if !renewed && next == *self.before {
             return None;
         }
@@ -258,14 +260,15 @@ impl<'a> PartitionChange<'a> {
         } else {
             Election::FromIsr
         };
+
         let first = self.replicas.first().copied();
         if self.scope == ElectionScope::Preferred
             && let Some(preferred) = first.filter(eligible)
         {
             return clean(preferred, Election::Preferred);
         }
-        let online = self.before.leader.filter(eligible);
-        if let Some(leader) = online.or_else(|| self.replicas.iter().copied().find(eligible)) {
+        let current = self.before.leader.filter(eligible);
+        if let Some(leader) = current.or_else(|| self.replicas.iter().copied().find(eligible)) {
             return clean(leader, from);
         }
         if let Some(last) = self.last_known().filter(|last| is_active(*last)) {
@@ -291,7 +294,11 @@ impl<'a> PartitionChange<'a> {
     /// The last known leader, if ISR and ELR are empty (*balanced recovery*, KIP-966).
     fn last_known(&self) -> Option<BrokerId> {
         let none_is_eligible = self.rules.elr && self.isr.is_empty() && self.elr.is_empty();
-        self.before.last_known_leader.filter(|_| none_is_eligible)
+        if none_is_eligible {
+            self.before.last_known_leader
+        } else {
+            None
+        }
     }
 }
 
@@ -312,8 +319,8 @@ impl PartitionChange<'_> {
     /// An election in this change is never unclean.
     #[must_use]
     pub fn reassign(mut self, target: &[BrokerId]) -> Self {
-        let removing = in_order(self.before.replicas.iter(), |replica| !target.contains(replica));
-        let adding = in_order(target.iter(), |replica| !self.before.replicas.contains(replica));
+        let removing = sorted_where(self.before.replicas.iter(), |replica| !target.contains(replica));
+        let adding = sorted_where(target.iter(), |replica| !self.before.replicas.contains(replica));
         self.replicas = [target, &removing].concat();
         // An empty list keeps the value of an earlier, unfinished reassignment (`changePartitionReassignment`).
         if !removing.is_empty() {
@@ -333,7 +340,7 @@ impl PartitionChange<'_> {
         self.removing.clear();
         self.replicas.retain(|replica| !added.contains(replica));
         self.isr.retain(|replica| !added.contains(replica));
-        (!self.isr.is_empty()).then(|| self.clean())
+        if self.isr.is_empty() { None } else { Some(self.clean()) }
     }
 
     /// Completes a reassignment by removing the old replicas, once the added ones are in sync. If the replication
@@ -356,7 +363,7 @@ impl PartitionChange<'_> {
     }
 }
 
-fn in_order<'a>(brokers: impl Iterator<Item = &'a BrokerId>, wanted: impl Fn(&BrokerId) -> bool) -> Vec<BrokerId> {
+fn sorted_where<'a>(brokers: impl Iterator<Item = &'a BrokerId>, wanted: impl Fn(&BrokerId) -> bool) -> Vec<BrokerId> {
     let mut chosen: Vec<BrokerId> = brokers.copied().filter(wanted).collect();
     sort(&mut chosen);
     chosen

@@ -34,7 +34,7 @@ impl PartitionChangeReason {
     }
 
     /// The broker that must not be elected, although the metadata image may still show it as active.
-    fn loses(self) -> Option<BrokerId> {
+    fn excluded_broker(self) -> Option<BrokerId> {
         match self {
             PartitionChangeReason::Leaves(broker) | PartitionChangeReason::UncleanShutdown(broker) => Some(broker),
             PartitionChangeReason::Changed | PartitionChangeReason::Preferred | PartitionChangeReason::Unclean => None,
@@ -51,16 +51,15 @@ impl Controller {
     /// The settings for elections in a topic: its own, or else the cluster's.
     pub(super) fn election_rules(&self, topic: TopicId, ctx: &Ctx) -> ElectionRules {
         let own = self.image.topics.get(&topic);
-        let wanted = own.and_then(|own| own.min_insync_replicas);
-        let wanted = usize::from(
-            wanted
-                .or(self.image.configs.min_insync_replicas())
-                .unwrap_or(self.config.min_insync_replicas),
-        );
+        let min_isr = own
+            .and_then(|own| own.min_insync_replicas)
+            .or(self.image.configs.min_insync_replicas())
+            .unwrap_or(self.config.min_insync_replicas);
+        let min_isr = usize::from(min_isr);
         // Kafka takes the replication factor of the first partition (`getTopicEffectiveMinIsr`).
         let first = self.image.partitions.get(&topic.partition_at(0));
         ElectionRules {
-            min_isr: first.map_or(wanted, |first| effective_min_isr(wanted, first.replicas.len())),
+            min_isr: first.map_or(min_isr, |first| effective_min_isr(min_isr, first.replicas.len())),
             elr: self.keeps_eligible_leaders(),
             unclean: own
                 .and_then(|own| own.unclean)
@@ -75,7 +74,7 @@ impl Controller {
     pub(super) fn change_partitions(
         &mut self,
         concerns: impl Fn(PartitionId, &PartitionState) -> bool,
-        occasion: PartitionChangeReason,
+        reason: PartitionChangeReason,
         ctx: &mut Ctx,
     ) -> usize {
         let concerned = self.image.partitions.iter().filter(|(id, state)| concerns(**id, state));
@@ -86,8 +85,8 @@ impl Controller {
             let Some(before) = self.image.partitions.get(&partition) else {
                 continue;
             };
-            let may_lead = |broker| Some(broker) != occasion.loses() && self.is_active_broker(broker);
-            if let Some(changed) = occasion.prepare(PartitionChange::new(before, rules)).build(may_lead) {
+            let may_lead = |broker| Some(broker) != reason.excluded_broker() && self.is_active_broker(broker);
+            if let Some(changed) = reason.prepare(PartitionChange::new(before, rules)).build(may_lead) {
                 self.commit_change(partition, changed, ctx);
                 changes += 1;
             }

@@ -20,7 +20,7 @@ pub(super) struct Session {
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sessions {
-    of: ShortMap<BrokerId, Session>,
+    by_broker: ShortMap<BrokerId, Session>,
 }
 
 impl Sessions {
@@ -33,7 +33,7 @@ impl Sessions {
             metadata_offset: 0,
             shut_down_at: None,
         };
-        let session = self.of.or_insert_with(broker, || fresh);
+        let session = self.by_broker.or_insert_with(broker, || fresh);
         if session.epoch != epoch {
             *session = fresh;
         }
@@ -42,34 +42,37 @@ impl Sessions {
     }
 
     pub(super) fn get(&self, broker: BrokerId) -> Option<&Session> {
-        self.of.get(&broker)
+        self.by_broker.get(&broker)
     }
 
     pub(super) fn get_mut(&mut self, broker: BrokerId) -> Option<&mut Session> {
-        self.of.get_mut(&broker)
+        self.by_broker.get_mut(&broker)
     }
 
     /// Whether the session of this broker epoch is open (`hasValidSession`).
     pub(super) fn is_valid(&self, broker: BrokerId, epoch: BrokerEpoch, now: Micros, timeout_us: Micros) -> bool {
-        let session = self.of.get(&broker).filter(|session| session.epoch == epoch);
+        let session = self.by_broker.get(&broker).filter(|session| session.epoch == epoch);
         session.is_some_and(|session| now < session.heard_us + timeout_us)
     }
 
     /// Removes and returns the session with the oldest heartbeat, if that session has expired.
     pub(super) fn take_expired(&mut self, now: Micros, timeout_us: Micros) -> Option<(BrokerId, Session)> {
-        let (broker, session) = self.of.iter().min_by_key(|(_, session)| session.heard_us)?;
+        let (broker, session) = self.by_broker.iter().min_by_key(|(_, session)| session.heard_us)?;
         let broker = *broker;
         let session = *session;
         if now < session.heard_us + timeout_us {
             return None;
         }
-        self.of.remove(&broker);
+        self.by_broker.remove(&broker);
         Some((broker, session))
     }
 
     /// Returns when the next session expires, or `None` if there are no sessions.
     pub(super) fn next_expiry(&self, timeout_us: Micros) -> Option<Micros> {
-        self.of.values().map(|session| session.heard_us + timeout_us).min()
+        self.by_broker
+            .values()
+            .map(|session| session.heard_us + timeout_us)
+            .min()
     }
 }
 

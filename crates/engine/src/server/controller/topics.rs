@@ -60,6 +60,7 @@ impl Controller {
             Ok(assignments) => assignments,
             Err(error) => return error,
         };
+
         let topic = TopicId(self.image.next_topic_id);
         let cause = ctx.cause();
         let created = ctx.record_as_cause(Fact::TopicCreated { topic, partitions });
@@ -177,7 +178,10 @@ impl Controller {
                 epoch: state.leader_epoch,
                 how: Election::First,
             };
-            let because = state.leader.map_or(created, |leader| ctx.record(elected(leader)));
+            let because = match state.leader {
+                Some(leader) => ctx.record(elected(leader)),
+                None => created,
+            };
             self.write(
                 MetadataRecord::Partition {
                     partition,

@@ -19,11 +19,14 @@ impl Group {
         if self.state() != GroupStateName::Empty || self.state_since_us > until_us {
             return;
         }
+
         let is_old = |(_, at_us): &(&PartitionId, &u64)| **at_us <= until_us;
         let old = self.committed_at.iter().filter(is_old).map(|(partition, _)| *partition);
+        // An offset that an open transaction may still change does not expire.
         let expired: Vec<PartitionId> = old
             .filter(|partition| !self.unstable_partitions().contains(partition))
             .collect();
+
         let mut records = Vec::new();
         let cause = turn.ctx.cause();
         for partition in expired {

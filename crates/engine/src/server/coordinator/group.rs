@@ -233,7 +233,8 @@ impl Group {
             self.state
         );
         self.previous_state = self.state;
-        (self.state, self.state_since_us) = (to, turn.ctx.now());
+        self.state = to;
+        self.state_since_us = turn.ctx.now();
         let members = u32::try_from(self.members.len()).unwrap_or(u32::MAX);
         let fact = Fact::GroupState {
             group: turn.ctx.dictionary().find_key(&self.id),
@@ -326,6 +327,7 @@ impl Group {
             .unwrap_or(0)
     }
 
+    /// The number of members whose JoinGroup waits for the end of the join phase.
     pub(super) fn joined(&self) -> usize {
         self.members.iter().filter(|member| member.join.is_some()).count()
     }

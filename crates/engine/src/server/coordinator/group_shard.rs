@@ -59,11 +59,16 @@ impl Shard for GroupShard {
         if id.is_empty() && !may_be_empty {
             return turn.reply(reply_to, self.refusal(&body, ErrorCode::InvalidGroupId));
         }
-        let index = self.all.iter().position(|group| group.id == *id);
-        let may_create = creates && self.all.len() < MAX_GROUPS;
-        let Some(index) = index.or_else(|| may_create.then(|| self.create(id, partition))) else {
+
+        let index = if let Some(index) = self.all.iter().position(|group| group.id == *id) {
+            index
+        } else if creates && self.all.len() < MAX_GROUPS {
+            self.create(id, partition)
+        } else {
             let error = match body {
+                // The request would create the group, but the coordinator is full.
                 _ if creates => ErrorCode::CoordinatorNotAvailable,
+                // A group that does not exist has no offsets, which is not an error.
                 RequestBody::OffsetFetch(_) => ErrorCode::None,
                 RequestBody::OffsetCommit(_) | RequestBody::TxnOffsetCommit(_) => ErrorCode::IllegalGeneration,
                 RequestBody::ConsumerGroupHeartbeat(_)
@@ -74,6 +79,7 @@ impl Shard for GroupShard {
             };
             return turn.reply(reply_to, self.refusal(&body, error));
         };
+
         let group = &mut self.all[index];
         match body {
             RequestBody::JoinGroup(request) => group.join_classic(reply_to, *request, turn),
@@ -86,7 +92,10 @@ impl Shard for GroupShard {
             RequestBody::OffsetCommit(request) => group.commit(reply_to, request, turn),
             RequestBody::TxnOffsetCommit(request) => group.commit_in_transaction(reply_to, *request, turn),
             RequestBody::OffsetFetch(_) => group.fetch_offsets(reply_to, turn),
-            RequestBody::OffsetDelete(request) => group.delete_offsets(reply_to, &request.1, turn),
+            RequestBody::OffsetDelete(request) => {
+                let (_, partitions) = &*request;
+                group.delete_offsets(reply_to, partitions, turn);
+            }
             RequestBody::DescribeGroups(_) => {
                 let description = Box::new(group.describe());
                 group.reply_when_committed(reply_to, ResponseBody::DescribeGroups(Ok(description)), turn);
@@ -158,6 +167,7 @@ impl Shard for GroupShard {
     }
 
     fn stored(&mut self, write: &mut CoordinatorWriteEvent, result: Result<(), ErrorCode>, turn: &mut ShardContext) {
+        // The log commits in order, so this write also commits the earlier ones that had timed out.
         let is_committed = |late: &mut CoordinatorWriteEvent| {
             result.is_ok() && late.partition == write.partition && late.end <= write.end
         };
@@ -166,6 +176,7 @@ impl Shard for GroupShard {
                 group.offsets_stored(offsets_of(&late), turn);
             }
         }
+
         // A failed append is rolled back. A timed-out one is not, because its records are in the log.
         let is_undone = result.is_err_and(|error| error != ErrorCode::RequestTimedOut);
         match (&write.then, numbered(&mut self.all, write.writer)) {
@@ -247,6 +258,8 @@ impl GroupShard {
             return turn.reply(reply_to, ResponseBody::DeleteGroups(ErrorCode::NonEmptyGroup));
         }
         let mut group = self.all.remove(index);
+
+        // Offsets that are in the log but not committed yet need tombstones too, or the next load would restore them.
         let writes = self.late.iter().chain(turn.writes(group.partition));
         let pending = writes.filter(|write| write.writer == group.number).flat_map(offsets_of);
         let pending = pending.filter(|(partition, _)| group.committed(*partition).is_none());
@@ -258,6 +271,7 @@ impl GroupShard {
             records.push((CoordinatorRecord::OffsetTombstone { group: id(), partition }, bytes));
         }
         records.push((CoordinatorRecord::GroupTombstone { group: id() }, bytes));
+
         let response = Some((reply_to, ResponseBody::DeleteGroups(ErrorCode::None)));
         group.store(records, AfterWrite::Deletion(Box::new(group.clone())), response, turn);
         group.transition(GroupStateName::Dead, turn);
@@ -281,11 +295,11 @@ impl GroupShard {
 
     /// Overwrites a committed offset, to test that the invariant checks notice. Returns whether the group exists.
     pub(crate) fn corrupt_offset(&mut self, id: &GroupId, partition: PartitionId, offset: Offset) -> bool {
-        let group = self.all.iter_mut().find(|group| group.id() == id);
-        group.is_some_and(|group| {
-            group.offsets.insert(partition, offset.into());
-            true
-        })
+        let Some(group) = self.all.iter_mut().find(|group| group.id() == id) else {
+            return false;
+        };
+        group.offsets.insert(partition, offset.into());
+        true
     }
 }
 

@@ -157,8 +157,10 @@ impl Group {
         let Some(member) = self.member(&request.member) else {
             return;
         };
+
+        // A member that only repeats its request gets the response of this generation again, without a rebalance.
         let unchanged = member.protocols == request.protocols;
-        let missed_the_answer = match self.state {
+        let missed_the_response = match self.state {
             GroupStateName::PreparingRebalance => false,
             GroupStateName::CompletingRebalance => unchanged,
             // The leader joins again to trigger a new assignment.
@@ -170,10 +172,11 @@ impl Group {
                 );
             }
         };
-        if missed_the_answer {
+        if missed_the_response {
             let answer = self.join_answer(&request.member, false);
             return turn.reply(reply_to, answer);
         }
+
         if let Some(member) = self.member(&request.member) {
             member.node = reply_to.node;
             member.session_timeout_us = request.session_timeout_us;

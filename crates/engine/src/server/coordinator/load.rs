@@ -22,7 +22,8 @@ pub(super) struct ReplayedGroup {
 }
 
 impl ReplayedGroup {
-    fn is_there(&self) -> bool {
+    /// Whether anything of the group is left after its tombstones.
+    fn exists(&self) -> bool {
         self.metadata.is_some()
             || self.consumer_protocol.is_some()
             || !self.offsets.is_empty()
@@ -47,7 +48,9 @@ impl ReplayedGroup {
             .pending_offsets
             .extract_if(.., |(pending, _)| pending.producer_id == marker.producer_id);
         for (pending, at_us) in ended {
-            if let Some(offset) = pending.offset.filter(|_| marker.commit) {
+            if marker.commit
+                && let Some(offset) = pending.offset
+            {
                 self.offsets.insert(pending.partition, (offset, at_us));
             }
         }
@@ -66,7 +69,7 @@ pub(super) fn replay(log: &mut dyn Iterator<Item = LogEntry>) -> ShortMap<GroupI
             replay_record(record, batch.transaction(), &mut found);
         }
     }
-    found.retain(|_, group| group.is_there());
+    found.retain(|_, group| group.exists());
     found
 }
 
@@ -114,7 +117,8 @@ fn replay_record(
         }
         CoordinatorRecord::GroupTombstone { group } => {
             let found = found.or_default(group.clone());
-            (found.metadata, found.consumer_protocol) = (None, None);
+            found.metadata = None;
+            found.consumer_protocol = None;
         }
     }
 }
@@ -132,9 +136,12 @@ impl Group {
             consumer_protocol.start(self.number, turn);
             self.consumer_protocol = Some(consumer_protocol);
         }
+
         let Some(metadata) = found.metadata else { return };
-        (self.generation, self.state_since_us) = (metadata.generation, turn.ctx.now());
-        (self.protocol_type, self.protocol) = (metadata.protocol_type.clone(), metadata.protocol.clone());
+        self.generation = metadata.generation;
+        self.state_since_us = turn.ctx.now();
+        self.protocol_type = metadata.protocol_type.clone();
+        self.protocol = metadata.protocol.clone();
         for stored in &metadata.members {
             self.last_member += 1;
             let mut member = ClassicGroupMember {
@@ -144,7 +151,7 @@ impl Group {
                 node: stored.node,
                 session_timeout_us: stored.session_timeout_us,
                 rebalance_timeout_us: stored.rebalance_timeout_us,
-                protocols: known(metadata.protocol.as_ref(), &stored.subscription),
+                protocols: stored_protocols(metadata.protocol.as_ref(), &stored.subscription),
                 assignment: stored.assignment.clone(),
                 join: None,
                 sync: None,
@@ -158,6 +165,7 @@ impl Group {
             }
             self.members.push(member);
         }
+
         if self.members.is_empty() {
             return;
         }
@@ -187,7 +195,7 @@ impl Group {
 
 /// Rebuilds the protocol list of a loaded member. The list has at most one entry, because the log stores only the
 /// chosen protocol.
-fn known(protocol: Option<&Arc<str>>, subscription: &Subscription) -> Arc<[GroupProtocol]> {
+fn stored_protocols(protocol: Option<&Arc<str>>, subscription: &Subscription) -> Arc<[GroupProtocol]> {
     let chosen = protocol.map(|name| GroupProtocol {
         name: name.clone(),
         metadata: subscription.clone(),

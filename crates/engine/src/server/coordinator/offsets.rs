@@ -14,10 +14,12 @@ impl Group {
     /// Handles an OffsetCommit (`OffsetMetadataManager.commitOffset`). A commit also extends the session of a classic
     /// member.
     pub(super) fn commit(&mut self, reply_to: ReplyTo, request: OffsetCommitRequest, turn: &mut ShardContext) {
-        let error = match &self.consumer_protocol {
-            _ if turn.ctx.has_bug(Bug::StaleCommitAccepted) => ErrorCode::None,
-            Some(group) => group.check_commit(&request),
-            None => self.check_commit(reply_to, &request, turn),
+        let error = if turn.ctx.has_bug(Bug::StaleCommitAccepted) {
+            ErrorCode::None
+        } else if let Some(group) = &self.consumer_protocol {
+            group.check_commit(&request)
+        } else {
+            self.check_commit(reply_to, &request, turn)
         };
         if error != ErrorCode::None {
             return turn.reply(reply_to, commit_answer(error));
@@ -29,6 +31,7 @@ impl Group {
         if request.offsets.is_empty() {
             return turn.reply(reply_to, commit_answer(ErrorCode::None));
         }
+
         let bytes = self.offset_record_bytes();
         let record = |(partition, offset): (PartitionId, OffsetAndMetadata)| {
             let group = self.id.clone();
@@ -105,9 +108,9 @@ impl Group {
     /// the log.
     pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut ShardContext) {
         for pending in &mut self.pending_offsets {
-            pending
-                .offset
-                .take_if(|_| offsets.iter().any(|(partition, _)| *partition == pending.partition));
+            if offsets.iter().any(|(partition, _)| *partition == pending.partition) {
+                pending.offset = None;
+            }
         }
         self.apply_offsets(offsets, turn);
     }

@@ -30,15 +30,20 @@ impl Group {
         turn: &mut ShardContext,
     ) {
         let TransactionalCommitRequest { producer, commit } = request;
-        let error = match &self.consumer_protocol {
-            _ if commit.generation.is_none() && commit.member.is_empty() => ErrorCode::None,
-            _ if turn.ctx.has_bug(Bug::TransactionalCommitNotFenced) => ErrorCode::None,
-            Some(group) => group.check_commit(&commit),
-            None => self.check_commit(reply_to, &commit, turn),
+        let names_no_member = commit.generation.is_none() && commit.member.is_empty();
+        let error = if names_no_member || turn.ctx.has_bug(Bug::TransactionalCommitNotFenced) {
+            ErrorCode::None
+        } else if let Some(group) = &self.consumer_protocol {
+            group.check_commit(&commit)
+        } else {
+            self.check_commit(reply_to, &commit, turn)
         };
-        if !matches!(error, ErrorCode::None | ErrorCode::RebalanceInProgress) || commit.offsets.is_empty() {
+        // Unlike a plain commit, a transactional one is accepted while the group waits for its assignment.
+        let is_accepted = matches!(error, ErrorCode::None | ErrorCode::RebalanceInProgress);
+        if !is_accepted || commit.offsets.is_empty() {
             return turn.reply(reply_to, ResponseBody::TxnOffsetCommit(error));
         }
+
         let producer_id = producer.producer_id;
         let mut records = Vec::new();
         for (partition, offset) in commit.offsets {
@@ -56,6 +61,7 @@ impl Group {
             };
             records.push((record, self.offset_record_bytes()));
         }
+
         let write = CoordinatorWriteEvent {
             partition: self.partition,
             end: 0,
@@ -70,11 +76,11 @@ impl Group {
     /// Stores the decision of a transaction marker in its producer's pending offsets. Offsets appended after the marker
     /// are not affected.
     pub(super) fn on_marker_appended(&mut self, marker: Marker) {
-        let own = self
-            .pending_offsets
-            .iter_mut()
-            .filter(|pending| pending.producer_id == marker.producer_id);
-        own.for_each(|pending| _ = pending.decision.get_or_insert(marker.commit));
+        for pending in &mut self.pending_offsets {
+            if pending.producer_id == marker.producer_id && pending.decision.is_none() {
+                pending.decision = Some(marker.commit);
+            }
+        }
     }
 
     /// Applies or drops the offsets of a transaction whose marker is committed (`replayEndTransactionMarker`).

@@ -16,10 +16,9 @@ impl Group {
         let chosen = self.select_protocol();
         let before = std::mem::replace(&mut self.protocol, chosen);
         let had_choice = self.members.iter().any(|member| member.protocols.len() > 1);
-        if let Some(chosen) = self
-            .protocol
-            .as_ref()
-            .filter(|chosen| had_choice && before.as_ref() != Some(*chosen))
+        if had_choice
+            && self.protocol != before
+            && let Some(chosen) = &self.protocol
         {
             turn.ctx.record(Fact::GroupProtocolChosen {
                 group: turn.ctx.dictionary().find_key(&self.id),
@@ -44,7 +43,7 @@ impl Group {
                 .filter(|member| self.vote(member) == Some(name))
                 .count();
             let is_better = best.is_none_or(|(max_votes, other)| {
-                votes > max_votes || votes == max_votes && bucket(name) < bucket(other)
+                votes > max_votes || (votes == max_votes && bucket(name) < bucket(other))
             });
             if is_better {
                 best = Some((votes, name));

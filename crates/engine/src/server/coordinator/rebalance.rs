@@ -121,6 +121,7 @@ impl Group {
             // Only static members are left, and none has joined: wait for them until their sessions end (KIP-345).
             return self.wait_for_joins(self.rebalance_timeout_us(), None, turn);
         }
+
         if self.generation == 0 || !turn.ctx.has_bug(Bug::GenerationNotBumped) {
             self.generation += 1;
         }
@@ -134,6 +135,7 @@ impl Group {
             "the group leader has joined"
         );
         debug_assert!(self.protocol.is_some(), "the members have an assignor in common");
+
         self.transition(GroupStateName::CompletingRebalance, turn);
         for index in 0..self.members.len() {
             let answer = self.join_answer(&self.members[index].id, false);
@@ -147,6 +149,7 @@ impl Group {
                 turn.ctx.record(Fact::StaticMemberAwaited { consumer: member.node });
             }
         }
+
         let sync = CoordinatorTimer::SyncPhase {
             group: self.number,
             generation: self.generation,

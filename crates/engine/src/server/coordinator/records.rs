@@ -83,7 +83,12 @@ impl Group {
             writer: self.number,
             then,
         };
-        turn.write(write, (!records.is_empty()).then(|| batch_of(records, None, turn)));
+        let batch = if records.is_empty() {
+            None
+        } else {
+            Some(batch_of(records, None, turn))
+        };
+        turn.write(write, batch);
     }
 
     /// Sends a response once all earlier writes are committed.

@@ -130,7 +130,10 @@ impl Coordinator {
                 if self.group(id).is_none() && self.share_groups.has(id, ctx)
         );
         let shards: [&mut dyn Shard; _] = [&mut self.groups, &mut self.share_groups, &mut self.transactions];
-        let mut shards = shards.into_iter().skip(is_for_share_group.into());
+        let mut shards = shards.into_iter();
+        if is_for_share_group {
+            shards.next();
+        }
         let uses = |shard: &dyn Shard, partition: PartitionId| {
             let topic = image.topics.get(&partition.topic);
             topic.is_some_and(|topic| *topic.name == *shard.topic())
@@ -142,6 +145,7 @@ impl Coordinator {
             writes: &mut self.writes,
             effects: Vec::new(),
         };
+
         match event {
             CoordinatorEvent::Request(reply_to, body) => {
                 let Some((key, shard)) = shards.find_map(|shard| Some((shard.key(&body)?, shard))) else {
@@ -213,12 +217,15 @@ impl Coordinator {
             // sessions have expired.
             RequestBody::JoinGroup(request) if image.features.is_some() => {
                 let group = self.group(&request.group)?.consumer_protocol.as_ref();
-                group.filter(|group| !group.is_empty())?;
+                if group.is_none_or(|group| group.is_empty()) {
+                    return None;
+                }
                 (Feature::Group, ErrorCode::CoordinatorLoadInProgress)
             }
             _ => return None,
         };
-        (!image.features.unwrap_or(self.config.formatted).has(feature)).then_some(error)
+        let levels = image.features.unwrap_or(self.config.formatted);
+        if levels.has(feature) { None } else { Some(error) }
     }
 
     /// Returns the error for a request whose `group.id` belongs to a group of another type. A share group is never
@@ -314,6 +321,7 @@ struct Writes {
 }
 
 impl Writes {
+    /// Removes a write that has ended, and updates the unsettled offset of its partition.
     fn finish(&mut self, token: u64, result: Result<(), ErrorCode>) -> Option<CoordinatorWriteEvent> {
         let write = self.waiting.remove(&token)?;
         let is_last = self.unsettled.get(&write.partition).is_none_or(|end| *end <= write.end);
@@ -353,6 +361,7 @@ impl ShardContext<'_, '_> {
                 .filter(|write| !matches!(write.then, AfterWrite::Read));
             let unsettled = self.writes.unsettled.get(&partition).copied();
             let Some(end) = batches.map(|write| write.end).max().max(unsettled) else {
+                // Nothing is uncommitted, so the response need not wait.
                 return self.effects.extend(write.reply(Ok(())));
             };
             write.end = end;

@@ -15,21 +15,23 @@ pub(super) const NEW_MEMBER_JOIN_TIMEOUT_US: Micros = 300_000_000;
 /// The session of a group member. It uses a single timer that is re-armed when it fires, not one timer per heartbeat.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Session {
-    /// The time of the session's last renewal, and its deadline.
-    span: (Micros, Micros),
+    /// The time of the session's last renewal.
+    renewed_us: Micros,
+    deadline_us: Micros,
     alarm: Alarm,
 }
 
 impl Session {
     pub(super) fn span(&self) -> Range<Micros> {
-        self.span.0..self.span.1
+        self.renewed_us..self.deadline_us
     }
 
     /// Extends the session by the full timeout.
     pub(super) fn extend(&mut self, timeout_us: Micros, group: u32, member: u32, ctx: &mut Ctx) {
-        self.span = (ctx.now(), ctx.now() + timeout_us);
+        self.renewed_us = ctx.now();
+        self.deadline_us = ctx.now() + timeout_us;
         self.alarm
-            .arm(self.span.1, CoordinatorTimer::Session { group, member }, ctx);
+            .arm(self.deadline_us, CoordinatorTimer::Session { group, member }, ctx);
     }
 
     /// Handles the session timer, and returns whether the session has expired. If it has been extended, arms the timer
@@ -38,9 +40,9 @@ impl Session {
         if !self.alarm.rang(ctx.now()) {
             return false;
         }
-        if self.span.1 > ctx.now() {
+        if self.deadline_us > ctx.now() {
             self.alarm
-                .arm(self.span.1, CoordinatorTimer::Session { group, member }, ctx);
+                .arm(self.deadline_us, CoordinatorTimer::Session { group, member }, ctx);
             return false;
         }
         true
@@ -186,11 +188,10 @@ impl Group {
             Some(instance) if request.member.is_empty() => self.static_member(instance),
             instance => {
                 let error = self.check_member(reply_to, Api::LeaveGroup, &request.member, instance.as_ref(), turn);
-                self.members
-                    .iter()
-                    .find(|member| error == ErrorCode::None && member.id == request.member)
-                    .ok_or(error)
-                    .map(Some)?
+                if error != ErrorCode::None {
+                    return Err(error);
+                }
+                self.members.iter().find(|member| member.id == request.member)
             }
         };
         member.map(|member| member.number).ok_or(ErrorCode::UnknownMemberId)

@@ -99,8 +99,10 @@ impl ShareShard {
         let id = &request.group;
         let states = turn.ctx.share_states();
         let members = self.get(id).map_or(&[][..], ShareGroup::members).iter();
+        // A heartbeat that names topics replaces the stored subscription of its member.
         let kept = members.filter(|known| known.member != request.member || request.topics.is_none());
         let subscriptions = kept.map(|known| &known.topics).chain(&request.topics);
+
         let mut topics = Vec::new();
         for (topic, state) in turn.image.topics.iter() {
             if subscriptions.clone().any(|names| names.contains(&state.name)) {
@@ -111,7 +113,9 @@ impl ShareShard {
                 let ready: Vec<_> = partitions
                     .filter(|partition| states.initialize(*partition, id, is_known.then_some(0)))
                     .collect();
-                topics.extend((!ready.is_empty()).then(|| (state.name.clone(), ready)));
+                if !ready.is_empty() {
+                    topics.push((state.name.clone(), ready));
+                }
             }
         }
         topics
@@ -133,7 +137,10 @@ impl ShareShard {
             .map_or(&self.defaults, |own| own)
             .clone();
         let until = now + config.session_timeout_us;
-        let index = self.find_or_create(partition, id, if ready.is_empty() { 0 } else { until })?;
+
+        // If the group is unknown here but has share state, its members may still come from the previous coordinator.
+        let adopts_until_us = if ready.is_empty() { 0 } else { until };
+        let index = self.find_or_create(partition, id, adopts_until_us)?;
         let (_, group) = &mut self.groups[index];
         let has_changed = if request.epoch < 0 {
             group.leave(request.member, now)?
@@ -143,6 +150,7 @@ impl ShareShard {
         if has_changed {
             record_change(group, turn);
         }
+
         self.sessions.arm(until, CoordinatorTimer::ShareSession, turn.ctx);
         Ok(ResponseBody::ShareGroupHeartbeat(ShareGroupHeartbeatResponse {
             error: ErrorCode::None,
@@ -154,7 +162,11 @@ impl ShareShard {
 
     fn check_empty(&self, id: &str) -> Result<(), ErrorCode> {
         let is_empty = self.get(id).is_none_or(|group| group.members().is_empty());
-        is_empty.then_some(()).ok_or(ErrorCode::NonEmptyGroup)
+        if is_empty {
+            Ok(())
+        } else {
+            Err(ErrorCode::NonEmptyGroup)
+        }
     }
 
     fn alter(&mut self, partition: PartitionId, request: &ShareOffsetsRequest, ctx: &mut Ctx) -> Result<(), ErrorCode> {

@@ -33,16 +33,21 @@ impl Group {
         instance: Option<&InstanceId>,
         turn: &mut ShardContext,
     ) -> ErrorCode {
-        match instance.map(|instance| self.static_member(instance)) {
-            Some(None) => ErrorCode::UnknownMemberId,
-            Some(Some(member)) if member.id != *id => {
+        if let Some(instance) = instance {
+            let Some(member) = self.static_member(instance) else {
+                return ErrorCode::UnknownMemberId;
+            };
+            if member.id != *id {
                 let consumer = reply_to.node;
                 let by = member.node;
                 turn.ctx.record_as_cause(Fact::InstanceFenced { consumer, by, api });
-                ErrorCode::FencedInstanceId
+                return ErrorCode::FencedInstanceId;
             }
-            _ if self.is_member(id) => ErrorCode::None,
-            _ => ErrorCode::UnknownMemberId,
+        }
+        if self.is_member(id) {
+            ErrorCode::None
+        } else {
+            ErrorCode::UnknownMemberId
         }
     }
 
@@ -95,7 +100,7 @@ impl Group {
         let group = self.number;
         self.last_member += 1;
         let new_number = self.last_member;
-        let led = self.leader == Some(number);
+        let was_leader = self.leader == Some(number);
         let member = self.members.iter_mut().find(|member| member.number == number)?;
         turn.ctx.record_as_cause(Fact::StaticMemberReplaced {
             consumer: reply_to.node,
@@ -107,6 +112,7 @@ impl Group {
             session_timeout_us: std::mem::replace(&mut member.session_timeout_us, request.session_timeout_us),
             rebalance_timeout_us: std::mem::replace(&mut member.rebalance_timeout_us, request.rebalance_timeout_us),
         };
+
         if let Some(waiting) = member.join.replace(reply_to) {
             turn.reply(
                 waiting,
@@ -116,6 +122,7 @@ impl Group {
         if let Some(waiting) = member.sync.take() {
             turn.reply(waiting, sync_error(ErrorCode::FencedInstanceId));
         }
+
         // Kafka still waits for the SyncGroup of the old id, which cannot come.
         self.lost_sync |= member.owes_sync;
         member.owes_sync = false;
@@ -125,7 +132,7 @@ impl Group {
         member.number = new_number;
         member.session = Session::default();
         member.extend_session(group, turn.ctx);
-        if led {
+        if was_leader {
             self.leader = Some(new_number);
         }
         Some(former)

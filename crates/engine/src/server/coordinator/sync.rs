@@ -97,9 +97,9 @@ impl Group {
 
     /// Removes members that have not sent a SyncGroup in time (`expirePendingSync`, KAFKA-13435).
     pub(super) fn sync_phase_over(&mut self, generation: u32, turn: &mut ShardContext) {
-        let in_time = !matches!(self.state, GroupStateName::CompletingRebalance | GroupStateName::Stable);
-        let lacks_some = self.lost_sync || self.members.iter().any(|member| member.owes_sync);
-        if self.generation == generation && !in_time && lacks_some {
+        let has_joined = matches!(self.state, GroupStateName::CompletingRebalance | GroupStateName::Stable);
+        let misses_sync = self.lost_sync || self.members.iter().any(|member| member.owes_sync);
+        if self.generation == generation && has_joined && misses_sync {
             self.remove_failed(|member| member.owes_sync, turn);
             self.prepare_rebalance(turn);
         }

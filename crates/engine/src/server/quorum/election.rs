@@ -12,20 +12,22 @@ impl Quorum {
     /// Starts the voter from the election state on its disk (`QuorumState.initialize`). A single voter becomes leader
     /// at once. A former leader first resigns, because another leader may have been elected meanwhile.
     pub(crate) fn start(&mut self, ctx: &mut Ctx) {
-        let election = ctx.now() + self.random_election_timeout(ctx);
+        let deadline_us = ctx.now() + self.random_election_timeout(ctx);
+        if self.voters == 1 {
+            return self.become_candidate(ctx);
+        }
         match self.leader {
-            _ if self.voters == 1 => self.become_candidate(ctx),
             Some(me) if me == self.me => {
                 let successors: Vec<u8> = self.peers.voters().collect();
                 let state = EpochState::Resigned {
-                    deadline_us: election,
+                    deadline_us,
                     untold: successors.clone(),
                     successors,
                 };
                 self.become_state(state, ctx);
             }
             Some(leader) => self.become_follower(self.epoch, leader, ctx),
-            None => self.become_state(EpochState::Unattached { deadline_us: election }, ctx),
+            None => self.become_state(EpochState::Unattached { deadline_us }, ctx),
         }
     }
 
@@ -84,12 +86,12 @@ impl Quorum {
             log_end: self.log.end(),
             pre_vote,
         };
-        let open: Vec<u8> = self
+        let unanswered: Vec<u8> = self
             .peers
             .voters()
             .filter(|voter| !votes.has_answered(*voter))
             .collect();
-        for voter in open {
+        for voter in unanswered {
             if self.peers.is_ready(voter, now) {
                 self.ask(voter, RequestBody::Vote(request), ctx);
             }
@@ -126,7 +128,7 @@ impl Quorum {
         let up_to_date = up_to_date || votes_for_all;
         match (&self.state, request.pre_vote) {
             (EpochState::Leader(_), _) | (EpochState::Follower(_), false) => false,
-            (EpochState::Follower(following), true) => up_to_date && !following.has_fetched || votes_for_all,
+            (EpochState::Follower(following), true) => (up_to_date && !following.has_fetched) || votes_for_all,
             (_, true) => up_to_date,
             (_, false) => match self.voted_for {
                 Some(other) => other == request.candidate,
@@ -138,9 +140,9 @@ impl Quorum {
     fn vote_for(&mut self, candidate: u8, ctx: &mut Ctx) {
         debug_assert!(self.voted_for.is_none(), "a voter votes once in each epoch");
         self.voted_for = Some(candidate);
-        let patience = ctx.now() + self.random_election_timeout(ctx);
+        let new_deadline_us = ctx.now() + self.random_election_timeout(ctx);
         if let EpochState::Unattached { deadline_us } | EpochState::Prospective { deadline_us, .. } = &mut self.state {
-            *deadline_us = patience;
+            *deadline_us = new_deadline_us;
         }
         ctx.record_as_cause(Fact::VoteGranted {
             to: candidate,

@@ -112,6 +112,7 @@ impl Quorum {
         self.answer_epoch(to, error, ResponseBody::EndQuorumEpoch, ctx);
     }
 
+    /// Validates the sender of a BeginQuorumEpoch or EndQuorumEpoch, and takes over its epoch and leadership.
     fn hear_leader(&mut self, to: ReplyTo, request: QuorumEpochRequest, ctx: &mut Ctx) -> ErrorCode {
         if to.node != NodeId::Controller(request.leader) || !self.peers.contains(request.leader) {
             return ErrorCode::InvalidRequest;
@@ -142,10 +143,12 @@ impl Quorum {
 /// Returns how long the successor with this rank waits before it stands for election. The first does not wait, and the
 /// last waits half of `max_backoff_us` (`KafkaRaftClient.strictExponentialElectionBackoffMs`).
 fn successor_backoff(rank: u8, successors: u8, max_backoff_us: Micros) -> Micros {
-    match rank {
-        0 => 0,
-        _ if rank >= successors => max_backoff_us,
-        _ => (max_backoff_us >> (successors - 1)) << (rank - 1),
+    if rank == 0 {
+        0
+    } else if rank >= successors {
+        max_backoff_us
+    } else {
+        (max_backoff_us >> (successors - 1)) << (rank - 1)
     }
 }
 

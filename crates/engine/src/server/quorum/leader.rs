@@ -80,13 +80,13 @@ impl Quorum {
 
     /// Sends BeginQuorumEpoch to voters that have not fetched for a while.
     pub(super) fn send_begin_epoch(&mut self, now: Micros, ctx: &mut Ctx) {
-        let again = now + self.config.begin_epoch_interval_us();
+        let next_due_us = now + self.config.begin_epoch_interval_us();
         let EpochState::Leader(leading) = &mut self.state else {
             return;
         };
         let mut untold = Vec::new();
         for follower in leading.followers.iter_mut().filter(|f| f.begin_epoch_due_us <= now) {
-            follower.begin_epoch_due_us = again;
+            follower.begin_epoch_due_us = next_due_us;
             if self.peers.is_ready(follower.voter, now) {
                 untold.push(follower.voter);
             }
@@ -127,11 +127,11 @@ impl Quorum {
             return;
         };
         let ranked = successors.iter().zip(0u8..);
-        let open: Vec<(u8, u8)> = ranked
+        let untold: Vec<(u8, u8)> = ranked
             .filter(|(voter, _)| untold.contains(voter) && self.peers.is_ready(**voter, now))
             .map(|(voter, rank)| (*voter, rank))
             .collect();
-        for (voter, rank) in open {
+        for (voter, rank) in untold {
             let request = QuorumEpochRequest {
                 epoch: self.epoch,
                 leader: self.me,
@@ -168,7 +168,7 @@ impl Quorum {
     /// Handles a fetch of the log. The follower's progress counts on arrival, not when the fetch is answered.
     pub(super) fn on_fetch(&mut self, to: ReplyTo, request: FetchMetadataRequest, ctx: &mut Ctx) {
         let now = ctx.now();
-        let tell_us = now + self.config.begin_epoch_interval_us();
+        let next_due_us = now + self.config.begin_epoch_interval_us();
         let diverges = self.log.divergence(request.from, request.last_fetched_epoch).is_some();
         if let EpochState::Leader(leading) = &mut self.state
             && request.epoch == self.epoch
@@ -178,7 +178,7 @@ impl Quorum {
             if let Some(follower) = followers.find(|f| NodeId::Controller(f.voter) == request.replica) {
                 follower.last_fetch_us = now;
                 follower.last_fetch = ctx.cause();
-                follower.begin_epoch_due_us = tell_us;
+                follower.begin_epoch_due_us = next_due_us;
                 // A diverging follower has other records below its fetch offset, so that offset must not count towards
                 // the high watermark.
                 if !diverges {
@@ -219,6 +219,7 @@ impl Quorum {
         }
     }
 
+    /// Returns the response to a fetch, or `None` if there is nothing new and the fetch stays parked.
     fn ready_response(&self, request: &FetchMetadataRequest) -> Option<FetchMetadataResponse> {
         let error = self.fetch_error(request);
         if error != ErrorCode::None {

@@ -59,8 +59,9 @@ impl Log {
     /// Where a follower's log diverges, given its end offset and the epoch of its last record. `None` if it matches the
     /// start of this log (`ReplicatedLog.validateOffsetAndEpoch`).
     pub(super) fn divergence(&self, from: Offset, last_epoch: QuorumEpoch) -> Option<(QuorumEpoch, Offset)> {
-        let found = self.end_of(last_epoch);
-        (found.0 != last_epoch || found.1 < from).then_some(found)
+        let (epoch, end) = self.end_of(last_epoch);
+        let diverges = epoch != last_epoch || end < from;
+        diverges.then_some((epoch, end))
     }
 
     /// Where to truncate this log, given the epoch end that the leader reported as the

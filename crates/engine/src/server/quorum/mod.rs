@@ -238,6 +238,7 @@ impl Quorum {
     pub(crate) fn on_timer(&mut self, timer: ControllerTimer, ctx: &mut Ctx) {
         match timer {
             ControllerTimer::Quorum => {
+                // The timer only wakes the voter: `poll` runs after each input, and does what is due.
                 self.alarm.rang(ctx.now());
             }
             ControllerTimer::ParkedMetadataFetch => self.answer_expired(ctx),

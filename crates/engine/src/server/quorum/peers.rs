@@ -108,10 +108,10 @@ impl RequestManager {
 
     /// Returns the next time at which a request times out or a backoff ends.
     pub(super) fn next_deadline(&self, now: Micros) -> Option<Micros> {
-        let moments = self.others.iter().filter_map(|(_, peer)| match peer.in_flight {
+        let deadlines = self.others.iter().filter_map(|(_, peer)| match peer.in_flight {
             Some(request) => Some(request.deadline_us),
             None => (peer.retry_at > now).then_some(peer.retry_at),
         });
-        moments.min()
+        deadlines.min()
     }
 }

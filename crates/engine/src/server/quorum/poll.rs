@@ -72,19 +72,21 @@ impl Quorum {
     /// Returns when the current state times out. `None` during a shutdown, so that the voter starts no election, and
     /// for the leader of a single-voter quorum.
     fn state_deadline(&self) -> Option<Micros> {
-        let deadline = match &self.state {
+        if self.stops_by.is_some() {
+            return None;
+        }
+        match &self.state {
             EpochState::Unattached { deadline_us }
             | EpochState::Prospective { deadline_us, .. }
             | EpochState::Candidate { deadline_us, .. }
             | EpochState::Resigned { deadline_us, .. } => Some(*deadline_us),
             EpochState::Follower(following) => Some(following.deadline_us),
             EpochState::Leader(leading) => self.resigns_at(leading),
-        };
-        deadline.filter(|_| self.stops_by.is_none())
+        }
     }
 
     fn next_deadline(&self, now: Micros) -> Option<Micros> {
-        let tell = match &self.state {
+        let begin_epoch_due = match &self.state {
             EpochState::Leader(leading) => leading
                 .followers
                 .iter()
@@ -92,13 +94,13 @@ impl Quorum {
                 .min(),
             _ => None,
         };
-        let moments = [
+        let deadlines = [
             self.state_deadline(),
-            tell,
+            begin_epoch_due,
             self.stops_by,
             self.peers.next_deadline(now),
         ];
-        moments
+        deadlines
             .into_iter()
             .flatten()
             .filter(|at| (now + 1..Micros::MAX).contains(at))

@@ -127,6 +127,7 @@ impl LeaderState {
     /// The largest offset that a majority of the voters has reached, the leader included
     /// (`LeaderState.maybeUpdateHighWatermark`).
     pub(super) fn majority_end(&self, own_end: Offset, voters: u8) -> Offset {
+        // A follower that has not fetched in this epoch confirms no record, so it counts as 0.
         let others = self.followers.iter().map(|follower| follower.log_end.unwrap_or(0));
         let mut ends: Vec<Offset> = others.chain([own_end]).collect();
         sort_by(&mut ends, |a, b| b.cmp(a));

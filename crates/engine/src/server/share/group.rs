@@ -99,6 +99,7 @@ impl ShareGroup {
         let member = request.member;
         let session_until_us = now + config.session_timeout_us;
         let index = self.members.iter().position(|known| known.member == member);
+        // An unknown member that already has an epoch may have joined at the previous coordinator.
         let is_adopted = index.is_none() && request.epoch > 0;
         let needs_no_delay = self.members.is_empty() || is_adopted;
         match (index, &request.topics) {
@@ -125,12 +126,16 @@ impl ShareGroup {
             }
             (None, _) => return Err(ErrorCode::UnknownMemberId),
         }
+
         if self.topics != ready {
             self.topics = ready.to_vec();
             self.raise_epoch();
         }
-        let is_too_soon = |at: Micros| now < at + config.assignment_interval_us;
-        if self.assignment_epoch < self.epoch && (needs_no_delay || !self.assigned_at_us.is_some_and(is_too_soon)) {
+
+        let is_too_soon = self
+            .assigned_at_us
+            .is_some_and(|at| now < at + config.assignment_interval_us);
+        if self.assignment_epoch < self.epoch && (needs_no_delay || !is_too_soon) {
             self.assign(now);
         }
         Ok(self.epoch != before)
@@ -178,7 +183,9 @@ impl ShareGroup {
 
     /// Assigns the partitions of each topic to its subscribers.
     fn assign(&mut self, now: Micros) {
-        (self.assignment_epoch, self.assigned_at_us) = (self.epoch, Some(now));
+        self.assignment_epoch = self.epoch;
+        self.assigned_at_us = Some(now);
+
         let subscriber = |member: &ShareGroupMember| {
             let subscribed = self.topics.iter().filter(|(name, _)| member.topics.contains(name));
             Subscriber {

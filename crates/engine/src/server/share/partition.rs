@@ -139,9 +139,12 @@ impl SharePartition {
                 let first = offsets.start.max(self.start);
                 let end = offsets.end.min(limits.up_to);
                 let before = acquired.len();
-                let has_capacity = self.acquire_again(member, (first, end), now, max_acquired, &mut acquired)
-                    && (end <= self.end()
-                        || self.acquire_new(member, (first.max(self.end()), end), now, max_acquired, &mut acquired));
+
+                let mut has_capacity = self.acquire_again(member, (first, end), now, max_acquired, &mut acquired);
+                if has_capacity && end > self.end() {
+                    let new = (first.max(self.end()), end);
+                    has_capacity = self.acquire_new(member, new, now, max_acquired, &mut acquired);
+                }
                 self.identify(&acquired[before..], entry);
                 if !has_capacity {
                     return self.ranges(&acquired);
@@ -153,6 +156,7 @@ impl SharePartition {
         self.ranges(&acquired)
     }
 
+    /// Stores the identities of acquired records, because the log may lose them before they are finished.
     fn identify(&mut self, offsets: &[Offset], entry: &LogEntry) {
         for &offset in offsets {
             self.record_mut(offset).id = entry.record_at(offset).map(|(_, record)| record.id());
@@ -199,13 +203,16 @@ impl SharePartition {
         let end = end.min(self.end());
         while offset < end {
             let batch = self.record(offset).batch;
-            let available: Vec<Offset> = (offset..end)
-                .take_while(|offset| self.record(*offset).batch == batch)
-                .inspect(|of| offset = of + 1)
+            let batch_end = (offset..end)
+                .find(|next| self.record(*next).batch != batch)
+                .unwrap_or(end);
+            let available: Vec<Offset> = (offset..batch_end)
                 .filter(|offset| self.record(*offset).is_acquirable())
                 .collect();
-            let worst = available.iter().map(|offset| self.record(*offset).delivery_count).max();
-            let allowed = self.allowed(available.len(), worst.unwrap_or(0));
+            offset = batch_end;
+
+            let max_delivery_count = available.iter().map(|offset| self.record(*offset).delivery_count).max();
+            let allowed = self.allowed(available.len(), max_delivery_count.unwrap_or(0));
             let allowed = allowed.min(max_acquired - acquired.len());
             for offset in &available[..allowed] {
                 self.lock(*offset, member, now);
@@ -407,11 +414,11 @@ impl SharePartition {
         self.give_back_where(ShareStep::SessionEnded, |record| record.member == member)
     }
 
-    fn give_back_where(&mut self, step: ShareStep, is_it: impl Fn(&SharedRecord) -> bool) -> Vec<Transition> {
+    fn give_back_where(&mut self, step: ShareStep, is_selected: impl Fn(&SharedRecord) -> bool) -> Vec<Transition> {
         let mut transitions = Vec::new();
         for offset in self.start..self.end() {
             let record = self.record(offset);
-            if record.state == RecordState::Acquired && is_it(record) {
+            if record.state == RecordState::Acquired && is_selected(record) {
                 self.give_back(offset, step, &mut transitions);
             }
         }
@@ -443,7 +450,7 @@ impl SharePartition {
     fn note(&self, step: ShareStep, offset: Offset, transitions: &mut Vec<Transition>) {
         let record = self.record(offset);
         let is_given_up = matches!(step, ShareStep::Rejected | ShareStep::Archived);
-        let given_up = record.id.filter(|_| is_given_up);
+        let given_up = if is_given_up { record.id } else { None };
 
         let same = transitions.iter_mut().rev().find(|known| known.step == step);
         if let Some(known) = same

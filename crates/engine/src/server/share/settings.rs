@@ -169,10 +169,13 @@ impl KafkaSetting {
         let name = self.name;
         let default = self.default;
         let is_valid = if parts.contains(&"...") {
+            // A range is `[min,...]` or `[min,...,max]`.
             let number = |text: &str| text.parse::<i64>().ok();
-            let bound = |index: usize| parts.get(index).and_then(|text| number(text));
-            number(value).is_some_and(|n| bound(0).is_none_or(|min| n >= min) && bound(2).is_none_or(|max| n <= max))
+            let min = parts.first().and_then(|text| number(text));
+            let max = parts.get(2).and_then(|text| number(text));
+            number(value).is_some_and(|n| min.is_none_or(|min| n >= min) && max.is_none_or(|max| n <= max))
         } else {
+            // A choice such as `by_duration:PnDTnHnMn.nS` allows any text after its colon.
             let pattern = |part: &str| part.split_once(':').map(|(start, _)| start.to_owned() + ":");
             let is_one = |part: &&str| *part == value || pattern(part).is_some_and(|start| value.starts_with(&start));
             parts.iter().any(is_one)

@@ -77,6 +77,7 @@ impl ShareStates {
         }
         state.leader_epoch = shared.leader_epoch();
         state.described_start = shared.described_start().or(state.described_start);
+        // Until a start offset is stored, each new leader applies `share.auto.offset.reset` again.
         if state.described_start.is_none() {
             state.began = Some(shared.start());
         }
@@ -185,7 +186,8 @@ impl ShareStates {
             };
             let state = self.all.or_default(key);
             state.began.get_or_insert(start);
-            (state.start, state.described_start) = (start, Some(start));
+            state.start = start;
+            state.described_start = Some(start);
             state.records.clear();
         }
     }

@@ -24,7 +24,7 @@ impl ConsumerGroup {
         if !member.session.has_run_out(group, number, turn.ctx) {
             return false;
         }
-        self.throw_out(number, EpochWhy::SessionExpired, changes, turn)
+        self.remove_expired(number, EpochWhy::SessionExpired, changes, turn)
     }
 
     /// Handles a member's revocation timer (`scheduleConsumerGroupRebalanceTimeout`). A member whose epoch has changed
@@ -54,14 +54,19 @@ impl ConsumerGroup {
         if revocation.epoch != member.epoch {
             return false;
         }
-        self.throw_out(number, EpochWhy::RevocationTimedOut, changes, turn)
+        self.remove_expired(number, EpochWhy::RevocationTimedOut, changes, turn)
     }
 
-    fn throw_out(&mut self, number: u32, why: EpochWhy, changes: &mut Changes, turn: &mut ShardContext) -> bool {
+    /// Removes a member that has timed out. Returns whether it was in the group.
+    fn remove_expired(&mut self, number: u32, why: EpochWhy, changes: &mut Changes, turn: &mut ShardContext) -> bool {
         let Some((id, node)) = self.numbered(number).map(|member| (member.id.clone(), member.node)) else {
             return false;
         };
-        let has_successor = self.members.values().any(|it| it.node == node && it.number > number);
+        // A consumer that has restarted may be in the group again already, as a newer member.
+        let has_successor = self
+            .members
+            .values()
+            .any(|other| other.node == node && other.number > number);
         turn.ctx.record_as_cause(Fact::MemberRemoved {
             consumer: node,
             has_successor,

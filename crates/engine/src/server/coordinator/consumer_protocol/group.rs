@@ -183,13 +183,15 @@ impl ConsumerGroup {
         let Some(member) = self.members.get(&request.member) else {
             return ErrorCode::UnknownMemberId;
         };
+
         let offsets = &request.offsets;
         let epoch = i32::try_from(epoch).unwrap_or(i32::MAX);
         let has_had = |partition: PartitionId| {
             let own = member.assigned.iter().find(|own| own.partition == partition);
             own.is_some_and(|own| own.since <= epoch)
         };
-        if epoch == member.epoch || epoch < member.epoch && offsets.iter().all(|(partition, _)| has_had(*partition)) {
+        let is_older_but_safe = epoch < member.epoch && offsets.iter().all(|(partition, _)| has_had(*partition));
+        if epoch == member.epoch || is_older_but_safe {
             ErrorCode::None
         } else {
             ErrorCode::StaleMemberEpoch

@@ -39,6 +39,8 @@ impl ConsumerGroup {
             None => self.find_dynamic(request, joins)?,
             Some(instance) => self.find_static(request, instance, joins, changes)?,
         }
+
+        // This is not `!is_known`: a static member may just have taken over the entry of its previous process.
         let is_new = !self.members.contains_key(&request.member);
         if request.is_streams && self.members.is_empty() {
             self.delay_target(turn.ctx.now());
@@ -48,10 +50,12 @@ impl ConsumerGroup {
             let member = ConsumerGroupMember::new(self.last_member, request.member.clone(), from);
             self.members.insert(request.member.clone(), member);
         }
+
         let has_new_subscription = self.update_member(from, request, is_new, changes);
         self.update_epoch(has_new_subscription, is_new, changes, turn);
         self.update_target(changes, turn);
         let before = self.reconcile_member(group, request, has_new_subscription, changes, turn);
+
         let Some(member) = self.members.get_mut(&request.member) else {
             return Err(ErrorCode::UnknownMemberId);
         };
@@ -60,13 +64,13 @@ impl ConsumerGroup {
         // A full request may be a retry after a lost response, so it gets the assignment again.
         let is_full =
             request.rebalance_timeout_us.is_some() && request.subscription.is_some() && request.owned.is_some();
-        let now = member.partitions();
+        let after = member.partitions();
         let response = ConsumerGroupHeartbeatResponse {
             error: ErrorCode::None,
             member: member.id.clone(),
             member_epoch: member.epoch,
             heartbeat_interval_us: turn.config.consumer_heartbeat_interval_us,
-            assignment: (joins || is_full || before != now).then_some(now),
+            assignment: (joins || is_full || before != after).then_some(after),
         };
         self.update_state(turn);
         Ok(response)
@@ -114,7 +118,8 @@ impl ConsumerGroup {
             member.revocation = None;
             member.revocation_alarm = Default::default();
             member.id = request.member.clone();
-            (member.epoch, member.previous_epoch) = (0, 0);
+            member.epoch = 0;
+            member.previous_epoch = 0;
             changes.member(&member);
             changes.target(&member);
             changes.current(&member);
@@ -204,12 +209,14 @@ impl ConsumerGroup {
         changes: &mut Changes,
         turn: &mut ShardContext,
     ) -> Arc<[PartitionId]> {
+        // The member is taken out, so that it can change while it looks at the others.
         let Some(mut member) = self.members.remove(&request.member) else {
             return [].into();
         };
         let before = member.clone();
         let target = member.target.clone();
         let goal = Goal {
+            // Members without a target are in epoch 1.
             epoch: self.assignment_epoch.max(1),
             target: &target,
             has_new_subscription,
@@ -225,6 +232,7 @@ impl ConsumerGroup {
         member.reconcile(goal, |partition| {
             waits && others.values().any(|other| other.holds(partition))
         });
+
         if member.differs_from(&before) {
             changes.current(&member);
             member.time_revocation(group, turn);
@@ -313,6 +321,7 @@ impl ConsumerGroupMember {
         }
     }
 
+    /// Returns the number of partitions that a reconciliation step is about, for the trace.
     fn partitions_of(&self, step: ReconcileStep, before: &Self) -> u32 {
         let count = match step {
             ReconcileStep::Revoke => self.pending_revocation.len(),
@@ -331,12 +340,9 @@ impl ConsumerGroupMember {
 /// partitions, because the response with the new epoch may have been lost (`throwIfConsumerGroupMemberEpochIsInvalid`).
 fn check_epoch(member: &ConsumerGroupMember, request: &ConsumerGroupHeartbeatRequest) -> Result<(), ErrorCode> {
     let owns_no_other = |owned: &Arc<[PartitionId]>| owned.iter().all(|partition| member.is_assigned(*partition));
-    let missed_the_answer =
-        request.member_epoch == member.previous_epoch && request.owned.as_ref().is_some_and(owns_no_other);
-    if request.member_epoch == JOIN_EPOCH
-        || request.member_epoch == member.epoch
-        || request.member_epoch < member.epoch && missed_the_answer
-    {
+    let is_one_behind = request.member_epoch == member.previous_epoch && request.member_epoch < member.epoch;
+    let missed_the_response = is_one_behind && request.owned.as_ref().is_some_and(owns_no_other);
+    if request.member_epoch == JOIN_EPOCH || request.member_epoch == member.epoch || missed_the_response {
         Ok(())
     } else {
         Err(ErrorCode::FencedMemberEpoch)

@@ -23,6 +23,7 @@ impl ConsumerGroupMember {
             MemberState::Stable if self.epoch != goal.epoch => self.step(goal, is_taken),
             MemberState::Stable if goal.has_new_subscription => self.drop_unsubscribed(goal),
             MemberState::Stable => {}
+            // The member has not confirmed the revocation yet, so it stays in its epoch.
             MemberState::UnrevokedPartitions
                 if goal.owned.is_none() || owns_any(goal.owned, &self.pending_revocation) =>
             {
@@ -52,6 +53,7 @@ impl ConsumerGroupMember {
             self.pending_revocation = lost;
             return;
         }
+
         let missing = goal.target.iter().filter(|partition| {
             self.subscription.contains(&partition.topic) && kept.iter().all(|own| own.partition != **partition)
         });

@@ -147,6 +147,7 @@ impl ConsumerGroup {
     fn replayed(&mut self, id: &MemberId) -> &mut ConsumerGroupMember {
         if !self.members.contains_key(id) {
             self.last_member += 1;
+            // The node is a placeholder until the member's own record is replayed.
             let member = ConsumerGroupMember::new(self.last_member, id.clone(), NodeId::User);
             self.members.insert(id.clone(), member);
         }

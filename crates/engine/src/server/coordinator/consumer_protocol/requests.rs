@@ -26,6 +26,7 @@ impl Group {
         if is_new && !(self.members.is_empty() && self.pending.is_empty()) {
             return turn.reply(reply_to, heartbeat_error(ErrorCode::GroupIdNotFound));
         }
+
         let id = &self.id;
         let group = self
             .consumer_protocol
@@ -109,17 +110,18 @@ impl Group {
         });
     }
 
+    /// Runs the handler of a timer, and writes its changes if it returns `true`.
     fn expire(
         &mut self,
         turn: &mut ShardContext,
-        look: impl FnOnce(&mut ConsumerGroup, &mut Changes, &mut ShardContext) -> bool,
+        handle: impl FnOnce(&mut ConsumerGroup, &mut Changes, &mut ShardContext) -> bool,
     ) {
         let Some(group) = &mut self.consumer_protocol else {
             return;
         };
         let before = group.clone();
         let mut changes = Changes::default();
-        if look(group, &mut changes, turn) {
+        if handle(group, &mut changes, turn) {
             self.store_changes(changes, before, None, turn);
         }
     }
@@ -139,6 +141,7 @@ impl Group {
         }
     }
 
+    /// Writes the changes and then sends the response. The group returns to `before` if the append fails.
     fn store_changes(
         &mut self,
         changes: Changes,

@@ -30,6 +30,7 @@ impl ConsumerGroup {
         if self.epoch <= self.assignment_epoch || is_too_soon || now < self.delayed_until_us {
             return;
         }
+
         let described = self.described();
         let specs: Vec<MemberSpec> = self
             .members
@@ -50,6 +51,7 @@ impl ConsumerGroup {
                 .sum::<usize>(),
             "the target assignment has each subscribed partition once"
         );
+
         for (member, target) in self.members.values_mut().zip(targets) {
             if *member.target != *target {
                 member.target = target.into();
@@ -100,14 +102,14 @@ pub(super) fn assign(
     members: &[MemberSpec],
     topics: &[(TopicId, u16)],
 ) -> Vec<Vec<PartitionId>> {
-    let counted = |partition: &PartitionId| (partition.topic, u32::from(partition.index));
+    let as_pair = |partition: &PartitionId| (partition.topic, u32::from(partition.index));
     let topics: Vec<(TopicId, u32)> = topics
         .iter()
         .map(|(topic, count)| (*topic, u32::from(*count)))
         .collect();
     let owned: Vec<Vec<(TopicId, u32)>> = members
         .iter()
-        .map(|member| member.previous.iter().map(counted).collect())
+        .map(|member| member.previous.iter().map(as_pair).collect())
         .collect();
     let members: Vec<MemberSubscription<TopicId>> = members
         .iter()
@@ -120,15 +122,16 @@ pub(super) fn assign(
             generation: None,
         })
         .collect();
-    let shares = match assignor {
+
+    let targets = match assignor {
         ServerAssignor::Uniform => server_uniform::assign(&topics, &members),
         ServerAssignor::Range => range::assign(&topics, &members),
     };
     let partition = |(topic, index): (TopicId, u32)| topic.partition_at(u16::try_from(index).unwrap_or(u16::MAX));
-    let ascending = |share: Vec<(TopicId, u32)>| {
-        let mut share: Vec<PartitionId> = share.into_iter().map(partition).collect();
-        sort(&mut share);
-        share
+    let ascending = |target: Vec<(TopicId, u32)>| {
+        let mut target: Vec<PartitionId> = target.into_iter().map(partition).collect();
+        sort(&mut target);
+        target
     };
-    shares.into_iter().map(ascending).collect()
+    targets.into_iter().map(ascending).collect()
 }

@@ -97,10 +97,8 @@ impl Shard for TransactionShard {
                     self.success(api, id, Some(&next), turn)
                 };
                 let is_open = |known: &TransactionMetadata| known.state == TransactionState::Ongoing;
-                if let Some(entry) = self
-                    .ids
-                    .get_mut(id)
-                    .filter(|entry| !entry.metadata.as_ref().is_some_and(is_open))
+                if let Some(entry) = self.ids.get_mut(id)
+                    && !entry.metadata.as_ref().is_some_and(is_open)
                 {
                     entry.began_with_2 = bumps_epoch(turn);
                 }
@@ -162,6 +160,8 @@ impl Shard for TransactionShard {
                 _ => {}
             }
         }
+
+        // The retry timer finishes the transactions that the previous coordinator had decided.
         if self.ids.values().any(|entry| entry.partition == partition) {
             self.retries
                 .arm(turn.ctx.now(), CoordinatorTimer::TransactionRetry, turn.ctx);
@@ -189,7 +189,8 @@ impl Shard for TransactionShard {
                     partitions: next.partitions.len() as u32,
                 };
                 entry.event = turn.ctx.record_as_cause(changed);
-                (entry.metadata, entry.is_settled) = (Some((**next).clone()), true);
+                entry.metadata = Some((**next).clone());
+                entry.is_settled = true;
                 self.advance(id, turn);
             }
             (Ok(()), None) => {
@@ -200,6 +201,7 @@ impl Shard for TransactionShard {
                     .map_or(0, |known| known.producer_id);
                 turn.ctx.record(Fact::TransactionalIdExpired { producer_id });
             }
+            // The first write of the id has failed, so there is no state to go back to.
             (Err(_), _) if entry.metadata.is_none() => _ = self.ids.remove(id),
             (Err(_), _) => self
                 .retries
@@ -245,10 +247,10 @@ impl TransactionShard {
     /// The transactions whose markers may be sent.
     pub(crate) fn decided(&self) -> impl Iterator<Item = DecidedTransaction<'_>> {
         self.ids.iter().filter_map(|(id, entry)| {
-            let metadata = entry
-                .metadata
-                .as_ref()
-                .filter(|known| entry.is_settled && known.decision().is_some())?;
+            let metadata = entry.metadata.as_ref()?;
+            if !entry.is_settled || metadata.decision().is_none() {
+                return None;
+            }
             Some(DecidedTransaction {
                 id,
                 partition: entry.partition,
@@ -274,19 +276,25 @@ impl TransactionShard {
         }
     }
 
+    /// Validates a request, and returns the state that it leads to.
     fn next_for(&mut self, id: &TransactionalId, body: &RequestBody, turn: &mut ShardContext) -> rules::Next {
         let entry = self.ids.get(id);
         let known = entry.and_then(|entry| entry.metadata.as_ref());
         let timeouts = 1..=self.config.max_timeout_us;
         if id.is_empty() {
             return Err(ErrorCode::InvalidRequest);
-        } else if matches!(body, RequestBody::InitTransactions(init) if !timeouts.contains(&init.timeout_us)) {
+        }
+        if matches!(body, RequestBody::InitTransactions(init) if !timeouts.contains(&init.timeout_us)) {
             return Err(ErrorCode::InvalidTransactionTimeout);
-        } else if entry.is_some_and(|entry| entry.is_writing) || known.is_some_and(|known| known.decision().is_some()) {
-            // A transactional id changes one step at a time, so the client retries until the pending write or the
-            // markers are done.
+        }
+        // A transactional id changes one step at a time, so the client retries until the pending write or the markers
+        // are done.
+        let is_writing = entry.is_some_and(|entry| entry.is_writing);
+        let awaits_markers = known.is_some_and(|known| known.decision().is_some());
+        if is_writing || awaits_markers {
             return Err(ErrorCode::ConcurrentTransactions);
         }
+
         let now = turn.ctx.now();
         match (body, known) {
             // `transaction.version` was lowered to 0 under a running producer. At level 1, a real producer kept
@@ -388,10 +396,11 @@ impl TransactionShard {
             .entry(id.clone())
             .or_insert_with(|| Entry::new(partition, 0))
             .is_writing = true;
-        let partitions = next.as_mut().map_or(0, |next| {
+        if let Some(next) = &mut next {
             next.updated_us = turn.ctx.now();
-            next.partitions.len() as u32
-        });
+        }
+
+        let partitions = next.as_ref().map_or(0, |next| next.partitions.len() as u32);
         let record = CoordinatorRecord::Transaction {
             id: id.clone(),
             metadata: next.clone(),

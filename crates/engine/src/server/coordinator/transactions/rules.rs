@@ -26,9 +26,11 @@ pub(super) fn init(
     spare_id: &mut Option<ProducerId>,
 ) -> Next {
     if let Some((known, current)) = known.zip(request.current) {
+        // The producer repeats a request that has already bumped its epoch.
         if known.previous == Some(current) {
             return Ok(None);
-        } else if (known.producer_id, known.epoch) != current {
+        }
+        if (known.producer_id, known.epoch) != current {
             return Err(ErrorCode::ProducerFenced);
         }
     }
@@ -54,9 +56,11 @@ pub(super) fn init(
 pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartitionsRequest, now: Micros) -> Next {
     if known.producer_id != request.producer.producer_id {
         return Err(ErrorCode::InvalidProducerIdMapping);
-    } else if known.epoch != request.producer.epoch {
+    }
+    if known.epoch != request.producer.epoch {
         return Err(ErrorCode::ProducerFenced);
     }
+
     let mut next = known.clone();
     let new = request
         .partitions
@@ -65,12 +69,14 @@ pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartition
     next.partitions.extend(new);
     if next.partitions.len() == known.partitions.len() {
         return Ok(None);
-    } else if request.verify_only {
+    }
+    if request.verify_only {
         return Err(ErrorCode::TransactionAbortable);
     }
     sort(&mut next.partitions);
     if known.state != TransactionState::Ongoing {
-        (next.state, next.started_us) = (TransactionState::Ongoing, now);
+        next.state = TransactionState::Ongoing;
+        next.started_us = now;
     }
     Ok(Some(next))
 }
@@ -91,23 +97,25 @@ pub(super) fn end(
         TransactionState::CompleteAbort => Some(false),
         _ => None,
     };
-    let was_bumped =
-        known.previous == Some(asked) || (known.producer_id, known.epoch) == (asked.0, asked.1.saturating_add(1));
-    let is_retry = completed.is_some()
-        && if producer.bumps_epoch {
-            was_bumped
-        } else {
-            (known.producer_id, known.epoch) == asked
-        };
+    let current = (known.producer_id, known.epoch);
+    let has_ended_this_epoch = if producer.bumps_epoch {
+        known.previous == Some(asked) || current == (producer.producer_id, producer.epoch.saturating_add(1))
+    } else {
+        current == asked
+    };
+    let is_retry = completed.is_some() && has_ended_this_epoch;
     if is_retry {
         return if completed == Some(*commit) {
             Ok(None)
         } else {
             Err(ErrorCode::InvalidTxnState)
         };
-    } else if known.producer_id != producer.producer_id {
+    }
+
+    if known.producer_id != producer.producer_id {
         return Err(ErrorCode::InvalidProducerIdMapping);
-    } else if known.epoch != producer.epoch {
+    }
+    if known.epoch != producer.epoch {
         return Err(ErrorCode::ProducerFenced);
     }
     // With `transaction.version` 2, an abort needs no open transaction: a producer that does not know whether its write
@@ -115,9 +123,11 @@ pub(super) fn end(
     if known.state != TransactionState::Ongoing && (*commit || !producer.bumps_epoch) {
         return Err(ErrorCode::InvalidTxnState);
     }
+
     let mut next = prepared(known, *commit, producer.bumps_epoch);
     if producer.bumps_epoch {
-        (next.epoch, next.previous) = (known.epoch + 1, Some(asked));
+        next.epoch = known.epoch + 1;
+        next.previous = Some(asked);
         next.next_producer_id = if known.epoch >= LAST_EPOCH {
             Some(take(spare_id)?)
         } else {
@@ -141,6 +151,7 @@ pub(super) fn fence(known: &TransactionMetadata, bumps_epoch: bool) -> Transacti
     }
 }
 
+/// The state in which a decision is made and its markers are still to be written.
 fn prepared(known: &TransactionMetadata, commit: bool, bumps_epoch: bool) -> TransactionMetadata {
     debug_assert!(known.decision().is_none(), "a decision is final");
     let state = if commit {
