@@ -34,11 +34,14 @@ fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, UnknownBroker>) -> Re
         let is_list = placeholder == "{replicas}";
         // A list is invalid where a single node is expected. Leave it unchanged, because the error message quotes it.
         let is_one = ["{node}", "{broker}"].contains(&placeholder) && !value.contains(',');
-        if !is_list && !is_one && !["{from}", "{to}"].contains(&placeholder) {
+        let is_set = ["{from}", "{to}"].contains(&placeholder);
+        if !is_list && !is_one && !is_set {
             continue;
         }
+
         let mut nodes = Vec::new();
         for node in value.split(',').map(str::trim) {
+            // Only a list of replicas may name a broker without the `b`.
             let number = node.strip_prefix('b').or(is_list.then_some(node));
             nodes.push(match number.and_then(|number| number.parse().ok()) {
                 Some(number) => format!("{}{}", if is_list { "" } else { "b" }, other(number)?),

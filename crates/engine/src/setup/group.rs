@@ -1,9 +1,10 @@
 //! A consumer group of the setup, with its application.
 
 use super::{List, Setup};
-use crate::apps::application::{ApplicationConfig, ConsumerRole, DownstreamConfig};
+use crate::apps::application::{ApplicationConfig, ConsumerRole, DownstreamConfig, Guarantee};
 use crate::base::{GroupIndex, Micros, PerGroup, TopicIndex, config};
 use crate::client::consumer::ConsumerConfig;
+use crate::wire::IsolationLevel;
 
 config! {
     /// A consumer group, with the application that its consumers run.
@@ -50,9 +51,9 @@ impl GroupSetup {
     #[must_use]
     pub fn reads_committed(&self) -> bool {
         let application = &self.application;
-        self.consumer.isolation == crate::wire::IsolationLevel::ReadCommitted
-            || application.stream.is_kafka_streams()
-                && application.guarantee == crate::apps::application::Guarantee::ExactlyOnce
+        let is_exactly_once_stream =
+            application.stream.is_kafka_streams() && application.guarantee == Guarantee::ExactlyOnce;
+        self.consumer.isolation == IsolationLevel::ReadCommitted || is_exactly_once_stream
     }
 
     /// The time that one thread of a busy consumer needs per record, with the record's share of its call.
@@ -116,7 +117,8 @@ impl List<GroupSetup> {
     /// Adds a group with the settings that all groups share. It reads the first topic.
     pub fn add(&mut self, name: &str, consumers: u8) -> &mut GroupSetup {
         let mut group = self.defaults.clone();
-        (group.consumer.group, group.consumers) = (name.into(), consumers);
+        group.consumer.group = name.into();
+        group.consumers = consumers;
         self.push_mut(group)
     }
 }

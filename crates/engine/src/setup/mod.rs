@@ -303,8 +303,9 @@ impl Setup {
     /// Copies the timeouts and backoffs of the producers of each group's first topic to the group's consumers. Both
     /// kinds of client have these settings under the same names (`CommonClientConfigs`).
     pub fn share_client_settings(&mut self) {
-        self.group_indexes()
-            .for_each(|group| self.share_client_settings_with(group));
+        for group in self.group_indexes() {
+            self.share_client_settings_with(group);
+        }
     }
 
     fn share_client_settings_with(&mut self, group: GroupIndex) {

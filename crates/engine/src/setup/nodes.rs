@@ -20,7 +20,8 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
         let is_plain = prefix != "app" && number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
         // A replacement consumer gets a new number, so consumer numbers can exceed the maximum.
-        (is_plain && (number <= kind.max_number || prefix == "c")).then(|| (kind.node)(number))
+        let is_in_range = number <= kind.max_number || prefix == "c";
+        (is_plain && is_in_range).then(|| (kind.node)(number))
     })
 }
 

@@ -48,8 +48,10 @@ impl Setup {
     pub fn source_name(&self, group: GroupIndex, input: TopicIndex, output: TopicIndex) -> Option<String> {
         let name = self.groups[group].name();
         let stream = &self.groups[group].application.stream;
+        // One topic of a join is its table, whose records are not forwarded.
         let tables = usize::from(stream.operation == StreamOperation::Join);
-        if !stream.has_counts() && self.topics_of(group).len() > 1 + tables {
+        let forwarded_topics = self.topics_of(group).len() - tables;
+        if !stream.has_counts() && forwarded_topics > 1 {
             return Some(format!("{}/{name}", self.topics[input].name));
         }
         let has_others = self.has_own_records(output) || self.writers_of(output).any(|other| other != group);
@@ -82,7 +84,10 @@ impl Setup {
                 .map(|input| &self.topics[*input])
         };
         let own = &self.topics[topic];
-        (follows().map(|input| input.partitions).max() == Some(own.partitions)).then(|| RepartitionTopic {
+        if follows().map(|input| input.partitions).max() != Some(own.partitions) {
+            return None;
+        }
+        Some(RepartitionTopic {
             name: own.name.clone(),
             follows: follows().map(|input| input.name.clone()).collect(),
         })

@@ -92,14 +92,12 @@ impl Setup {
             let mut written = self.groups.iter().flat_map(|own| own.application.written_topics());
             *name == systems.service_topic || systems.regions.is_remote_topic(name) || written.any(|own| own == name)
         };
-        let works = |system| match system {
-            System::Service => systems.service_writes != ServiceWrites::Outbox,
-            _ => true,
-        };
+        // With an outbox, the service writes only to its database.
+        let uses_kafka = |system: System| system != System::Service || systems.service_writes != ServiceWrites::Outbox;
         self.needs(
             &|topic| self.has_own_records(topic) || !is_left_to_others(topic),
             &|group| self.groups[group].consumers > 0,
-            &works,
+            &uses_kafka,
         )
     }
 
@@ -107,10 +105,13 @@ impl Setup {
     /// included, because they connect and may get work at any time.
     #[must_use]
     pub fn required_acls(&self) -> Vec<Acl> {
-        let has_clients = |group: GroupIndex| match self.serves_clients {
-            // The first ACL on a topic would lock the real clients out of it.
-            true => self.groups[group].consumers > 0,
-            false => !self.is_spare_group(group) || self.groups[group].application.forwards_records(),
+        let has_clients = |group: GroupIndex| {
+            if self.serves_clients {
+                // The first ACL on a topic would lock the real clients out of it.
+                self.groups[group].consumers > 0
+            } else {
+                !self.is_spare_group(group) || self.groups[group].application.forwards_records()
+            }
         };
         without_purposes(self.needs(&|_| true, &has_clients, &|_| true))
     }
@@ -167,9 +168,10 @@ impl Setup {
     }
 
     fn needs_of_system(&self, system: System) -> Vec<RequiredAcl> {
-        let (Some(user), topic) = (self.user_of_system(system), &*self.systems.service_topic) else {
+        let Some(user) = self.user_of_system(system) else {
             return Vec::new();
         };
+        let topic = &*self.systems.service_topic;
         let on_topic = |purpose, operation, name| needed(purpose, Acl::allow(&user, operation, Topic, name));
         match system {
             System::Connect => vec![
@@ -193,6 +195,7 @@ impl Setup {
         let mut add = |purpose, operation, kind, name: &str| {
             all.push(needed(purpose, Acl::allow(user, operation, kind, name)));
         };
+
         for topic in self.topics_of(group) {
             add("reads as a group", Read, Topic, &self.topics[topic].name);
         }
@@ -206,7 +209,8 @@ impl Setup {
         } else if let Some(changelog) = self.changelog_of(group) {
             add("restores its state from its results", Read, Topic, &changelog);
         }
-        for topic in application.written_topics().skip(application.output_topics().count()) {
+
+        if let Some(topic) = application.stream_dlq() {
             add("writes dead letters", Write, Topic, topic);
         }
         for role in own.side_roles() {
@@ -224,6 +228,7 @@ impl Setup {
                 add(reads, Write, Topic, &self.topic_for(group, application.redrives_to()));
             }
         }
+
         if application.has_transactions() {
             all.push(needed("uses transactions", numbered_ids(user, own.name())));
         }
@@ -244,6 +249,7 @@ impl Setup {
                 acls.push(Acl::allow(&self.user_of_producers(topic), Read, Topic, &own.name));
             }
         }
+
         let mut users: Vec<&str> = Vec::new();
         let mut records = Vec::new();
         for acl in &acls {

@@ -13,18 +13,21 @@ impl Setup {
     #[must_use]
     pub fn retry_producer(&self, group: GroupIndex) -> ProducerConfig {
         let mut producer = self.topics[self.topics_of(group)[0]].producer.clone();
-        (producer.acks, producer.linger_us) = (Acks::All, 0);
+        producer.acks = Acks::All;
+        producer.linger_us = 0;
         let overrides = &self.groups[group].application.copies.producer.0;
         if overrides.is_empty() {
             return producer;
         }
-        let mut alone = Setup::new(0, "topic");
-        alone.topics[0].producer = producer;
+
+        // A setting can only be applied to a whole setup, so the producer gets a temporary one.
+        let mut scratch = Setup::new(0, "topic");
+        scratch.topics[0].producer = producer;
         for (name, value) in overrides {
-            let applied = Setting::named(name).and_then(|setting| setting.apply(value, &mut alone));
+            let applied = Setting::named(name).and_then(|setting| setting.apply(value, &mut scratch));
             debug_assert_eq!(applied, Ok(()), "the form of retry.producer has checked the value");
         }
-        alone.topics[0].producer.clone()
+        scratch.topics[0].producer.clone()
     }
 
     /// `max.message.bytes` of the topic that a group's consumers with that role read.

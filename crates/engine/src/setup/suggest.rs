@@ -64,20 +64,25 @@ fn words(name: &str) -> Vec<String> {
 /// letters.
 fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
-    let mut before: Vec<usize> = Vec::new();
+    // The last two rows of the table of distances between the prefixes of `a` and those of `b`.
+    let mut second_last: Vec<usize> = Vec::new();
     let mut last: Vec<usize> = (0..=b.len()).collect();
-    let mut left = None;
-    for (i, c) in a.chars().enumerate() {
+    let mut previous_a = None;
+    for (i, letter_a) in a.chars().enumerate() {
         let mut row = vec![i + 1];
-        for (j, d) in b.iter().enumerate() {
-            let mut min = (last[j] + usize::from(c != *d)).min(last[j + 1] + 1).min(row[j] + 1);
-            if j > 0 && left == Some(*d) && b[j - 1] == c {
-                min = min.min(before[j - 1] + 1);
+        for (j, &letter_b) in b.iter().enumerate() {
+            let replace = last[j] + usize::from(letter_a != letter_b);
+            let delete = last[j + 1] + 1;
+            let insert = row[j] + 1;
+            let mut min = replace.min(delete).min(insert);
+            let is_swapped = j > 0 && previous_a == Some(letter_b) && b[j - 1] == letter_a;
+            if is_swapped {
+                min = min.min(second_last[j - 1] + 1);
             }
             row.push(min);
         }
-        before = std::mem::replace(&mut last, row);
-        left = Some(c);
+        second_last = std::mem::replace(&mut last, row);
+        previous_a = Some(letter_a);
     }
     last[b.len()]
 }

@@ -417,8 +417,10 @@ impl ApplicationConfig {
     /// The calls that the application makes for each poll, in their order.
     pub fn calls(&self) -> &'static [CallName] {
         use CallName::{Begin, Commit, Poll, Process, Send, SendOffsets};
+        if !self.has_output() {
+            return &[Poll, Process];
+        }
         match self.guarantee {
-            _ if !self.has_output() => &[Poll, Process],
             Guarantee::ExactlyOnce => &[Poll, Begin, Process, Send, SendOffsets, Commit],
             Guarantee::AtLeastOnce | Guarantee::Outbox => &[Poll, Process, Send],
         }

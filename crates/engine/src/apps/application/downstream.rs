@@ -119,7 +119,8 @@ impl Downstream {
     /// Replaces the poison records, given by subject or by partition and offset. The flag tells whether the
     /// record kills the process.
     pub(crate) fn set_poison(&mut self, subjects: Vec<(KeyId, bool)>, offsets: Vec<(u16, Offset, bool)>) {
-        (self.poison_subjects, self.poison_offsets) = (subjects, offsets);
+        self.poison_subjects = subjects;
+        self.poison_offsets = offsets;
     }
 
     /// Decides the outcome of an attempt to process a record, given its original partition and offset. Draws a random
@@ -130,25 +131,35 @@ impl Downstream {
         first_at: (PartitionId, Offset),
         random: &mut Random,
     ) -> AttemptOutcome {
-        let by_subject = self
+        if let Some(kills) = self.poison_kills(record, first_at) {
+            return if kills {
+                AttemptOutcome::Crash
+            } else {
+                AttemptOutcome::Failed(FailureWhy::Poison)
+            };
+        }
+        if self.config.down {
+            return AttemptOutcome::Failed(FailureWhy::Outage);
+        }
+        let failure_percent = u32::from(self.config.failure_percent);
+        if failure_percent > 0 && random.below(100) < failure_percent {
+            return AttemptOutcome::Failed(FailureWhy::Transient);
+        }
+        AttemptOutcome::Done
+    }
+
+    /// Returns whether a poison pill kills the process, or `None` if the record is no poison pill. A rule for its
+    /// subject takes precedence over one for its offset.
+    fn poison_kills(&self, record: &Record, (partition, offset): (PartitionId, Offset)) -> Option<bool> {
+        if let Some((_, kills)) = self
             .poison_subjects
             .iter()
-            .find(|(subject, _)| *subject == record.subject);
-        let here =
-            |(partition, offset, _): &&(u16, Offset, bool)| (first_at.0.index, first_at.1) == (*partition, *offset);
-        let by_offset = self.poison_offsets.iter().find(here);
-        let kills = by_subject
-            .map(|(_, crash)| *crash)
-            .or(by_offset.map(|(.., crash)| *crash));
-        match kills {
-            Some(true) => AttemptOutcome::Crash,
-            Some(false) => AttemptOutcome::Failed(FailureWhy::Poison),
-            None if self.config.down => AttemptOutcome::Failed(FailureWhy::Outage),
-            None if self.config.failure_percent > 0 && random.below(100) < u32::from(self.config.failure_percent) => {
-                AttemptOutcome::Failed(FailureWhy::Transient)
-            }
-            None => AttemptOutcome::Done,
+            .find(|(subject, _)| *subject == record.subject)
+        {
+            return Some(*kills);
         }
+        let is_here = |(index, at, _): &&(u16, Offset, bool)| *index == partition.index && *at == offset;
+        self.poison_offsets.iter().find(is_here).map(|(.., kills)| *kills)
     }
 
     /// Applies the effects of records to the sink of a subscribed topic. `forgets` turns deduplication off, as an

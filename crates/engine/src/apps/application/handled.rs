@@ -57,14 +57,14 @@ impl HandledRecords {
     /// Returns the offset at which the group starts while it has no committed offset: the target of its last
     /// `auto.offset.reset`, or 0.
     pub(crate) fn reset_to(&self, partition: PartitionId) -> Offset {
-        self.partitions.get(&partition).map_or(0, |lane| lane.reset_to)
+        self.partitions.get(&partition).map_or(0, |handled| handled.reset_to)
     }
 
     /// Marks a range of offsets as handled. `epoch` is the leader epoch in which their records were appended.
     pub(crate) fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
-        let lane = self.partitions.or_default(partition);
-        lane.done.add(narrow(offsets.start)..narrow(offsets.end));
-        let span = lane.epochs.or_default(epoch);
+        let handled = self.partitions.or_default(partition);
+        handled.done.add(narrow(offsets.start)..narrow(offsets.end));
+        let span = handled.epochs.or_default(epoch);
         let start = if span.is_empty() {
             offsets.start
         } else {
@@ -132,8 +132,8 @@ impl HandledRecords {
 
     /// Whether the group has handled this offset.
     pub(crate) fn has(&self, partition: PartitionId, offset: Offset) -> bool {
-        let lane = self.partitions.get(&partition);
-        lane.is_some_and(|lane| lane.done.contains(narrow(offset)))
+        let handled = self.partitions.get(&partition);
+        handled.is_some_and(|handled| handled.done.contains(narrow(offset)))
     }
 
     /// The offsets before `next` that the group has not handled, ascending.
@@ -141,15 +141,15 @@ impl HandledRecords {
         let mut all = Intervals::default();
         let none = Intervals::default();
         all.add(0..narrow(next));
-        let done = self.partitions.get(&partition).map_or(&none, |lane| &lane.done);
+        let done = self.partitions.get(&partition).map_or(&none, |handled| &handled.done);
         all.without(done).map(|gap| gap.start.into()..gap.end.into()).collect()
     }
 
     /// The offsets at which the group has handled records that this log does not have, for example after an unclean
     /// election. Other records can be there now.
     pub(crate) fn reused(&self, partition: PartitionId, log: &Log) -> impl Iterator<Item = Range<Offset>> {
-        let lane = self.partitions.get(&partition);
-        let epochs = lane.into_iter().flat_map(|lane| lane.epochs.iter());
+        let handled = self.partitions.get(&partition);
+        let epochs = handled.into_iter().flat_map(|handled| handled.epochs.iter());
         let lost = epochs.filter_map(|(epoch, span)| {
             let in_log = log.end_offset_for(*epoch)?;
             // If the log lacks the whole epoch, `end_offset_for` returns the end of an earlier epoch, which can be

@@ -176,11 +176,13 @@ impl Migration {
                 self.earlier += 1;
             }
         }
+
         self.processed[side as usize].apply(subject, sequence, false);
-        let then = self.step_at(sent_us);
-        if then.writes_to(MigrationSide::Queue) && then.writes_to(MigrationSide::Kafka) {
+        let step_at_send = self.step_at(sent_us);
+        if step_at_send.writes_to(MigrationSide::Queue) && step_at_send.writes_to(MigrationSide::Kafka) {
             self.compared[side as usize].apply(subject, sequence, false);
         }
+
         if side == self.owner(sent_us) {
             self.applied[side as usize].apply(subject, sequence, false);
             self.effects.apply(subject, sequence, false);
@@ -205,7 +207,8 @@ impl Migration {
 
     /// Whether either side has processed a message.
     pub fn is_processed(&self, message: MigratedMessage) -> bool {
-        self.processed.iter().any(|sink| sink.has(message.id.0, message.id.1))
+        let (subject, sequence) = message.id;
+        self.processed.iter().any(|sink| sink.has(subject, sequence))
     }
 
     /// Whether a message is lost: every side that received it has processed it without applying its effect.

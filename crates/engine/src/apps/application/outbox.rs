@@ -16,13 +16,9 @@ pub(crate) struct OutboxTable {
 impl OutboxTable {
     /// Inserts a row, unless the record was processed before. `input` is the index of its topic in `group.topics`.
     pub(crate) fn insert(&mut self, input: usize, from: PartitionId, record: Record) {
-        if self
-            .inserted
-            .entry((input, record.subject))
-            .or_default()
-            .add(record.sequence..record.sequence + 1)
-            > 0
-        {
+        let sequences = self.inserted.entry((input, record.subject)).or_default();
+        let is_new = sequences.add(record.sequence..record.sequence + 1) > 0;
+        if is_new {
             self.rows.push((from, record));
         }
     }
@@ -30,9 +26,8 @@ impl OutboxTable {
     /// Reassigns the row of a reprocessed record to the partition `from`, whose consumer then publishes it. With
     /// retries, the row can have come from another topic, whose consumer has no reason to publish again.
     pub(crate) fn take_over(&mut self, from: PartitionId, record: &Record) {
-        let is_it = |row: &Record| (row.subject, row.sequence) == (record.subject, record.sequence);
-        if let Some((own, _)) = self.rows.iter_mut().find(|(_, row)| is_it(row)) {
-            *own = from;
+        if let Some((partition, _)) = self.rows.iter_mut().find(|(_, row)| row.id() == record.id()) {
+            *partition = from;
         }
     }
 

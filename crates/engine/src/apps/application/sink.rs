@@ -113,6 +113,7 @@ impl Sink {
         lacking
     }
 
+    /// Returns the applied sequence numbers of the subject at `index`. They start at 1.
     fn applied(&self, index: usize) -> Intervals {
         let mut applied = self.above.get(index).cloned().unwrap_or_default();
         applied.add(1..self.up_to.get(index).map_or(0, |up_to| up_to + 1));

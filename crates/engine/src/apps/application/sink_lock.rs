@@ -47,6 +47,7 @@ impl SinkLock {
     /// consumers whose calls have moved up, each once.
     pub(crate) fn drop_calls_of(&mut self, consumer: u8, now: Micros) -> Vec<u8> {
         self.forget_finished(now);
+        // The first call holds the lock already, so it cannot end any sooner.
         let holder = self.queue.front().map(|call| call.ticket);
         self.queue.retain(|call| call.consumer != consumer);
 

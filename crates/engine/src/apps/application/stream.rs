@@ -132,6 +132,7 @@ config! {
 
 impl StreamConfig {
     const COMMIT_INTERVAL_US: Micros = 30_000_000;
+    const EXACTLY_ONCE_COMMIT_INTERVAL_US: Micros = 100_000;
 
     /// Whether the application is stateful: it counts, merges counts or joins.
     #[inline]
@@ -155,7 +156,7 @@ impl StreamConfig {
     pub fn commit_interval(&self, guarantee: Guarantee) -> Micros {
         match (self.commit_interval_us, guarantee) {
             (Some(interval_us), _) => interval_us,
-            (None, Guarantee::ExactlyOnce) => 100_000,
+            (None, Guarantee::ExactlyOnce) => Self::EXACTLY_ONCE_COMMIT_INTERVAL_US,
             (None, _) => Self::COMMIT_INTERVAL_US,
         }
     }

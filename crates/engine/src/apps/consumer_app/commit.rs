@@ -22,11 +22,11 @@ impl ConsumerApp {
         }
         let mut offsets = Vec::new();
         for (partition, before) in &mut self.state.polled {
-            let processed = self
-                .consumer
-                .slot(*partition)
-                .map(|slot| self.consumer.stored_offset(slot));
-            if let Some(processed) = processed.filter(|processed| processed != before) {
+            let Some(slot) = self.consumer.slot(*partition) else {
+                continue;
+            };
+            let processed = self.consumer.stored_offset(slot);
+            if processed != *before {
                 *before = processed;
                 offsets.push((*partition, processed));
             }

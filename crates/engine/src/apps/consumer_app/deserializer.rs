@@ -11,7 +11,7 @@ use crate::wire::{Schema, WorkMessage};
 use std::sync::Arc;
 
 /// How long the application waits for the schema registry before it repeats the request.
-const ASKS_AGAIN_US: Micros = 1_000_000;
+const REGISTRY_TIMEOUT_US: Micros = 1_000_000;
 
 impl ConsumerApp {
     /// Reads a record's value. `None` while the application waits for the schema.
@@ -25,15 +25,21 @@ impl ConsumerApp {
         else {
             return Some(AttemptOutcome::Done);
         };
-        let is_known = self.state.schema_topics.contains(&(topic, id));
-        match self.state.schemas.iter().find(|(known, _)| is_known && *known == id) {
+
+        // A schema that was looked up for another topic has to be looked up again.
+        let cached = if self.state.schema_topics.contains(&(topic, id)) {
+            self.state.schemas.iter().find(|(known, _)| *known == id)
+        } else {
+            None
+        };
+        match cached {
             Some((_, writer)) if self.config.application.schema.can_read(*writer) => Some(AttemptOutcome::Done),
             Some(_) => Some(AttemptOutcome::Failed(FailureWhy::Unreadable)),
             None => {
                 ctx.record_as_cause(Fact::SchemaRequested { id });
                 ctx.work(NodeId::System(System::Registry), WorkMessage::FindSchema(id));
                 self.state.awaited_schema = Some((topic, id));
-                self.try_in(ASKS_AGAIN_US, ctx);
+                self.try_in(REGISTRY_TIMEOUT_US, ctx);
                 None
             }
         }

@@ -62,8 +62,10 @@ impl ConsumerApp {
                 return false;
             }
             let DownstreamConfig { delay_us, lock_us, .. } = ctx.downstream.config;
-            let consumer = ctx.me().number();
-            call.ticket = (lock_us > 0).then(|| ctx.downstream.lock.enqueue(consumer, lock_us, now));
+            if lock_us > 0 {
+                let consumer = ctx.me().number();
+                call.ticket = Some(ctx.downstream.lock.enqueue(consumer, lock_us, now));
+            }
             let wait_us = delay_us + call.release_us(ctx) - now;
             self.state.pace.note_sink_wait(wait_us, records);
         }

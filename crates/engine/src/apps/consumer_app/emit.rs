@@ -91,17 +91,15 @@ impl PendingCounts {
     /// Holds a count back until its window closes. Returns the latest timestamp of any count held so far.
     fn hold(&mut self, update: CountUpdate) -> Timestamp {
         self.held.insert((update.window, update.key), update);
-        *self
-            .held_time
-            .insert(update.timestamp.max(self.held_time.unwrap_or(Timestamp::MIN)))
+        let time = update.timestamp.max(self.held_time.unwrap_or(Timestamp::MIN));
+        self.held_time = Some(time);
+        time
     }
 
     fn take_closed(&mut self, time: Timestamp, windows: Windows) -> Vec<CountUpdate> {
         let mut closed = Vec::new();
-        while let Some(first) = self
-            .held
-            .first_entry()
-            .filter(|first| windows.is_closed(first.key().0, time))
+        while let Some(first) = self.held.first_entry()
+            && windows.is_closed(first.get().window, time)
         {
             closed.push(first.remove());
         }
@@ -124,6 +122,7 @@ impl PendingCounts {
         self.search(time, config)
     }
 
+    /// Takes the held counts whose windows have closed between the last search and the stream time `time`.
     fn search(&mut self, time: Timestamp, config: &StreamConfig) -> Vec<CountUpdate> {
         let windows = Windows::new(config);
         let mut closed = self.take_closed(time, windows);
@@ -142,7 +141,8 @@ impl PendingCounts {
     pub(super) fn restore(&mut self, update: CountUpdate, windows: Windows) {
         let time = self.hold(update);
         self.take_closed(time, windows);
-        (self.held_time, self.emitted_to) = (None, self.emitted_to.max(Some(time)));
+        self.held_time = None;
+        self.emitted_to = self.emitted_to.max(Some(time));
     }
 }
 

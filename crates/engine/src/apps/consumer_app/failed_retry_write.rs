@@ -56,11 +56,15 @@ impl ConsumerApp {
                 .workers
                 .end_retry_write((write.partition, write.offset), Some(until_us));
         }
-        let slot = self.consumer.slot(write.partition);
-        let Some(slot) = slot.filter(|slot| write.offset < self.consumer.stored_offset(*slot)) else {
+        let Some(slot) = self.consumer.slot(write.partition) else {
             return;
         };
-        let is_in_hand = self.state.work.front().is_some_and(|run| run.slot == slot);
+        // The consumer is already back at or before this record, so it will read it again anyway.
+        if self.consumer.stored_offset(slot) <= write.offset {
+            return;
+        }
+
+        let is_current_partition = self.state.work.front().is_some_and(|run| run.slot == slot);
         self.pause_at(
             (slot, write.partition),
             write.offset,
@@ -68,7 +72,7 @@ impl ConsumerApp {
             PauseWhy::ForwardFailed,
             ctx,
         );
-        if is_in_hand {
+        if is_current_partition {
             // The timer and the attempt count belonged to a record that has just been dropped.
             self.state.timer += 1;
             self.state.failed = None;

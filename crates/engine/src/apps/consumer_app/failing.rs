@@ -217,15 +217,15 @@ impl ConsumerApp {
         if !self.config.application.sleeps_until_due || self.tier() == 0 {
             return false;
         }
-        let due_us = self
-            .current_record()
-            .and_then(|current| current.headers)
-            .map_or(0, |headers| headers.due_us);
-        if due_us > ctx.now() {
-            self.state.back_off = Some(BackOff::UntilDue);
-            self.try_in(due_us - ctx.now(), ctx);
+        let Some(headers) = self.current_record().and_then(|current| current.headers) else {
+            return false;
+        };
+        if headers.due_us <= ctx.now() {
+            return false;
         }
-        due_us > ctx.now()
+        self.state.back_off = Some(BackOff::UntilDue);
+        self.try_in(headers.due_us - ctx.now(), ctx);
+        true
     }
 
     /// Defers the current record before its first attempt, if necessary. If it is not due yet, its partition is paused.

@@ -40,6 +40,7 @@ struct InFlightForward {
 }
 
 impl ForwardedRecords {
+    /// Whether a commit has no forwarded record to wait for. Some may still be in flight, if they are not awaited.
     pub(super) fn is_empty(&self) -> bool {
         self.in_flight.is_empty() || self.is_not_awaited
     }
@@ -205,8 +206,8 @@ impl ConsumerApp {
         stored: Result<(PartitionId, Offset), Exception>,
         ctx: &mut AppCtx,
     ) {
-        let under_way = &self.state.sending.in_flight;
-        let Some(index) = under_way.iter().position(|sent| sent.relayed.ticket == ticket) else {
+        let in_flight = &self.state.sending.in_flight;
+        let Some(index) = in_flight.iter().position(|sent| sent.relayed.ticket == ticket) else {
             return;
         };
         match stored {

@@ -30,8 +30,10 @@ impl ConsumerApp {
         let application = &self.config.application;
         let interval = &mut self.state.interval;
         let length_us = application.stream.commit_interval(application.guarantee);
-        let passed_us = (now - interval.since_us.unwrap_or(now)).checked_rem(length_us);
-        interval.due_us.get_or_insert(now + length_us - passed_us.unwrap_or(0));
+        let elapsed_us = now - interval.since_us.unwrap_or(now);
+        // With an interval of 0 there is no remainder, and the commit is due at once.
+        let into_interval_us = elapsed_us.checked_rem(length_us).unwrap_or(0);
+        interval.due_us.get_or_insert(now + length_us - into_interval_us);
     }
 
     /// Schedules another attempt after a failed commit, unless the application is closing.
@@ -57,8 +59,9 @@ impl ConsumerApp {
             return false;
         };
         let is_member = self.consumer.generation().is_some();
-        let is_urgent =
-            revokes && !has_tried || !self.consumer.is_open() || !is_member || self.state.transform.has_failed;
+        let is_before_revoking = revokes && !has_tried;
+        let is_closing = !self.consumer.is_open();
+        let is_urgent = is_before_revoking || is_closing || !is_member || self.state.transform.has_failed;
         if !is_urgent && ctx.now() < due_us {
             interval.alarm.arm(due_us, AppTimer::Commit, ctx);
             return false;

@@ -136,18 +136,19 @@ impl ConsumerApp {
         } else {
             Exception::NoOffsetForPartition
         };
-        self.results()
-            .into_iter()
-            .for_each(|results| results.thrown = Some(exception));
+        if let Some(results) = self.results() {
+            results.thrown = Some(exception);
+        }
         self.return_from_call(ctx);
     }
 
     /// Saves a result of this process's producer for the caller of a manually driven consumer.
     pub(super) fn keep_result(&mut self, local_call: LocalCall) {
-        match (self.results(), local_call) {
-            (Some(results), LocalCall::Sent { ticket, stored }) => results.sent.push((ticket, stored)),
-            (Some(results), LocalCall::Refused { ticket, thrown }) => results.refused.push((ticket, thrown)),
-            (Some(results), LocalCall::Returned(call, result)) => results.returned.push((call, result)),
+        let Some(results) = self.results() else { return };
+        match local_call {
+            LocalCall::Sent { ticket, stored } => results.sent.push((ticket, stored)),
+            LocalCall::Refused { ticket, thrown } => results.refused.push((ticket, thrown)),
+            LocalCall::Returned(call, result) => results.returned.push((call, result)),
             _ => {}
         }
     }

@@ -247,7 +247,10 @@ impl ConsumerApp {
                 Phase::Committing | Phase::Heartbeating => {}
                 Phase::Polling => self.poll(ctx),
             }
-            if self.phase() == Phase::Polling && !was_waiting || self.consumer.is_closed() {
+
+            // A `poll()` that follows a commit or a heartbeat has not run yet, so it gets another round.
+            let waits_in_poll = self.phase() == Phase::Polling && !was_waiting;
+            if waits_in_poll || self.consumer.is_closed() {
                 return;
             }
         }

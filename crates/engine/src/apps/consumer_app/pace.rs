@@ -33,10 +33,12 @@ impl ProcessingSpeed {
     /// Adds the wait of a call with that many `records` to the average. A call without a wait ends it: the sink has
     /// recovered.
     pub(super) fn note_sink_wait(&mut self, wait_us: Micros, records: usize) {
-        self.recent_sink_us = match wait_us {
-            0 => 0,
-            _ => (self.recent_sink_us * (RECENT_CALLS - 1) + wait_us / records as u64) / RECENT_CALLS,
-        };
+        if wait_us == 0 {
+            self.recent_sink_us = 0;
+            return;
+        }
+        let per_record_us = wait_us / records as u64;
+        self.recent_sink_us = (self.recent_sink_us * (RECENT_CALLS - 1) + per_record_us) / RECENT_CALLS;
     }
 }
 

@@ -46,9 +46,10 @@ impl StateStore {
         windows: Windows,
     ) -> Option<CountUpdate> {
         let window = windows.start_of(timestamp);
-        if Some(window) <= self.partials.deleted_to {
+        if self.partials.deleted_to.is_some_and(|deleted_to| window <= deleted_to) {
             return None;
         }
+
         let before = self.partials.latest.insert((window, count.subject), count.sequence);
         let total = self.counts.entry((window, subject)).or_default();
         *total = total.saturating_sub(before.unwrap_or(0)).saturating_add(count.sequence);
@@ -58,9 +59,11 @@ impl StateStore {
             count: *total,
             timestamp,
         };
+
         self.partials.limit_to(MAX_COUNTS);
-        let deleted_to = self.partials.deleted_to;
-        self.delete_windows(|start| Some(start) <= deleted_to);
+        if let Some(deleted_to) = self.partials.deleted_to {
+            self.delete_windows(|start| start <= deleted_to);
+        }
         Some(update)
     }
 }

@@ -121,6 +121,7 @@ impl ConsumerApp {
             if self.config.role == ConsumerRole::DeadLetter && !self.continue_redrive(ctx) {
                 return;
             }
+
             let max_records = self.max_poll_records();
             let stream = &self.config.application.stream;
             let work = &mut self.state.work;
@@ -131,6 +132,7 @@ impl ConsumerApp {
                 self.consumer.poll_records(max_records, work, ctx)
             };
             self.handle_events(ctx);
+
             if has_records {
                 self.start_processing(ctx);
             } else if self.catch_up() {
@@ -185,7 +187,10 @@ impl ConsumerApp {
         if self.state.is_stopping && self.maybe_leave_loop(ctx) {
             return false;
         }
-        if !self.may_poll(ctx) || self.is_kafka_streams() && self.maybe_begin_commit(ctx) {
+        if !self.may_poll(ctx) {
+            return false;
+        }
+        if self.is_kafka_streams() && self.maybe_begin_commit(ctx) {
             return false;
         }
         if !self.consumer.is_open() {
@@ -199,7 +204,11 @@ impl ConsumerApp {
         }
         self.follow_assignment();
         self.catch_up();
-        if !may_read || !self.has_workers() && self.commit_deferred(ctx) {
+        if !may_read {
+            return false;
+        }
+        // With workers, `poll_for_workers` makes this commit.
+        if !self.has_workers() && self.commit_deferred(ctx) {
             return false;
         }
 
@@ -255,11 +264,13 @@ impl ConsumerApp {
         }
         self.return_from_call(ctx);
         self.state.back_off = None;
+
         // The next commit covers the partitions of this poll. Their offsets advance as records are processed.
         let stored = |run: &RecordRange| (run.partition, self.consumer.stored_offset(run.slot));
         self.state.polled.clear();
         self.state.polled.extend(self.state.work.iter().map(stored));
         self.state.polled.dedup();
+
         if self.is_kafka_streams() {
             self.schedule_commit(ctx.now());
         }

@@ -97,13 +97,11 @@ impl ConsumerApp {
                 let key_bytes = record.key.map_or(0, |key| ctx.dictionary().key_bytes(key));
                 self.printer.bytes += u64::from(key_bytes) + u64::from(record.value_bytes);
             }
-            self.printer.times_us.get_or_insert((ctx.now(), 0)).1 = ctx.now();
-            if self
-                .config
-                .printing
-                .as_ref()
-                .is_some_and(|printing| printing.is_counted)
-            {
+            let first_us = self.printer.times_us.map_or(ctx.now(), |(first_us, _)| first_us);
+            self.printer.times_us = Some((first_us, ctx.now()));
+
+            let printing = self.config.printing.as_ref();
+            if printing.is_some_and(|printing| printing.is_counted) {
                 self.process(&run, ctx);
             }
         }

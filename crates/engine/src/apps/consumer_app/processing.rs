@@ -174,11 +174,12 @@ impl ConsumerApp {
     /// can happen between two records.
     fn take_done(&mut self, ctx: &mut AppCtx) -> Option<RecordRange> {
         let application = &self.config.application;
-        let is_whole = self.usual_record_us() == 0
+        let takes_no_time = self.usual_record_us() == 0
             && application.call_us == 0
             && application.slow_records.is_none()
             && ctx.downstream.config.lock_us == 0
-            && ctx.downstream.config.delay_us == 0
+            && ctx.downstream.config.delay_us == 0;
+        let is_whole = takes_no_time
             && !self.has_batches()
             && !self.may_hold_up_record(ctx)
             && !self.has_step_after_record(ctx)
@@ -214,11 +215,11 @@ impl ConsumerApp {
         if !self.has_step_after_record(ctx) {
             return true;
         }
-        let dies = self.maybe_crash_after(CallName::Process, ctx);
-        if !dies {
-            self.after_record();
+        if self.maybe_crash_after(CallName::Process, ctx) {
+            return false;
         }
-        !dies
+        self.after_record();
+        true
     }
 
     /// Removes the current record from the unprocessed ones, and returns it as a range of one record.
@@ -283,6 +284,7 @@ impl ConsumerApp {
         let headers = batch.headers();
 
         for (index, record) in (run.from as usize..).zip(records) {
+            // The latency of a retried record counts from its `send()` to the original topic.
             let latency_us = match headers.get(index) {
                 Some(headers) => ctx.now().saturating_sub(headers.sent_us),
                 None => age_us.saturating_sub(u64::from(record.timestamp_delta_us)),

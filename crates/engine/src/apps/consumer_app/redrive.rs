@@ -89,11 +89,11 @@ impl ConsumerApp {
     /// Prepares the next `poll()` of the DLQ. Returns whether there is anything to read.
     pub(super) fn continue_redrive(&mut self, ctx: &mut AppCtx) -> bool {
         let redrive = &mut self.state.redrive;
-        if self
+        let has_uncommitted = self
             .consumer
             .owned()
-            .any(|owned| redrive.offset_to_commit(&owned).is_some())
-        {
+            .any(|owned| redrive.offset_to_commit(&owned).is_some());
+        if has_uncommitted {
             // The last commit has failed.
             if self.consumer.may_commit() {
                 self.return_from_call(ctx);

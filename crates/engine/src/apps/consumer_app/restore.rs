@@ -60,12 +60,15 @@ impl ConsumerApp {
                 continue;
             }
             let store = stores.push_mut(StateStore::new(owned.partition, owned.since));
-            store.is_restored = stream.restore == Restore::None || is_replay && owned.position == 0;
+            let has_nothing_to_replay = is_replay && owned.position == 0;
+            store.is_restored = stream.restore == Restore::None || has_nothing_to_replay;
             if !store.is_restored {
-                let topic = match stream.operation {
-                    StreamOperation::Join => stream.table.as_str().into(),
-                    _ if is_replay => self.consumer.config().topics[0].clone(),
-                    _ => config.changelog.clone().unwrap_or_default(),
+                let topic = if stream.operation == StreamOperation::Join {
+                    stream.table.as_str().into()
+                } else if is_replay {
+                    self.consumer.config().topics[0].clone()
+                } else {
+                    config.changelog.clone().unwrap_or_default()
                 };
                 let restoring = restoring.get_or_insert_with(|| {
                     ctx.record_as_cause(Fact::RestoreBegun {
@@ -78,9 +81,9 @@ impl ConsumerApp {
                         records: 0,
                     })
                 });
-                restoring
-                    .reader
-                    .read(owned.partition.index, 0, is_replay.then_some(owned.position));
+                // A replay ends where processing resumes. Any later record would be applied twice.
+                let end = is_replay.then_some(owned.position);
+                restoring.reader.read(owned.partition.index, 0, end);
             }
         }
 
@@ -110,7 +113,8 @@ impl ConsumerApp {
 
         let records = *records;
         let took_us = ctx.now() - *since_us;
-        (ctx.downstream.stream.restored, ctx.downstream.stream.restore_us) = (records, took_us);
+        ctx.downstream.stream.restored = records;
+        ctx.downstream.stream.restore_us = took_us;
         ctx.record_as_cause(Fact::StateRestored {
             records: records as u32,
             took_us,
@@ -144,8 +148,8 @@ impl ConsumerApp {
         }
 
         restoring.records += read.len() as u64;
-        let busy = &mut restoring.reader.not_before_us;
-        *busy = ctx.now().max(*busy) + read.len() as u64 * stream.restore_us;
+        let busy_until_us = &mut restoring.reader.not_before_us;
+        *busy_until_us = ctx.now().max(*busy_until_us) + read.len() as u64 * stream.restore_us;
 
         let windows = Windows::new(stream);
         for read in read {

@@ -35,10 +35,12 @@ impl OutputTopic {
                 // Another partitioner, or more partitions, bring a key to a second task. Its count there is one more
                 // part of the total.
                 let first_task = to_positive(dictionary.key_hash(record.subject)) % u32::from(tasks);
-                let source = match source {
-                    _ if first_task == u32::from(task) => source,
-                    Some(source) => Some(format!("{source}/P{task}").into()),
-                    None => Some(format!("P{task}").into()),
+                let source = if first_task == u32::from(task) {
+                    source
+                } else if let Some(source) = source {
+                    Some(format!("{source}/P{task}").into())
+                } else {
+                    Some(format!("P{task}").into())
                 };
                 (Partitioning::ByHashOf(dictionary.plain(record.subject)), source)
             }

@@ -64,7 +64,8 @@ impl ConsumerApp {
     /// Drops the unprocessed records of the poll, and seeks each of their partitions back to its first unprocessed
     /// record.
     pub(super) fn seek_back(&mut self, ctx: &mut AppCtx) {
-        if self.state.back_off.take().is_some() && self.config.application.repeats_poll() {
+        let was_backing_off = self.state.back_off.take().is_some();
+        if was_backing_off && self.config.application.repeats_poll() {
             // The partitions are back at the start of the poll already.
             return self.state.work.clear();
         }

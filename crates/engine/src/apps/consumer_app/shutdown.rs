@@ -36,6 +36,8 @@ impl ConsumerApp {
         if !is_held_up || self.phase() != Phase::Processing || !self.consumer.is_open() {
             return false;
         }
+
+        // A new number makes the running timer stale.
         self.state.timer += 1;
         self.state.failed = None;
         self.seek_back(ctx);
@@ -47,9 +49,13 @@ impl ConsumerApp {
     /// has begun a last `commitSync()`.
     #[cold]
     pub(super) fn maybe_leave_loop(&mut self, ctx: &mut AppCtx) -> bool {
-        if !self.consumer.is_open() || self.state.workers.are_making_progress() && !self.is_stalled() {
+        if !self.consumer.is_open() {
             return false;
         }
+        if self.state.workers.are_making_progress() && !self.is_stalled() {
+            return false;
+        }
+
         self.give_back(ctx);
         // franz-go's `Close` leaves out the last poll, so the application calls `CommitUncommittedOffsets`.
         self.consumer.note_polled();
@@ -90,7 +96,7 @@ impl ConsumerApp {
         // A transaction marker after the last record is no unfinished work.
         self.consumer.store_skipped_offsets(false);
         let positioned = self.consumer.owned().filter(|owned| owned.has_position);
-        let ahead = positioned.filter(|owned| owned.committed > Some(owned.processed));
+        let ahead = positioned.filter(|owned| owned.committed.is_some_and(|committed| committed > owned.processed));
         ahead.map(|owned| (owned.partition, owned.processed)).collect()
     }
 }

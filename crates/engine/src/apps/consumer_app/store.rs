@@ -154,11 +154,14 @@ impl StateStore {
     /// Returns the sum of a subject's counts over all windows in the store. For `None`, returns the sum over all
     /// subjects, including deleted windows.
     pub fn total(&self, subject: Option<KeyId>) -> u64 {
-        let asked = self
-            .counts
-            .iter()
-            .filter(|((_, of), _)| subject.is_none_or(|subject| subject == *of));
-        asked.map(|(_, count)| u64::from(*count)).sum::<u64>() + subject.map_or(self.expired, |_| 0)
+        let counts = self.counts.iter();
+        let selected = counts.filter(|((_, key), _)| subject.is_none_or(|subject| subject == *key));
+        let stored: u64 = selected.map(|(_, count)| u64::from(*count)).sum();
+        if subject.is_some() {
+            stored
+        } else {
+            stored + self.expired
+        }
     }
 }
 

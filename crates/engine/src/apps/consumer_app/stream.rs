@@ -13,6 +13,8 @@ use crate::trace::Fact;
 
 /// The size of the value of a record that carries a count.
 const COUNT_BYTES: u32 = 8;
+/// The window under which a store keeps the rows of a table, which has no windows.
+const TABLE_WINDOW: Timestamp = 0;
 
 impl ConsumerApp {
     /// Passes processed records to the application's operation, and to a migration.
@@ -199,12 +201,16 @@ impl ConsumerApp {
         if let Some(table) = table {
             return self.state.stores[table].set_row(key, record);
         }
-        let is_known =
+
+        let is_visible =
             |table: &&super::StateStore| !self.is_kafka_streams() || table.partition.index == partition.index;
-        let mut tables = self.state.stores.iter().filter(is_known);
-        let is_found = tables.any(|table| table.counts.contains_key(&(0, key)));
-        ctx.downstream.stream.joined += u64::from(is_found);
-        ctx.downstream.stream.unjoined += u64::from(!is_found);
+        let mut tables = self.state.stores.iter().filter(is_visible);
+        let is_found = tables.any(|table| table.counts.contains_key(&(TABLE_WINDOW, key)));
+        if is_found {
+            ctx.downstream.stream.joined += 1;
+        } else {
+            ctx.downstream.stream.unjoined += 1;
+        }
         ctx.record(Fact::LookedUp {
             subject: record.subject,
             sequence: record.sequence,
@@ -245,9 +251,9 @@ impl super::StateStore {
     /// Applies a record of the table's topic to the store. A tombstone deletes the row.
     pub(super) fn set_row(&mut self, key: KeyId, record: &Record) {
         if record.is_tombstone() {
-            self.counts.remove(&(0, key));
+            self.counts.remove(&(TABLE_WINDOW, key));
         } else {
-            self.counts.insert((0, key), 1);
+            self.counts.insert((TABLE_WINDOW, key), 1);
         }
     }
 }

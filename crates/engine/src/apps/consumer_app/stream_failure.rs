@@ -15,7 +15,8 @@ impl ConsumerApp {
         self.state.work.clear();
         if self.guarantee().is_some() {
             // These flags force a commit that only waits for the producer, or aborts the transaction.
-            (self.state.transform.has_failed, self.state.transform.gives_up) = (true, true);
+            self.state.transform.has_failed = true;
+            self.state.transform.gives_up = true;
         } else {
             self.state.interval.due_us = None;
             self.close();

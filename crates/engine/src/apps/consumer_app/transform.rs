@@ -58,11 +58,11 @@ impl ConsumerApp {
         if self.maybe_crash_after(CallName::Poll, ctx) {
             return false;
         }
-        let begins = self.guarantee() == Some(Guarantee::ExactlyOnce) && !self.state.transform.is_in_transaction;
-        if begins {
+        if self.guarantee() == Some(Guarantee::ExactlyOnce) && !self.state.transform.is_in_transaction {
             self.call_next(ProducerCall::Begin);
+            return false;
         }
-        !begins
+        true
     }
 
     /// Writes the results of processed records.
@@ -93,7 +93,8 @@ impl ConsumerApp {
             exception.code(),
             ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp | ErrorCode::MessageTooLarge
         );
-        if (is_invalid || is_refused) && !std::mem::replace(&mut transform.gives_up, true) {
+        if (is_invalid || is_refused) && !transform.gives_up {
+            transform.gives_up = true;
             ctx.fatal_error(FatalError::ResultRefused(exception.name()));
             ctx.record(Fact::CallThrew {
                 call: "send",
@@ -102,6 +103,7 @@ impl ConsumerApp {
         }
     }
 
+    /// Schedules the next producer call, which `run_thread` then makes.
     pub(super) fn call_next(&mut self, call: ProducerCall) {
         self.set_phase(Phase::Producing);
         self.state.transform.next = Some(call);
@@ -166,34 +168,38 @@ impl ConsumerApp {
         let transform = &mut self.state.transform;
         let has_failed = transform.has_failed;
         let published = std::mem::take(&mut transform.publishing);
-        let generation = self.consumer.generation();
-        match self.guarantee() {
-            Some(Guarantee::ExactlyOnce) if has_failed || generation.is_none() => self.call_next(ProducerCall::Abort),
-            Some(Guarantee::ExactlyOnce) => {
-                let processed = self.take_processed();
-                self.state.transform.offsets = self.consumer.with_epochs(processed);
-                self.call_next(ProducerCall::SendOffsets(Box::new(OffsetCommitRequest {
-                    offsets: self.state.transform.offsets.clone(),
-                    ..self.consumer.group_metadata()
-                })));
+
+        if self.guarantee() == Some(Guarantee::ExactlyOnce) {
+            let is_member = self.consumer.generation().is_some();
+            if has_failed || !is_member {
+                return self.call_next(ProducerCall::Abort);
             }
-            _ if has_failed => self.return_to_committed(),
+            let processed = self.take_processed();
+            self.state.transform.offsets = self.consumer.with_epochs(processed);
+            let request = OffsetCommitRequest {
+                offsets: self.state.transform.offsets.clone(),
+                ..self.consumer.group_metadata()
+            };
+            return self.call_next(ProducerCall::SendOffsets(Box::new(request)));
+        }
+        if has_failed {
+            return self.return_to_committed();
+        }
+
+        ctx.downstream.outbox.delete(&published);
+        if self.state.sending.is_empty() {
+            self.commit_processed();
+        } else {
             // A retry record or dead letter has failed during the flush, and is being resent.
-            _ if !self.state.sending.is_empty() => {
-                ctx.downstream.outbox.delete(&published);
-                self.call_next(ProducerCall::Flush);
-            }
-            _ => {
-                ctx.downstream.outbox.delete(&published);
-                self.commit_processed();
-            }
+            self.call_next(ProducerCall::Flush);
         }
     }
 
     /// Seeks back to the committed offsets and drops the state, because the results since then do not count.
     fn return_to_committed(&mut self) {
         self.state.work.clear();
-        (self.state.transform.has_failed, self.state.transform.is_in_transaction) = (false, false);
+        self.state.transform.has_failed = false;
+        self.state.transform.is_in_transaction = false;
         self.state.interval.due_us = None;
         self.state.stores.clear();
         self.state.sending.clear();

@@ -103,8 +103,10 @@ impl Workers {
 
     /// Whether a worker is at a first attempt, or waits for its retry record or dead letter to be stored.
     pub(super) fn are_making_progress(&self) -> bool {
-        let is_promising = |task: &Task| task.state == TaskState::Forwarding || task.has_worker() && !task.is_failing();
-        self.tasks.iter().any(is_promising)
+        self.tasks.iter().any(|task| {
+            let is_first_attempt = task.has_worker() && !task.is_failing();
+            is_first_attempt || task.state == TaskState::Forwarding
+        })
     }
 
     /// Forgets all records, because the application stops.
@@ -121,11 +123,13 @@ impl Workers {
     /// Ends a worker's wait for its retry record or dead letter. `again_at` is `None` if that was acknowledged; if it
     /// has failed for good, it is the time of the worker's next attempt.
     pub(super) fn end_retry_write(&mut self, at: (PartitionId, Offset), again_at: Option<Micros>) {
-        let is_it = |task: &&mut Task| task.state == TaskState::Forwarding && (task.run.partition, task.offset()) == at;
-        if let Some(task) = self.tasks.iter_mut().find(is_it) {
-            task.state = again_at.map_or(TaskState::Finished, |at_us| {
-                TaskState::Working(DownstreamCall::until(at_us))
-            });
+        let is_writer =
+            |task: &&mut Task| task.state == TaskState::Forwarding && (task.run.partition, task.offset()) == at;
+        if let Some(task) = self.tasks.iter_mut().find(is_writer) {
+            task.state = match again_at {
+                Some(at_us) => TaskState::Working(DownstreamCall::until(at_us)),
+                None => TaskState::Finished,
+            };
         }
     }
 
@@ -137,8 +141,9 @@ impl Workers {
             if busy.len() >= workers.into() {
                 return;
             }
-            if task.scope.is_none() || busy.iter().all(|(_, lane)| *lane != task.scope) {
+            if task.scope.is_none() || busy.iter().all(|(_, scope)| *scope != task.scope) {
                 let is_free = |worker: &u8| busy.iter().all(|(other, _)| other != worker);
+                // Fewer than `workers` are busy, so one is always free.
                 task.worker = (0..workers).find(is_free).unwrap_or(0);
                 task.state = TaskState::Working(DownstreamCall::until(until(&task.run.records()[0])));
                 busy.push((task.worker, task.scope));
@@ -159,12 +164,10 @@ impl ConsumerApp {
     /// workers.
     #[must_use]
     pub fn worker_tasks(&self) -> Vec<Option<WorkerTask>> {
-        let workers = if self.has_workers() {
-            self.config.application.workers
-        } else {
-            0
-        };
-        let mut all = vec![None; workers.into()];
+        if !self.has_workers() {
+            return Vec::new();
+        }
+        let mut all = vec![None; self.config.application.workers.into()];
         for task in self.state.workers.tasks.iter().filter(|task| task.has_worker()) {
             all[usize::from(task.worker)] = CurrentRecord::first_of(&task.run).map(|current| WorkerTask {
                 partition: current.partition,
@@ -222,8 +225,9 @@ impl ConsumerApp {
             if (task.run.follows..=task.offset()).contains(&next) {
                 let offsets = next..task.offset() + 1;
                 next = offsets.end;
-                begun
-                    .extend((task.state != TaskState::Waiting).then_some((offsets, task.state == TaskState::Finished)));
+                if task.state != TaskState::Waiting {
+                    begun.push((offsets, task.state == TaskState::Finished));
+                }
             }
         }
         begun
@@ -236,7 +240,8 @@ impl ConsumerApp {
         let tasks = &self.state.workers.tasks;
         let workers = self.config.application.workers;
         let waiting = tasks.iter().filter(|task| task.state == TaskState::Waiting).count();
-        if waiting > 4 * usize::from(workers) || self.state.workers.free_capacity() == 0 {
+        let has_large_backlog = waiting > 4 * usize::from(workers) || self.state.workers.free_capacity() == 0;
+        if has_large_backlog {
             (tasks.iter().filter(|task| task.has_worker()).count() as u8).max(1)
         } else {
             workers
@@ -246,6 +251,7 @@ impl ConsumerApp {
     /// Gives the records of a poll to the workers.
     pub(super) fn give_to_workers(&mut self, ctx: &mut AppCtx) {
         while let Some(mut run) = self.take_one() {
+            // Workers finish out of order, so only `store_finished_prefix` may store their offsets.
             run.slot = RecordRange::NO_SLOT;
             let key = CurrentRecord::first_of(&run).and_then(|current| current.record.key);
             let scope = match self.config.application.worker_order {
@@ -344,13 +350,15 @@ impl ConsumerApp {
             FailurePolicy::InPlace => application.delays.after(attempt),
             _ => None,
         };
-        match delay_us {
-            Some(delay_us) => {
-                let wait_us = self.jittered(delay_us, ctx) + self.call_us(once(current.record), ctx);
-                return TaskState::Working(DownstreamCall::until(ctx.now() + wait_us.max(MIN_WAIT_US)));
-            }
-            None if policy == FailurePolicy::RetryTopics && !is_fatal => self.retry_later(current, attempt, why, ctx),
-            None => self.give_up_on(current, attempt, why, ctx),
+        if let Some(delay_us) = delay_us {
+            let wait_us = self.jittered(delay_us, ctx) + self.call_us(once(current.record), ctx);
+            return TaskState::Working(DownstreamCall::until(ctx.now() + wait_us.max(MIN_WAIT_US)));
+        }
+
+        if policy == FailurePolicy::RetryTopics && !is_fatal {
+            self.retry_later(current, attempt, why, ctx);
+        } else {
+            self.give_up_on(current, attempt, why, ctx);
         }
         if self.state.sending.has(current.partition, current.offset) {
             TaskState::Forwarding

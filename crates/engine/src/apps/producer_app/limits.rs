@@ -1,5 +1,4 @@
-//! The application's own rate limits for some subjects, and the records that wait for
-//! them.
+//! The application's own rate limits for some subjects, and the records that wait for them.
 //!
 //! This is independent of Kafka: a record that waits here does not exist for the producer yet. Its delay still counts.
 
@@ -28,7 +27,7 @@ pub(super) struct SourceLimits {
 struct Limit {
     subject: KeyId,
     /// Minimum time between two records, in nanoseconds: whole microseconds would distort high rates.
-    apart_ns: u64,
+    interval_ns: u64,
     /// Earliest time of the next record, in nanoseconds.
     next_ns: u64,
     queue: VecDeque<PendingSend>,
@@ -48,7 +47,7 @@ impl Limit {
         } else {
             now_ns
         };
-        self.next_ns = from + self.apart_ns;
+        self.next_ns = from + self.interval_ns;
     }
 
     fn due_us(&self) -> Micros {
@@ -94,19 +93,20 @@ impl SourceLimits {
     pub(super) fn set(&mut self, limits: &[(KeyId, u32)], now: Micros) -> Vec<PendingSend> {
         let mut old = std::mem::take(&mut self.limits);
         for (subject, per_second) in limits {
-            let apart_ns = 1_000_000_000 / u64::from((*per_second).max(1));
+            let interval_ns = 1_000_000_000 / u64::from((*per_second).max(1));
             let known = old.iter().position(|limit| limit.subject == *subject);
-            let mut limit = known.map_or_else(
-                || Limit {
+            let mut limit = match known {
+                Some(index) => old.remove(index),
+                None => Limit {
                     subject: *subject,
-                    apart_ns,
+                    interval_ns,
                     next_ns: 0,
                     queue: VecDeque::new(),
                 },
-                |index| old.remove(index),
-            );
-            limit.apart_ns = apart_ns;
-            limit.next_ns = limit.next_ns.min(now * 1000 + apart_ns);
+            };
+            limit.interval_ns = interval_ns;
+            // A higher rate applies at once, without waiting out the old interval.
+            limit.next_ns = limit.next_ns.min(now * 1000 + interval_ns);
             self.limits.push(limit);
         }
         let free: Vec<PendingSend> = old.into_iter().flat_map(|limit| limit.queue).collect();
@@ -146,6 +146,7 @@ impl ProducerApp {
         let held = limit
             .as_ref()
             .is_some_and(|limit| !limit.queue.is_empty() || !limit.allows(now));
+
         if (held || piles_up) && limited + producer.blocked_records() >= MAX_WAITING {
             ctx.record(Fact::SourceDropped {
                 subject: pending.record.subject,
@@ -153,6 +154,7 @@ impl ProducerApp {
             });
             return;
         }
+
         match limit {
             Some(limit) if held => {
                 if limit.queue.is_empty() {
@@ -167,12 +169,11 @@ impl ProducerApp {
                     self.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
                 }
             }
-            limit => {
-                if let Some(limit) = limit {
-                    limit.take(now);
-                }
+            Some(limit) => {
+                limit.take(now);
                 self.send_released(pending, producer, ctx);
             }
+            None => self.send_released(pending, producer, ctx),
         }
     }
 

@@ -89,9 +89,12 @@ impl ProducerApp {
         limits: &[(KeyId, u32)],
         listed: Vec<(Micros, ListedRecord)>,
     ) {
-        (self.kind, self.value_bytes) = (workload.source, workload.value_bytes);
-        (self.keying, self.timestamps) = (keying, workload.timestamp_rule(index));
-        (self.awaits_answers, self.listed) = (workload.awaits_answers, listed.into());
+        self.kind = workload.source;
+        self.value_bytes = workload.value_bytes;
+        self.keying = keying;
+        self.timestamps = workload.timestamp_rule(index);
+        self.awaits_answers = workload.awaits_answers;
+        self.listed = listed.into();
         self.limits.set(limits, 0);
     }
 
@@ -149,7 +152,8 @@ impl ProducerApp {
             AppCommand::SetKeying(keying) => self.keying = keying,
             AppCommand::SetLimits(limits) => self.set_limits(&limits, producer, ctx),
             AppCommand::SetDestinations(others, skips_kafka) => {
-                (self.destinations, self.skips_kafka) = (others.to_vec(), skips_kafka);
+                self.destinations = others.to_vec();
+                self.skips_kafka = skips_kafka;
             }
             AppCommand::Stop => self.stop(producer, ctx),
             _ => {}

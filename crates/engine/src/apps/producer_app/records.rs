@@ -44,7 +44,10 @@ impl ProducerApp {
     #[inline(always)]
     fn draw_arrival(&mut self, ctx: &mut Ctx) -> Option<(Micros, u32)> {
         self.schedule += 1;
-        let (_, interval) = self.source.as_ref().filter(|_| !self.stopped)?;
+        if self.stopped {
+            return None;
+        }
+        let (_, interval) = self.source.as_ref()?;
         self.next_ns += interval.draw_ns(ctx.random());
         Some(((self.next_ns / 1000).max(ctx.now()), self.schedule))
     }
@@ -65,7 +68,10 @@ impl ProducerApp {
         subjects: &mut Subjects,
         ctx: &mut Ctx,
     ) -> Option<(Micros, u32)> {
-        let (sampler, _) = self.source.as_ref().filter(|_| schedule == self.schedule)?;
+        if schedule != self.schedule {
+            return None;
+        }
+        let (sampler, _) = self.source.as_ref()?;
         let subject = sampler.draw(ctx.random());
         let record = Record {
             key: self.keying.key(subject, ctx.now(), ctx.random()),
@@ -123,8 +129,11 @@ impl ProducerApp {
         if self.stopped || ctx.is_record_limit_reached() {
             return;
         }
+
         let record = &mut pending.record;
-        record.key = record.key.filter(|_| !producer.drops_keys());
+        if producer.drops_keys() {
+            record.key = None;
+        }
         if record.key.is_none() && pending.partition.is_none() && producer.needs_keys() {
             ctx.record(Fact::KeyRequired {
                 subject: record.subject,
@@ -134,9 +143,13 @@ impl ProducerApp {
         if producer.is_too_large(record.key, record.value_bytes, ctx) {
             return self.capture(&pending, ctx);
         }
+
         record.sequence = subjects.next(record.subject);
-        let by_rule = || self.timestamps.map(|rule| rule.draw(ctx.now(), ctx.random()));
-        pending.timestamp = pending.timestamp.or_else(by_rule);
+        if pending.timestamp.is_none()
+            && let Some(rule) = self.timestamps
+        {
+            pending.timestamp = Some(rule.draw(ctx.now(), ctx.random()));
+        }
         self.capture(&pending, ctx);
         if self.skips_kafka {
             return self.send_elsewhere(pending.record, pending.cause, ctx);

@@ -20,6 +20,8 @@ const SNAPSHOT_TIMEOUT_US: Micros = 2_000_000;
 const HEARTBEAT_US: Micros = 3_000_000;
 /// How long the coordinator waits for a dead worker (`session.timeout.ms` of a worker).
 const SESSION_US: Micros = 10_000_000;
+/// The size of the value of a record in `connect-offsets`.
+const POSITION_BYTES: u32 = 20;
 
 /// The Kafka Connect worker that runs the source task. It keeps nothing on disk: the task's position is in
 /// `connect-offsets` (`KafkaOffsetBackingStore`).
@@ -103,22 +105,29 @@ impl Connect {
     ///
     /// They wait even after a clean stop, and even if the worker is back sooner (KIP-415).
     pub(crate) fn lose_worker(&mut self, is_clean: bool, now: Micros) -> Option<Micros> {
-        let is_lost = !self.has_failed && self.reassigns_at.is_none();
-        let delay_us = self.rebalance_delay_us.filter(|_| is_lost)?;
+        if self.has_failed || self.reassigns_at.is_some() {
+            return None;
+        }
+        let delay_us = self.rebalance_delay_us?;
         // After a crash, the coordinator notices the loss only when the worker's session times out.
         let noticed = now + HEARTBEAT_US + if is_clean { 0 } else { SESSION_US };
-        Some(*self.reassigns_at.insert(noticed + delay_us))
+        self.reassigns_at = Some(noticed + delay_us);
+        self.reassigns_at
     }
 
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
-        match (input, self.reassigns_at) {
-            (Input::Command(NodeCommand::ShutDown), _) if self.loader.is_some() => ctx.exit(),
-            (Input::Command(NodeCommand::Wake) | Input::Start, at) if at.is_none_or(|at| at <= ctx.now()) => {
-                (self.reassigns_at, self.has_failed) = (None, false);
+        let is_delay_over = self.reassigns_at.is_none_or(|at| at <= ctx.now());
+        match input {
+            // A task that is still loading its position has nothing to store.
+            Input::Command(NodeCommand::ShutDown) if self.loader.is_some() => ctx.exit(),
+            Input::Command(NodeCommand::Wake) | Input::Start if is_delay_over => {
+                self.reassigns_at = None;
+                self.has_failed = false;
                 self.run_task(Input::Start, ctx);
             }
-            (_, Some(_)) => {}
-            (input, None) => self.run_task(input, ctx),
+            // The task runs nowhere until it is reassigned.
+            _ if self.reassigns_at.is_some() => {}
+            input => self.run_task(input, ctx),
         }
     }
 
@@ -129,19 +138,20 @@ impl Connect {
                 from: NodeId::Broker(from),
                 message,
             } if TopicReader::owns(&message) => {
-                let read = self
-                    .loader
-                    .as_mut()
-                    .map(|loader| loader.receive(BrokerId(from), message, ctx.now()));
-                if let Some(last) = read.unwrap_or_default().last() {
-                    (self.next, self.stored) = (last.record.sequence, last.record.sequence);
+                if let Some(loader) = &mut self.loader
+                    && let Some(last) = loader.receive(BrokerId(from), message, ctx.now()).last()
+                {
+                    // A record in `connect-offsets` carries the position as its sequence number.
+                    self.next = last.record.sequence;
+                    self.stored = last.record.sequence;
                 }
             }
             Input::Message {
                 message: Message::Work(WorkMessage::SnapshotTaken(end)),
                 ..
             } if self.loader.is_none() && self.first.is_none() => {
-                (self.first, self.next) = (Some(end), end);
+                self.first = Some(end);
+                self.next = end;
                 ctx.record_as_cause(Fact::SnapshotTaken { position: end.into() });
                 self.poll_database(ctx);
             }
@@ -173,6 +183,7 @@ impl Connect {
                 _ => {}
             },
         }
+
         // A task that stops gracefully stores its position, so the next one sends no duplicates.
         if self.stop.has_begun() && self.writer.pending().len() == 0 {
             self.flush(ctx);
@@ -180,7 +191,9 @@ impl Connect {
         if self.stop.is_over(self.writer.pending().len() == 0, ctx) {
             return ctx.exit();
         }
+
         if self.loader.take_if(|loader| loader.is_done()).is_some() {
+            // A snapshot of kept rows equals the whole log, so only an empty table needs a real one.
             if self.stored > 0 || !self.is_table_empty {
                 self.first = Some(self.next);
                 ctx.record_as_cause(Fact::TaskResumed {
@@ -190,7 +203,9 @@ impl Connect {
             self.poll_database(ctx);
             self.flush(ctx);
         }
-        self.loader.iter_mut().for_each(|loader| loader.poll(ctx));
+        if let Some(loader) = &mut self.loader {
+            loader.poll(ctx);
+        }
     }
 
     fn poll_database(&mut self, ctx: &mut Ctx) {
@@ -220,7 +235,7 @@ impl Connect {
         // A position comes with a record, so a snapshot without rows leaves none.
         if position > self.stored.max(self.first.unwrap_or(0)) && !self.writer.is_full() {
             let to = (Destination::Output(0), Partitioning::Index(0));
-            let record = keyed(self.name, position, 20);
+            let record = keyed(self.name, position, POSITION_BYTES);
             self.writer
                 .send_to(to, record, None, ConnectWrite::Position(position), ctx);
         }

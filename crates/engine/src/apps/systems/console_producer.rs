@@ -29,13 +29,13 @@ impl ConsoleProducer {
     pub const MAX_FAILED: usize = 1_000;
 
     pub(crate) fn new(client: &SystemClient) -> Self {
+        let is_round_robin = client.config.partitioner_of(1) == PartitionerClass::Named(NamedPartitioner::ROUND_ROBIN);
         Self {
             writer: SystemProducer::new(client, None),
             topic: client.config.topic.clone(),
             batch_size: client.config.batch_size,
             sticky: None,
-            round_robin: (client.config.partitioner_of(1) == PartitionerClass::Named(NamedPartitioner::ROUND_ROBIN))
-                .then_some(0),
+            round_robin: is_round_robin.then_some(0),
             is_in_call: false,
             failed: Vec::new(),
             test: None,
@@ -85,6 +85,7 @@ impl ConsoleProducer {
             }
             (None, Some(_)) => Partitioning::ByKey,
             (None, None) => {
+                // The producer moves on once it has sent `batch.size` bytes to the sticky partition.
                 self.sticky.take_if(|(_, bytes)| *bytes >= self.batch_size);
                 let (choice, bytes) = self.sticky.get_or_insert_with(|| (ctx.random().below(u32::MAX), 0));
                 *bytes = bytes.saturating_add(record.value_bytes);
@@ -103,7 +104,8 @@ impl ConsoleProducer {
 
     /// Calls `flush()`, unless a call is already in progress.
     pub(crate) fn flush(&mut self, ctx: &mut Ctx) {
-        if !std::mem::replace(&mut self.is_in_call, true) {
+        if !self.is_in_call {
+            self.is_in_call = true;
             self.on(Input::LocalCall(LocalCall::Call(ProducerCall::Flush)), ctx);
         }
     }

@@ -66,6 +66,7 @@ impl SystemNode {
     pub(crate) fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match (&*self, &input) {
             (Self::Link | Self::OtherBroker(_) | Self::Console(_), _) => {}
+            // These two stop gracefully, and exit by themselves.
             (Self::Connect(_) | Self::Mirror(_), Input::Command(NodeCommand::ShutDown)) => {}
             (_, Input::Command(NodeCommand::ShutDown)) => return ctx.exit(),
             (_, Input::Start) => _ = ctx.record_as_cause(Fact::SystemStarted),

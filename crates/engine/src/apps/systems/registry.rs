@@ -8,6 +8,9 @@ use crate::node::{Ctx, Input};
 use crate::trace::Fact;
 use crate::wire::{Compatibility, Message, Schema, WorkMessage};
 
+/// The size of the value of a record in `_schemas`.
+const SCHEMA_BYTES: u32 = 200;
+
 /// The schema registry. It serves requests only after it has read `_schemas` to the end.
 #[derive(Debug, Clone)]
 pub struct Registry {
@@ -49,7 +52,9 @@ impl Registry {
                     .map(|loader| loader.receive(BrokerId(from), message, ctx.now()));
                 for read in read.unwrap_or_default() {
                     let index = self.keys.iter().position(|key| *key == read.record.subject);
-                    index.into_iter().for_each(|index| self.add(Schema::ALL[index]));
+                    if let Some(index) = index {
+                        self.add(Schema::ALL[index]);
+                    }
                 }
             }
             Input::Message {
@@ -67,6 +72,7 @@ impl Registry {
             input => match self.writer.on(input, ctx) {
                 Some(((from, schema), Ok(_))) => {
                     self.add(schema);
+                    // The schema has just been added, so it has an id.
                     let id = self.id_of(schema).unwrap_or(0);
                     ctx.record_as_cause(Fact::SchemaRegistered {
                         schema: schema.name(),
@@ -82,8 +88,11 @@ impl Registry {
                 None => {}
             },
         }
+
         self.loader.take_if(|loader| loader.is_done());
-        self.loader.iter_mut().for_each(|loader| loader.poll(ctx));
+        if let Some(loader) = &mut self.loader {
+            loader.poll(ctx);
+        }
     }
 
     fn add(&mut self, schema: Schema) {
@@ -103,23 +112,27 @@ impl Registry {
     /// rejected. A new one is first written to `_schemas`, one at a time.
     fn register(&mut self, from: NodeId, schema: Schema, ctx: &mut Ctx) {
         let id = self.id_of(schema);
-        let is_allowed = |latest: &Schema| self.compatibility.allows(*latest, schema);
-        if id.is_none() && self.schemas.last().is_none_or(is_allowed) {
-            if let Some(key) = self
-                .keys
-                .get(schema as usize)
-                .filter(|_| self.writer.pending().len() == 0)
-            {
-                let record = keyed(*key, self.schemas.len() as u32 + 1, 200);
-                self.writer.send(record, (from, schema), ctx);
-            }
-            return;
-        } else if id.is_none() {
-            let schema = schema.name();
-            let level = self.compatibility.name();
-            ctx.record_as_cause(Fact::SchemaRefused { schema, level });
+        if id.is_some() {
+            return ctx.work(from, WorkMessage::Registered { schema, id });
         }
-        ctx.work(from, WorkMessage::Registered { schema, id });
+
+        let is_allowed = |latest: &Schema| self.compatibility.allows(*latest, schema);
+        let is_compatible = self.schemas.last().is_none_or(is_allowed);
+        if !is_compatible {
+            ctx.record_as_cause(Fact::SchemaRefused {
+                schema: schema.name(),
+                level: self.compatibility.name(),
+            });
+            return ctx.work(from, WorkMessage::Registered { schema, id: None });
+        }
+
+        // The response follows once the record is stored. A request that arrives meanwhile gets none.
+        if self.writer.pending().len() == 0
+            && let Some(key) = self.keys.get(schema as usize)
+        {
+            let record = keyed(*key, self.schemas.len() as u32 + 1, SCHEMA_BYTES);
+            self.writer.send(record, (from, schema), ctx);
+        }
     }
 
     /// The registered schema versions, the oldest first.

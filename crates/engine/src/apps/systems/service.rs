@@ -31,6 +31,7 @@ pub struct Service {
     memory: Memory,
 }
 
+/// The state that the service loses when its process dies.
 #[derive(Debug, Clone)]
 struct Memory {
     writer: SystemProducer<WorkItem>,
@@ -89,7 +90,8 @@ impl Service {
 
     /// Deploys a new version of the service that writes with `schema`. Its serializer has to fetch the schema id again.
     pub(crate) fn deploy(&mut self, schema: Schema) {
-        (self.schema, self.memory.schema_id) = (schema, None);
+        self.schema = schema;
+        self.memory.schema_id = None;
     }
 
     /// Changes `service.writes` for the requests that arrive after `now`.
@@ -143,6 +145,7 @@ impl Service {
         }
         let subject = self.keys[ctx.random().below(self.keys.len() as u32) as usize];
         let sequence = self.subjects.next(subject);
+        // A request comes from outside, so it has no cause in the trace.
         ctx.set_cause(0);
         ctx.record_as_cause(Fact::RequestTaken { subject, sequence });
         let item = WorkItem {
@@ -168,7 +171,8 @@ impl Service {
                 }
             }
             WorkMessage::Registered { schema, id } if schema == self.schema => {
-                (self.memory.schema_id, self.memory.registry_alarm) = (id, Alarm::default());
+                self.memory.schema_id = id;
+                self.memory.registry_alarm = Alarm::default();
                 if id.is_none() {
                     return self.fail_unserialized("the registry refuses its schema (HTTP 409)", ctx);
                 }
@@ -186,7 +190,8 @@ impl Service {
         let memory = &mut self.memory;
         let value = memory.schema_id.map(|id| usize::from(id) - 1);
         let value = value.and_then(|index| self.schema_values.get(index).copied());
-        if value.is_none() && !self.schema_values.is_empty() {
+        let has_registry = !self.schema_values.is_empty();
+        if has_registry && value.is_none() {
             if memory.unserialized.is_empty() {
                 ctx.work(NodeId::System(System::Registry), WorkMessage::Register(self.schema));
                 let deadline = ctx.now() + REGISTRY_TIMEOUT_US;
@@ -194,6 +199,7 @@ impl Service {
             }
             return memory.unserialized.push(item);
         }
+
         if memory.writer.is_full() {
             self.failed += 1;
             return;

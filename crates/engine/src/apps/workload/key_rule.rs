@@ -137,6 +137,7 @@ impl KeyGenerator {
         if needed > KeyRule::MAX_KEYS {
             return Err(needed);
         }
+
         let mut keys = Vec::new();
         let mut first = Vec::new();
         let mut text = String::new();
@@ -156,12 +157,14 @@ impl KeyGenerator {
                 keys.push(dictionary.key_of_subject(&text, *subject).ok_or(needed)?);
             }
         }
+
         if let KeyRule::Compound { distribution, .. } = rule
             && *distribution != KeyDistribution::Uniform
         {
             keying.sampler = Some(Arc::new(AliasTable::new(&weights(each as usize, *distribution, &[]))));
         }
-        (keying.keys, keying.first) = (Arc::new(keys), Arc::new(first));
+        keying.keys = Arc::new(keys);
+        keying.first = Arc::new(first);
         Ok(keying)
     }
 

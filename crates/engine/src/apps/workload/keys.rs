@@ -70,14 +70,14 @@ impl KeySampler {
         keys: &[KeyId],
         distribution: KeyDistribution,
         given: &[u32],
-        dealing: SubjectRouting,
+        routing: SubjectRouting,
         producers: u8,
     ) -> Vec<Option<Self>> {
         let producers = producers.max(1);
         let keys = &keys[..keys.len().min(Self::MAX_KEYS)];
         let weights = weights(keys.len(), distribution, given);
         let whole: u64 = weights.iter().sum();
-        if dealing == SubjectRouting::All {
+        if routing == SubjectRouting::All {
             let even = Self::from_weights(keys.to_vec(), &weights, whole.saturating_mul(producers.into()));
             return vec![even; producers.into()];
         }
@@ -90,8 +90,11 @@ impl KeySampler {
     }
 
     fn from_weights(keys: Vec<KeyId>, weights: &[u64], whole: u64) -> Option<Self> {
-        let part = weights.iter().sum();
-        (part > 0).then(|| Self {
+        let part: u64 = weights.iter().sum();
+        if part == 0 {
+            return None;
+        }
+        Some(Self {
             keys,
             table: AliasTable::new(weights),
             part,

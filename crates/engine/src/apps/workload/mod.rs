@@ -99,7 +99,8 @@ impl Workload {
     pub(crate) fn timestamp_rule(&self, index: usize) -> Option<TimestampRule> {
         let clock = self.clocks.iter().cycle().nth(index).copied().unwrap_or_default();
         let has_listed = || self.listed.iter().any(|event| event.timestamp_ms.is_some());
-        (clock != ProducerClock::Right || self.late_percent > 0 || has_listed()).then_some(TimestampRule {
+        let sets_timestamps = clock != ProducerClock::Right || self.late_percent > 0 || has_listed();
+        sets_timestamps.then_some(TimestampRule {
             clock,
             late_percent: self.late_percent,
             late_us: self.late_us,

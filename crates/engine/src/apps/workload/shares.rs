@@ -16,18 +16,21 @@ impl AliasTable {
     pub(super) fn new(weights: &[u64]) -> Self {
         let count = weights.len() as u128;
         let total: u128 = weights.iter().map(|w| u128::from(*w)).sum::<u128>().max(1);
+        // With each weight multiplied by the count, a slot holds exactly `total`.
         let mut scaled: Vec<u128> = weights.iter().map(|w| u128::from(*w) * count).collect();
         let mut threshold = vec![u32::MAX; weights.len()];
         let mut alias: Vec<u32> = (0..weights.len() as u32).collect();
+
+        // An index that is too light for its slot gets the rest from a heavy one, which becomes its alias.
         let (mut small, mut large): (Vec<usize>, Vec<usize>) = (0..weights.len()).partition(|i| scaled[*i] < total);
-        while let (Some(poor), Some(rich)) = (small.pop(), large.pop()) {
-            threshold[poor] = u32::try_from((scaled[poor] << 32) / total).unwrap_or(u32::MAX);
-            alias[poor] = rich as u32;
-            scaled[rich] -= total - scaled[poor];
-            if scaled[rich] < total {
-                small.push(rich);
+        while let (Some(light), Some(heavy)) = (small.pop(), large.pop()) {
+            threshold[light] = u32::try_from((scaled[light] << 32) / total).unwrap_or(u32::MAX);
+            alias[light] = heavy as u32;
+            scaled[heavy] -= total - scaled[light];
+            if scaled[heavy] < total {
+                small.push(heavy);
             } else {
-                large.push(rich);
+                large.push(heavy);
             }
         }
         Self { threshold, alias }
@@ -36,6 +39,7 @@ impl AliasTable {
     /// Draws a random index in proportion to the weights. The table must not be empty.
     #[inline]
     pub(super) fn draw(&self, random: &mut Random) -> usize {
+        // One random number is enough: its low half chooses the slot, and its high half the index within it.
         let bits = random.bits();
         let slot = (((bits & 0xffff_ffff) * self.threshold.len() as u64) >> 32) as usize;
         let coin = (bits >> 32) as u32;

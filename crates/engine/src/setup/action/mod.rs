@@ -34,6 +34,7 @@ pub fn parse_action(text: &str) -> Result<Command, ParseActionError> {
         }
         return Ok(parse_action(&text[of.len() + 1..])?.given_to(of));
     }
+
     let forms: Vec<&ActionForm> = ActionForm::named(name).collect();
     if let Some(example) = forms.first().map(|form| form.example) {
         let read = forms.iter().find_map(|form| Some((form.read)(&parts(form, rest)?)));
@@ -45,6 +46,7 @@ pub fn parse_action(text: &str) -> Result<Command, ParseActionError> {
         };
         return read.map_err(|reason| ParseActionError::InvalidArguments { reason, example });
     }
+
     match Setting::find(name) {
         Some(_) if !text.contains(':') => Err(ParseActionError::MissingValue),
         Some(setting) => Ok(setting.command(rest)?),
@@ -70,6 +72,7 @@ fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<ActionParts<'a>> {
         [_, _, "{value}"] => rest.splitn(3, ':').collect(),
         _ => rest.split(':').map(str::trim).collect(),
     };
+
     let mut values = Vec::new();
     for (placeholder, text) in placeholders.iter().zip(&texts) {
         match placeholder.split(['{', '}']).nth(1) {
@@ -159,9 +162,11 @@ fn read_number(text: &str, name: &str, action: &str) -> Result<u64, String> {
     if name.ends_with("_us") {
         return Ok(decimal::parse(text, 3)?);
     }
-    let is_plain = text.bytes().all(|b| b.is_ascii_digit());
-    let number = text.parse().ok().filter(|_| is_plain);
-    number.ok_or_else(|| no_number(text, action))
+    // `parse` alone would accept a leading `+`.
+    if !text.bytes().all(|b| b.is_ascii_digit()) {
+        return Err(no_number(text, action));
+    }
+    text.parse().map_err(|_| no_number(text, action))
 }
 
 fn no_number(text: &str, action: &str) -> String {
@@ -269,7 +274,8 @@ impl Argument for NodeId {
     }
 
     fn missing(&self, have: &dyn Fn(NodeId) -> u8) -> Option<NodeId> {
-        (!(1..=have(*self)).contains(&self.number())).then_some(*self)
+        let exists = (1..=have(*self)).contains(&self.number());
+        if exists { None } else { Some(*self) }
     }
 }
 

@@ -423,7 +423,9 @@ fn read_poison(text: &str) -> Option<Poison> {
     let rest = text.strip_prefix("crash:");
     let rule = rest.unwrap_or(text);
     let what = if let Some(key) = rule.strip_prefix("key:") {
-        check_key(key).ok().filter(|()| !key.is_empty())?;
+        if key.is_empty() || check_key(key).is_err() {
+            return None;
+        }
         PoisonTarget::Key(key.to_owned())
     } else {
         let (partition, offset) = rule.strip_prefix("offset:")?.split_once(':')?;
@@ -474,7 +476,9 @@ fn read_exponential(text: &str) -> Option<RetryDelays> {
     let first_us = read_delay(parts.next()?)?;
     let factor = decimal::parse(parts.next()?, 0).ok().filter(|n| (1..=10).contains(n))?;
     let count = decimal::parse(parts.next()?, 0).ok()?;
-    parts.next().is_none().then_some(())?;
+    if parts.next().is_some() {
+        return None;
+    }
     Some(RetryDelays::Exponential {
         first_us,
         factor: u32::try_from(factor).ok()?,

@@ -26,12 +26,14 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
         let usual = ClientLibrary::producer_defaults(library.name());
         for (name, value) in library.implied_defaults(producer.enable_idempotence, has_id) {
             let setting = Setting::named(name)?;
-            let now = setting.read_of(Some(topic.0), setup);
-            if now != value && usual.contains(&(name, now.as_str())) && !is_chosen(name, topic) {
+            let current = setting.read_of(Some(topic.0), setup);
+            let is_library_default = usual.contains(&(name, current.as_str()));
+            if current != value && is_library_default && !is_chosen(name, topic) {
                 changes.push((setting, value, topic));
             }
         }
     }
+
     for &(setting, value, topic) in &changes {
         // If all topics get the same value, set it for all of them instead of overriding it per topic.
         let sharing = setting.targets(None, setup);
@@ -39,7 +41,8 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
             && sharing
                 .iter()
                 .all(|other| changes.contains(&(setting, value, TopicIndex(*other))));
-        setting.apply_to((!is_shared).then_some(topic.0), value, setup)?;
+        let index = if is_shared { None } else { Some(topic.0) };
+        setting.apply_to(index, value, setup)?;
     }
     Ok(())
 }

@@ -267,8 +267,8 @@ macro_rules! choices {
             }
 
             fn set(&mut self, value: &SettingValue) {
-                if let SettingValue::Number(place) = *value
-                    && let Some(value) = [$($value),+].get(place as usize)
+                if let SettingValue::Number(index) = *value
+                    && let Some(value) = [$($value),+].get(index as usize)
                 {
                     *self = *value;
                 }
@@ -310,8 +310,8 @@ macro_rules! variants {
             }
 
             fn set(&mut self, value: &SettingValue) {
-                if let SettingValue::Number(place) = *value {
-                    *self = Self::ALL.get(place as usize).copied().unwrap_or(*self);
+                if let SettingValue::Number(index) = *value {
+                    *self = Self::ALL.get(index as usize).copied().unwrap_or(*self);
                 }
             }
         }

@@ -16,6 +16,7 @@ impl TextForm for BrokerIds {
     const ALLOWED: &'static str = "at most 12 ascending numbers with commas between, as 0,1,2 or 11,12,16";
 
     fn read(text: &str) -> Result<Self, String> {
+        // A broker's id must fit into a signed 32-bit number.
         let id = |text| u32::try_from(i32::try_from(decimal::parse(text, 0).ok()?).ok()?).ok();
         let ids: Option<Vec<u32>> = lines(text).map(id).collect();
         let fits = |ids: &Vec<u32>| ids.len() <= Limits::MAX_BROKERS.into() && ids.is_sorted_by(|a, b| a < b);
@@ -33,9 +34,7 @@ impl TextForm for ReplicaAssignment {
     fn read(text: &str) -> Result<Self, String> {
         let ids = |own: &str| {
             let ids: Vec<u32> = own.split(':').map(|id| id.trim().parse().ok()).collect::<Option<_>>()?;
-            (1..ids.len())
-                .all(|index| !ids[..index].contains(&ids[index]))
-                .then_some(ids)
+            are_distinct(&ids).then_some(ids)
         };
         let all: Option<Vec<Vec<u32>>> = lines(text).map(ids).collect();
         all.map(Self).ok_or_else(|| wrong(Self::ALLOWED, text))
@@ -237,7 +236,11 @@ fn read_loose_part(text: &str) -> Option<LoosePart> {
         PartKind::Producers | PartKind::Database => writes.is_empty(),
         PartKind::Consumers | PartKind::StreamStep => writes.len() <= Limits::MAX_TOPICS,
     };
-    (is_possible && fields[1..].iter().all(|name| is_group_name(name))).then(|| LoosePart {
+    let has_valid_names = fields[1..].iter().all(|name| is_group_name(name));
+    if !is_possible || !has_valid_names {
+        return None;
+    }
+    Some(LoosePart {
         kind,
         name: (*name).to_owned(),
         writes: writes.iter().map(|name| (*name).to_owned()).collect(),
@@ -268,8 +271,11 @@ impl TextForm for Vec<ShareGroupSetup> {
 fn read_share_group(text: &str) -> Option<ShareGroupSetup> {
     let (name, consumers) = text.split_once(':')?;
     let name = name.trim_end();
+    if !is_legal_name(name) {
+        return None;
+    }
     Some(ShareGroupSetup {
-        name: is_legal_name(name).then(|| name.to_owned())?,
+        name: name.to_owned(),
         consumers: consumers.parse().ok().filter(|n| *n > 0)?,
     })
 }

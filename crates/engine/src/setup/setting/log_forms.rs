@@ -64,7 +64,11 @@ impl TextForm for MaxBytes {
 }
 
 impl<const MIN: i64> TextForm for Signed<MIN> {
-    const ALLOWED: &'static str = ["a whole number from -1 on", "a whole number from -2 on"][(MIN < -1) as usize];
+    const ALLOWED: &'static str = if MIN < -1 {
+        "a whole number from -2 on"
+    } else {
+        "a whole number from -1 on"
+    };
 
     fn read(text: &str) -> Result<Self, String> {
         let number = text.trim().parse().ok().filter(|number| *number >= MIN);
@@ -203,7 +207,8 @@ fn iso_duration(text: &str) -> Option<Micros> {
     };
     for (unit, seconds) in [('H', 3_600), ('M', 60), ('S', 1)] {
         if let Some((number, later)) = time.split_once(unit) {
-            (sum, time) = (sum.checked_add(micros(number, seconds)?)?, later);
+            sum = sum.checked_add(micros(number, seconds)?)?;
+            time = later;
         }
     }
     (time.is_empty() && sum <= i64::MAX.cast_unsigned()).then_some(sum)

@@ -200,13 +200,15 @@ impl ScopedSetting {
                 .find(|condition| condition.setting == self.setting.name && !(condition.has_effect)(setup))
                 .map(|condition| condition.reason.to_owned()),
         };
-        match reason.filter(|_| self.read(setup) != self.setting.default()) {
-            Some(reason) => Err(SettingError::NoEffect {
+        if let Some(reason) = reason
+            && self.read(setup) != self.setting.default()
+        {
+            return Err(SettingError::NoEffect {
                 setting: self.clone(),
                 reason,
-            }),
-            None => Ok(()),
+            });
         }
+        Ok(())
     }
 
     /// Returns the value of the enabling setting (`need.switch`), if it disables this setting for every topic or group
@@ -223,7 +225,7 @@ impl ScopedSetting {
             .map(|index| switch.read_of(Some(*index), setup))
             .collect();
         let is_off = values.iter().all(|value| need.off.contains(&value.as_str()));
-        values.into_iter().next().filter(|_| is_off)
+        if is_off { values.into_iter().next() } else { None }
     }
 }
 

@@ -101,7 +101,7 @@ impl Redeployment {
     pub(crate) fn from_fields(scope: Scope, fields: &Fields) -> Result<Self, RedeploymentError> {
         let mut values = Vec::new();
         for (name, value) in fields.iter() {
-            let setting = Setting::named(name).map_err(|problem| Malformed(format!("{name}: {problem}")))?;
+            let setting = Setting::named(name).map_err(|error| Malformed(format!("{name}: {error}")))?;
             values.push((
                 setting,
                 value.ok_or_else(|| Malformed(format!("{name} needs a value")))?,

@@ -87,10 +87,12 @@ impl ScopedSetting {
     /// Fails if the setup has no topic or group of that name.
     pub fn index(&self, setup: &Setup) -> Result<Option<usize>, SettingError> {
         let scope = self.setting.scope();
+        // Older links and files name a group for some settings that now belong to its topic.
         let read_by = |name: &str| {
-            let group = find_in(setup, Scope::Group, name)
-                .ok()
-                .filter(|_| self.setting.was_of_group())?;
+            if !self.setting.was_of_group() {
+                return None;
+            }
+            let group = find_in(setup, Scope::Group, name).ok()?;
             setup.topics_of(GroupIndex(group)).first().map(|topic| topic.0)
         };
         let find = |name: &String| find_in(setup, scope, name).or_else(|error| read_by(name).ok_or(error));
@@ -184,6 +186,7 @@ impl ScopedSetting {
                 example: setup.default_name(scope).to_owned(),
             });
         }
+
         let has_address = |command: &Command, setup: &Setup| {
             let (name, action) = command.split();
             name.is_some_and(|name| setup.names(action.fact().scope()).contains(&name))
@@ -194,6 +197,7 @@ impl ScopedSetting {
             .map(|(_, command)| has_address(command, setup))
             .collect();
         self.apply(value, setup)?;
+
         for ((at, command), had_address) in std::mem::take(&mut setup.commands).into_iter().zip(had_address) {
             let is_gone = had_address && !self.setting.is_name() && !has_address(&command, setup);
             if !is_gone && !self.is_changed_by(&command, setup) {
@@ -220,6 +224,8 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
     }
     super::implied::apply_implied(settings, setup).map_err(failed_at(0))?;
     super::default_keys::apply_default_keys(setup).map_err(failed_at(0))?;
+
+    // These steps depend on several settings, so they run when all are applied.
     for setting_index in indexes {
         let chosen = &settings[setting_index].0;
         for index in chosen.targets(setup) {
@@ -261,9 +267,10 @@ fn leave_other_protocol(
 /// are missing; if it is set explicitly, the producer does not start
 /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
 fn keeps_idempotence(producer: &ProducerConfig) -> Result<(), SettingError> {
-    let (conflict, remedy) = if !producer.enable_idempotence {
+    if !producer.enable_idempotence {
         return Ok(());
-    } else if producer.acks != Acks::All {
+    }
+    let (conflict, remedy) = if producer.acks != Acks::All {
         (format!("acks={}", producer.acks.as_str()), "set acks to all")
     } else if producer.retries == 0 {
         ("retries=0".to_owned(), "allow retries")

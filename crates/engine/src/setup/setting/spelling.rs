@@ -67,7 +67,11 @@ fn size(text: &str) -> Option<String> {
 /// Reads a duration such as `5s` or `500ms`, and returns it in milliseconds.
 fn millis(text: &str) -> Option<String> {
     let has_unit = text.ends_with(|letter: char| letter.is_ascii_alphabetic());
-    let us = parse_duration(text).ok().filter(|_| has_unit)?;
+    // A bare number is in milliseconds already, but `parse_duration` would read it as seconds.
+    if !has_unit {
+        return None;
+    }
+    let us = parse_duration(text).ok()?;
     Some(decimal::format(us, 3))
 }
 

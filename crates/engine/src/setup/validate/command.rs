@@ -38,12 +38,14 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         NodeId::Producer(_) => Limits::MAX_ALL_PRODUCERS,
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     })?;
+
     if let Some((setting, value)) = Setting::of_command(command) {
         return match setting.canonical(&value) {
             Ok(_) => Ok(()),
             Err(error) => problem([setting.name], error.to_string()),
         };
     }
+
     match command {
         Command::Send { key, value, .. } => {
             if let Some(Err(message)) = key.as_deref().map(setting::check_key) {
@@ -132,7 +134,10 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         }
         _ => {}
     }
-    beyond_limit(command).map_or(Ok(()), wrong)
+    match beyond_limit(command) {
+        Some(message) => wrong(message),
+        None => Ok(()),
+    }
 }
 
 /// Returns the message for the first value that exceeds its limit.
@@ -140,7 +145,9 @@ fn beyond_limit(command: &Command) -> Option<String> {
     let (form, arguments) = command.form()?;
     form.limits.iter().find_map(|limit| {
         let (name, value) = arguments.iter().find(|(name, _)| *name == limit.value)?;
-        value.amount().filter(|number| !limit.range.contains(number))?;
+        if limit.range.contains(&value.amount()?) {
+            return None;
+        }
         let unit = if name.ends_with("_us") { 1_000 } else { 1 };
         let min = grouped_ascii(limit.range.start() / unit);
         let max = grouped_ascii(limit.range.end() / unit);
@@ -157,12 +164,15 @@ fn beyond_limit(command: &Command) -> Option<String> {
 /// Returns a problem that names the missing node, or the number of keys if there are too many.
 pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     let (name, command) = command.split();
-    let topic = name.filter(|_| command.fact().scope() == Scope::Topic);
+    let is_for_topic = command.fact().scope() == Scope::Topic;
+    let topic = if is_for_topic { name } else { None };
     match topic.map_or(Ok(0), |name| find_in(setup, Scope::Topic, name)) {
         Ok(topic) => super::keying::live(command, setup, TopicIndex(topic))?,
+        // The script creates the topic, so it is not in the setup.
         Err(_) if setup.commands.iter().any(|(_, other)| other.created_topic() == topic) => {}
         Err(error) => return problem(["more.topics", "topic"], error.to_string()),
     }
+
     if let Command::Process {
         node: NodeId::System(system),
         ..
@@ -183,6 +193,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         return problem(["service.topic"], message);
     }
     check_rack(command, setup)?;
+
     let have = |node: NodeId| match node {
         NodeId::System(_) => u8::MAX,
         NodeId::User | NodeId::External(_) => 0,
@@ -257,6 +268,7 @@ fn no_higher_than(
     }
 }
 
+/// Returns the node of the same kind with the number `n`.
 fn numbered(node: NodeId, n: u8) -> NodeId {
     match node {
         NodeId::User | NodeId::System(_) => node,

@@ -43,6 +43,7 @@ fn weights(workload: &Workload) -> Result<(), SetupProblem> {
     Ok(())
 }
 
+/// Counts the distinct subjects among `keys` and the listed records.
 fn subjects(workload: &Workload, keys: &[String]) -> usize {
     let listed = workload.listed.iter().map(|event| event.key.as_str());
     let mut distinct = BTreeSet::new();

@@ -127,21 +127,18 @@ fn assigns_by(config: &ConsumerConfig, strategy: Strategy) -> bool {
     config.protocol == Protocol::Classic && config.strategies.contains(&strategy)
 }
 
+/// Returns the first refusal in `table` that applies. `choice` is the name of the setting that chooses the library.
 fn refused<Config>(
     table: &[Refusal<Config>],
     (choice, library): (&'static str, ClientLibrary),
     config: &Config,
 ) -> Result<(), SetupProblem> {
     let applies = |(libraries, .., has): &&Refusal<Config>| libraries.contains(&library) && has(config);
-    table
-        .iter()
-        .find(applies)
-        .map_or(Ok(()), |(_, setting, description, _)| {
-            problem(
-                [setting, choice],
-                format!("{} {description}: change that, or {choice}", library.name()),
-            )
-        })
+    let Some((_, setting, description, _)) = table.iter().find(applies) else {
+        return Ok(());
+    };
+    let message = format!("{} {description}: change that, or {choice}", library.name());
+    problem([setting, choice], message)
 }
 
 pub(super) fn consumer(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
@@ -167,11 +164,12 @@ fn notes_of_group(setup: &Setup, index: GroupIndex) -> Vec<String> {
     let library = group.consumer.library;
     let name = group.name();
     if group.application.stream.is_kafka_streams() {
-        let is_other = !matches!(library, ClientLibrary::None | Java);
-        return Vec::from_iter(
-            is_other.then(|| format!("Not played: {name} is Kafka Streams, with the quirks of Java")),
-        );
+        if matches!(library, ClientLibrary::None | Java) {
+            return Vec::new();
+        }
+        return vec![format!("Not played: {name} is Kafka Streams, with the quirks of Java")];
     }
+
     let mut notes = not_played_of(NOT_PLAYED_OF_CONSUMERS, library, group);
     if !group.consumer.rebalance_waits_for_work && !group.application.survives_rebalance_in_work() {
         notes.push(format!(

@@ -74,16 +74,17 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
         topics.extend(setup.internal_changelog(index));
         for role in group.side_roles() {
             let topic = setup.topic_for(index, role);
-            if !(group.shares_topic_for(role) && topics[setup.topics.len()..].contains(&topic)) {
+            // Several groups may share a retry topic, but it must not have the name of one of the setup's own topics.
+            let is_shared = group.shares_topic_for(role) && topics[setup.topics.len()..].contains(&topic);
+            if !is_shared {
                 topics.push(topic);
             }
             groups.push(group.name_for(role));
         }
     }
-    let twice = |names: &[String]| {
-        (1..names.len()).find(|duplicate_index| names[..*duplicate_index].contains(&names[*duplicate_index]))
-    };
-    if let Some(duplicate_index) = twice(&topics) {
+
+    let first_duplicate = |names: &[String]| (1..names.len()).find(|index| names[..*index].contains(&names[*index]));
+    if let Some(duplicate_index) = first_duplicate(&topics) {
         return problem(
             ["more.topics", "topic"],
             format!(
@@ -94,7 +95,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
     }
     // Names that differ only in `.` and `_` collide in metrics (`Topic.hasCollision`).
     let unified: Vec<String> = topics.iter().map(|name| name.replace('.', "_")).collect();
-    if let Some(duplicate_index) = twice(&unified) {
+    if let Some(duplicate_index) = first_duplicate(&unified) {
         return problem(
             ["more.topics", "topic"],
             format!(
@@ -103,7 +104,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
             ),
         );
     }
-    if let Some(duplicate_index) = twice(&groups) {
+    if let Some(duplicate_index) = first_duplicate(&groups) {
         return problem(
             ["more.groups", "share.groups", "group.id"],
             format!(
@@ -112,9 +113,10 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
             ),
         );
     }
+
     let sinks = setup.groups.iter().map(|group| group.downstream.name.clone());
     let sinks: Vec<String> = sinks.filter(|name| !name.is_empty()).collect();
-    if let Some(duplicate_index) = twice(&sinks) {
+    if let Some(duplicate_index) = first_duplicate(&sinks) {
         let message = format!(
             "two groups write {}, but a sink is simulated for one",
             sinks[duplicate_index]
@@ -130,7 +132,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
 fn is_topic(setup: &Setup, setting: &'static str, name: &str) -> Result<(), SetupProblem> {
     match find_in(setup, Scope::Topic, name) {
         Ok(_) => Ok(()),
-        Err(message) => problem([setting, "more.topics", "topic"], format!("{setting}: {message}")),
+        Err(error) => problem([setting, "more.topics", "topic"], format!("{setting}: {error}")),
     }
 }
 

@@ -45,11 +45,14 @@ fn fits(setup: &Setup, count: GroupIndex, topic: TopicIndex, merge: GroupIndex) 
     let name = setup.groups[count].name();
     let stream = &setup.groups[count].application.stream;
     let between = &setup.topics[topic];
-    let sizes = [
-        Some(setup.groups[merge].application.stream.window_us).filter(|own| *own > 0),
-        Some(setup.stream_of(merge).window_us),
-    ];
-    if let Some(other) = sizes.into_iter().flatten().find(|size| *size != stream.window_us) {
+    // A merge need not set a window size. It takes that of its first count.
+    let own_us = setup.groups[merge].application.stream.window_us;
+    let other = if own_us > 0 && own_us != stream.window_us {
+        own_us
+    } else {
+        setup.stream_of(merge).window_us
+    };
+    if other != stream.window_us {
         let size = millis(stream.window_us);
         let other = millis(other);
         let message = format!("a merge and its counts need one window.size.ms, but {name} has {size}, not {other}");

@@ -45,6 +45,7 @@ pub struct SetupProblem {
     pub of: Option<String>,
 }
 
+/// Returns the error for a contradiction between `settings`, of which the most likely culprit comes first.
 fn problem<const N: usize>(settings: [&'static str; N], message: String) -> Result<(), SetupProblem> {
     Err(SetupProblem {
         settings: settings.to_vec(),
@@ -59,8 +60,9 @@ fn problem<const N: usize>(settings: [&'static str; N], message: String) -> Resu
 ///
 /// Returns the first problem.
 pub fn validate(setup: &Setup) -> Result<(), SetupProblem> {
-    let first = problems(setup).into_iter().next();
-    first.map_or(Ok(()), Err)?;
+    if let Some(first) = problems(setup).into_iter().next() {
+        return Err(first);
+    }
     check_group_count(setup)?;
     setup.commands.iter().try_for_each(|(_, command)| {
         check_command(command)?;

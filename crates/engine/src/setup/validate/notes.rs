@@ -25,7 +25,11 @@ pub fn notes(setup: &Setup) -> Vec<String> {
         jitter_without_backoff,
         slow_records_without_effect,
     ] {
-        notes.extend(note_of(setup).filter(|_| setups.iter().all(|setup| note_of(setup).is_some())));
+        if let Some(note) = note_of(setup)
+            && setups.iter().all(|setup| note_of(setup).is_some())
+        {
+            notes.push(note);
+        }
     }
     notes.extend(settings_without_effect(setup).into_iter().map(|(_, reason)| reason));
     notes
@@ -107,19 +111,21 @@ fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
         _ => None,
     });
     let at_first = topic.min_insync_replicas.unwrap_or(setup.broker.min_insync_replicas);
-    let highest = commanded.chain([at_first]).max();
+    let minimum = commanded.fold(at_first, u8::max);
+    if minimum <= replicas {
+        return None;
+    }
+
     let of = if setup.topics.len() > 1 {
         format!(" of {}", topic.name)
     } else {
         String::new()
     };
-    highest.filter(|minimum| *minimum > replicas).map(|minimum| {
-        format!(
-            "min.insync.replicas is {minimum}, but a partition{of} has {replicas} {}: it acts as {replicas}, here and in \
-             Kafka",
-            if replicas == 1 { "replica" } else { "replicas" }
-        )
-    })
+    let noun = if replicas == 1 { "replica" } else { "replicas" };
+    Some(format!(
+        "min.insync.replicas is {minimum}, but a partition{of} has {replicas} {noun}: it acts as {replicas}, here and \
+         in Kafka"
+    ))
 }
 
 /// Warns if `__consumer_offsets` needs more brokers than there are. This is a common mistake in a first Kafka cluster:
@@ -128,17 +134,18 @@ fn offsets_without_brokers(setup: &Setup) -> Option<String> {
     let replicas = setup.broker.groups.offsets_topic_replication_factor;
     let brokers = setup.brokers;
     let has_groups = setup.groups.iter().any(|group| group.consumers > 0) || setup.share_consumer_count() > 0;
-    (has_groups && replicas > brokers).then(|| {
-        format!(
-            "No group will read anything: __consumer_offsets needs {replicas} brokers, and there {}. Set \
-             offsets.topic.replication.factor to {brokers}",
-            if brokers == 1 {
-                "is 1".to_owned()
-            } else {
-                format!("are {brokers}")
-            }
-        )
-    })
+    if !has_groups || replicas <= brokers {
+        return None;
+    }
+    let available = if brokers == 1 {
+        "is 1".to_owned()
+    } else {
+        format!("are {brokers}")
+    };
+    Some(format!(
+        "No group will read anything: __consumer_offsets needs {replicas} brokers, and there {available}. Set \
+         offsets.topic.replication.factor to {brokers}"
+    ))
 }
 
 /// Warns if `initTransactions()` can never succeed, or if `processing.guarantee` is set without an output topic.
@@ -163,6 +170,7 @@ fn no_transaction_begins(setup: &Setup) -> Option<String> {
             .map(|one| one.transaction_timeout_us),
     );
     let longest = timeouts.into_iter().max()?;
+
     let config = &setup.broker.groups.transactions;
     let brokers = setup.brokers;
     if config.replication_factor > brokers {
@@ -221,11 +229,12 @@ fn registry_without_service(setup: &Setup) -> Option<String> {
 /// this and starts (`KafkaConfig`).
 fn rare_heartbeats(setup: &Setup) -> Option<String> {
     let broker = &setup.broker;
-    (broker.heartbeat_interval_us > broker.session_timeout_us / 2).then(|| {
-        "broker.heartbeat.interval.ms is more than half of broker.session.timeout.ms: one lost heartbeat, and a \
-         healthy broker counts as dead"
-            .to_owned()
-    })
+    if broker.heartbeat_interval_us <= broker.session_timeout_us / 2 {
+        return None;
+    }
+    let note = "broker.heartbeat.interval.ms is more than half of broker.session.timeout.ms: one lost heartbeat, and a \
+                healthy broker counts as dead";
+    Some(note.to_owned())
 }
 
 /// The range of a setting that brokers allow by default (`GroupCoordinatorConfig`, `ShareGroupConfig`).
@@ -262,10 +271,12 @@ impl Range {
     fn note(&self, setup: &Setup) -> Option<String> {
         let value = Setting::find(self.setting)?.read(setup);
         let thousandths = decimal::parse(&value, 3).ok()?;
-        let bound = if thousandths < self.min.0 * 1_000 {
-            self.min.1
-        } else if thousandths > self.max.0 * 1_000 {
-            self.max.1
+        let (min, min_setting) = self.min;
+        let (max, max_setting) = self.max;
+        let bound = if thousandths < min * 1_000 {
+            min_setting
+        } else if thousandths > max * 1_000 {
+            max_setting
         } else {
             return None;
         };

@@ -22,6 +22,10 @@ const OF_LIBRARY: [&str; 7] = [
 pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let stream = &application.stream;
+    if stream.operation == StreamOperation::None {
+        return Ok(());
+    }
+
     let inputs = setup.topics_of(group);
     let first_output = setup.outputs_of(group).next();
     let output = first_output.map(|topic| &setup.topics[topic]);
@@ -30,42 +34,38 @@ pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupPro
     let is_table = |topic: &TopicIndex| setup.topics[*topic].name == stream.table;
     let tasks = inputs.iter().map(|topic| setup.topics[*topic].partitions).max();
     let holds_back = stream.emit != Emit::Updates && stream.is_kafka_streams();
-    let message = match (stream.operation, output) {
-        (StreamOperation::None, _) => return Ok(()),
-        _ if application.forwards_records() && stream.is_stateful() => {
-            "a step with a state cannot have retry topics or dead letters: their consumers do not have that state. Let \
-             an application before it handle the records that fail"
-        }
-        _ if application.forwards_records() && stream.uses_library => {
-            "Kafka Streams has no retry topics, and its dead letters go to errors.dead.letter.queue.topic.name: use \
-             that, or set kafka.streams=false"
-        }
-        (_, Some(_)) if application.guarantee == Guarantee::Outbox => "a stream application has no outbox",
-        (StreamOperation::Repartition, None) => "stream.operation=repartition needs an output.topic",
-        (StreamOperation::Map, None) => "stream.operation=map needs an output.topic",
-        (StreamOperation::Count, _)
-            if inputs.len() > 1 && (stream.restore == Restore::Replay || !stream.uses_library) =>
-        {
-            "a count of several topics needs Kafka Streams, and another state.restore than replay"
-        }
-        (_, None) if has_changelog => "state.restore=changelog needs an output.topic, which is the changelog",
-        (StreamOperation::Count, None) if stream.restore == Restore::Internal => {
-            "state.restore=internal needs an output.topic: without one, the application has no producer here"
-        }
-        _ if has_changelog && has_other_writers => "only the application itself may write its changelog",
-        (_, Some(output)) if has_changelog && Some(output.partitions) != tasks => {
-            "the changelog needs as many partitions as the input"
-        }
-        (_, Some(output)) if has_changelog && stream.window_us > 0 && output.log.cleanup.compact => {
-            "the changelog of windows cannot be compacted here, because its keys do not have the window"
-        }
-        (StreamOperation::Count, _) if holds_back && (stream.window_us == 0 || output.is_none() || has_changelog) => {
-            "window.emit needs a window.size.ms, and an output.topic that is not the changelog"
-        }
-        (StreamOperation::Join, _) if inputs.len() < 2 || !inputs.iter().any(is_table) => {
-            "stream.operation=join needs two topics in group.topics, and one of them in join.table"
-        }
-        _ => return Ok(()),
+    let is_count = stream.operation == StreamOperation::Count;
+
+    let message = if application.forwards_records() && stream.is_stateful() {
+        "a step with a state cannot have retry topics or dead letters: their consumers do not have that state. Let \
+         an application before it handle the records that fail"
+    } else if application.forwards_records() && stream.uses_library {
+        "Kafka Streams has no retry topics, and its dead letters go to errors.dead.letter.queue.topic.name: use \
+         that, or set kafka.streams=false"
+    } else if output.is_some() && application.guarantee == Guarantee::Outbox {
+        "a stream application has no outbox"
+    } else if stream.operation == StreamOperation::Repartition && output.is_none() {
+        "stream.operation=repartition needs an output.topic"
+    } else if stream.operation == StreamOperation::Map && output.is_none() {
+        "stream.operation=map needs an output.topic"
+    } else if is_count && inputs.len() > 1 && (stream.restore == Restore::Replay || !stream.uses_library) {
+        "a count of several topics needs Kafka Streams, and another state.restore than replay"
+    } else if has_changelog && output.is_none() {
+        "state.restore=changelog needs an output.topic, which is the changelog"
+    } else if is_count && stream.restore == Restore::Internal && output.is_none() {
+        "state.restore=internal needs an output.topic: without one, the application has no producer here"
+    } else if has_changelog && has_other_writers {
+        "only the application itself may write its changelog"
+    } else if has_changelog && output.is_some_and(|output| Some(output.partitions) != tasks) {
+        "the changelog needs as many partitions as the input"
+    } else if has_changelog && stream.window_us > 0 && output.is_some_and(|output| output.log.cleanup.compact) {
+        "the changelog of windows cannot be compacted here, because its keys do not have the window"
+    } else if is_count && holds_back && (stream.window_us == 0 || output.is_none() || has_changelog) {
+        "window.emit needs a window.size.ms, and an output.topic that is not the changelog"
+    } else if stream.operation == StreamOperation::Join && (inputs.len() < 2 || !inputs.iter().any(is_table)) {
+        "stream.operation=join needs two topics in group.topics, and one of them in join.table"
+    } else {
+        return Ok(());
     };
     problem(
         [

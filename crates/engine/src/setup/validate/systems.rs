@@ -33,8 +33,10 @@ fn without_effect(setup: &Setup) -> Result<(), SetupProblem> {
 pub(super) fn service(setup: &Setup) -> Result<(), SetupProblem> {
     without_effect(setup)?;
     let name = &setup.systems.service_topic;
+    if name.is_empty() {
+        return Ok(());
+    }
     let message = match setup.find_topic(name) {
-        _ if name.is_empty() => return Ok(()),
         None => format!("service.topic is {name}, but there is no such topic"),
         // A record is identified by its key and sequence number, so only one source may number a topic's records.
         Some(topic) if setup.has_own_records(topic) || is_output(setup, name) => {
@@ -67,9 +69,11 @@ fn makes_subjects(setup: &Setup, group: GroupIndex) -> bool {
 
 pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
     let name = &setup.systems.regions.topic;
+    if name.is_empty() {
+        return Ok(());
+    }
     let remote_topic = setup.systems.regions.remote_topic();
     let message = match (setup.find_topic(name), setup.find_topic(&remote_topic)) {
-        _ if name.is_empty() => return Ok(()),
         (None, _) => format!("mirror.topic is {name}, but there is no such topic"),
         (_, None) => {
             format!(

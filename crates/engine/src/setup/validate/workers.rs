@@ -7,9 +7,10 @@ use crate::setup::Setup;
 
 pub(super) fn workers(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
-    let (setting, reason) = if application.workers == 1 {
+    if application.workers == 1 {
         return Ok(());
-    } else if application.stream.operation != StreamOperation::None {
+    }
+    let (setting, reason) = if application.stream.operation != StreamOperation::None {
         ("stream.operation", "a stream step has one thread for each partition")
     } else if application.has_output() {
         ("output.topic", "the simulated workers write no results")

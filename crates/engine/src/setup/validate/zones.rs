@@ -34,8 +34,9 @@ pub(super) fn rack_without_selector(setup: &Setup) -> Option<String> {
     let sets_rack = |command: &Command| matches!(command.split().1, Command::ClientRack(rack) if !rack.is_empty());
     let has_rack = setup.groups.iter().any(|group| !group.consumer.rack.is_empty())
         || setup.commands.iter().any(|(_, command)| sets_rack(command));
-    (has_rack && !setup.broker.is_rack_aware).then(|| {
-        "client.rack has no effect without replica.selector.class, here and in Kafka: all read from the leaders"
-            .to_owned()
-    })
+    if !has_rack || setup.broker.is_rack_aware {
+        return None;
+    }
+    let note = "client.rack has no effect without replica.selector.class, here and in Kafka: all read from the leaders";
+    Some(note.to_owned())
 }

@@ -37,7 +37,8 @@ impl RepeatedCall {
 
     /// Ends the call. Late responses are ignored.
     pub(super) fn end(&mut self) {
-        (self.alarm, self.is_waiting) = Default::default();
+        self.alarm = Alarm::default();
+        self.is_waiting = false;
     }
 
     /// Ends the call, and schedules it again with the delay `after`.

@@ -51,9 +51,11 @@ impl CheckpointTask {
         self.committing.end();
         if !self.config.syncs_group_offsets {
             return;
-        } else if !self.is_found {
+        }
+        if !self.is_found {
             return self.reading.repeat_in(0, ctx);
         }
+
         self.reading.repeat_in(seconds(self.config.checkpoint_interval_s), ctx);
         let loading_us = ROUND_TRIPS_TO_LOAD * 2 * self.config.latency_us;
         self.syncs
@@ -74,8 +76,10 @@ impl CheckpointTask {
     /// Handles a response from the source. The wait for the next round begins when this one ends, so the two timers
     /// drift apart.
     pub(super) fn on_source(&mut self, response: ResponseBody, task: &SourceTask, ctx: &mut Ctx) {
+        if !self.reading.is_waiting() {
+            return;
+        }
         match response {
-            _ if !self.reading.is_waiting() => {}
             ResponseBody::FindCoordinator(found) if found.coordinator.is_some() => {
                 let request = RequestBody::OffsetFetch(self.group.clone());
                 self.reading.send(found.coordinator, SOURCE_GROUP, request, ctx);
@@ -105,7 +109,7 @@ impl CheckpointTask {
         {
             let last = self.checkpoints.get(&partition.index);
             if let Some(translated) = task.translate(partition.index, *committed)
-                && last.is_none_or(|last| *committed < last.0 || translated > last.1)
+                && last.is_none_or(|&(last_source, last_remote)| *committed < last_source || translated > last_remote)
             {
                 self.checkpoints.insert(partition.index, (*committed, translated));
             }
@@ -115,8 +119,10 @@ impl CheckpointTask {
     /// Handles a response from the target. MirrorMaker never moves an offset back, and the coordinator refuses the
     /// commit while the group has members (`syncGroupOffset`).
     pub(super) fn on_target(&mut self, from: BrokerId, response: ResponseBody, task: &SourceTask, ctx: &mut Ctx) {
+        if !self.committing.is_waiting() {
+            return;
+        }
         match response {
-            _ if !self.committing.is_waiting() => {}
             ResponseBody::FindCoordinator(found) if found.coordinator.is_some() => {
                 let request = RequestBody::OffsetFetch(self.group.clone());
                 self.committing.send(found.coordinator, TARGET_GROUP, request, ctx);

@@ -83,16 +83,23 @@ impl SourceConnector {
     /// Compares the metadata of both clusters, and updates the target. At the end of a refresh, returns the number of
     /// partitions to replicate and the id of the remote topic; otherwise `None`.
     pub(super) fn on_target(&mut self, target: &MetadataImage, ctx: &mut Ctx) -> Option<(u16, TopicId)> {
-        let source = self.source.take().filter(|_| self.describing.is_waiting())?;
+        let source = self.source.take()?;
+        if !self.describing.is_waiting() {
+            return None;
+        }
+
         let name: Arc<str> = self.config.remote_topic().into();
         let original = source.topic(&self.config.topic);
         let remote = target.topic(&name);
         self.has_seen_topics |= original.is_some() && remote.is_some();
         // The admin client does not wait here for the result of a change, so the round begins again.
         self.describing.retry(ctx);
+        if !self.has_seen_topics {
+            return None;
+        }
+
         let mut found = None;
         match (original, remote) {
-            _ if !self.has_seen_topics => return None,
             (Some((_, original)), None) if self.is_refreshing => {
                 self.is_syncing_configs = true;
                 ctx.administer(AdminRequest::CreateTopic(Box::new(NewTopic {
@@ -121,7 +128,9 @@ impl SourceConnector {
             }
             _ => {}
         }
-        (self.is_refreshing, self.is_syncing_configs) = (false, false);
+
+        self.is_refreshing = false;
+        self.is_syncing_configs = false;
         self.describing.end();
         found
     }
@@ -129,10 +138,14 @@ impl SourceConnector {
 
 /// Gives the remote topic the source topic's settings. A setting that only the remote topic has is deleted
 /// (`syncTopicConfigs`).
-fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, &TopicState), ctx: &mut Ctx) {
-    let [from, to] = [source.1, target.1].map(|topic| format!("topics/{}", topic.name));
-    let wanted = &source.0.configs;
-    let present = &target.0.configs;
+fn sync_configs(
+    (source_image, source_topic): (&MetadataImage, &TopicState),
+    (target_image, remote_topic): (&MetadataImage, &TopicState),
+    ctx: &mut Ctx,
+) {
+    let [from, to] = [source_topic, remote_topic].map(|topic| format!("topics/{}", topic.name));
+    let wanted = &source_image.configs;
+    let present = &target_image.configs;
     let only_in_remote = present.of(&to).filter(|(name, _)| wanted.get(&from, name).is_none());
     let entries: Vec<ConfigEntry> = (wanted.of(&from).chain(only_in_remote))
         .filter(|(name, _)| !EXCLUDED.contains(name) && wanted.get(&from, name) != present.get(&to, name))
@@ -142,9 +155,12 @@ fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, 
             value: wanted.get(&from, name).map(Into::into),
         })
         .collect();
+
     // The settings that a topic has from the start of the run are not stored as config entries, so they are compared
     // separately.
-    let [original, remote] = [source.1, target.1].map(|topic| topic.log.as_deref().cloned().unwrap_or_default());
+    let [original, remote] =
+        [source_topic, remote_topic].map(|topic| topic.log.as_deref().cloned().unwrap_or_default());
+    // `message.timestamp.type` is excluded, so the remote topic keeps its own.
     let log = LogConfig {
         log_append_time: remote.log_append_time,
         ..original
@@ -154,7 +170,7 @@ fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, 
     }
     ctx.administer(AdminRequest::AlterDynamicConfigs(entries));
     ctx.administer(AdminRequest::AlterLogConfig {
-        topic: target.1.name.clone(),
+        topic: remote_topic.name.clone(),
         change: LogChange::All(log.into()),
     });
 }

@@ -64,7 +64,8 @@ impl Mirror {
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Start => {
-                (self.stop, self.is_ending) = Default::default();
+                self.stop = GracefulStop::default();
+                self.is_ending = false;
                 self.connector.start(ctx);
                 self.task.start(ctx);
                 self.checkpoints.start(ctx);
@@ -81,6 +82,7 @@ impl Mirror {
             Input::Timer(Timer::App(AppTimer::Request | AppTimer::Flush)) => {}
             input => self.task.on_producer(input, ctx),
         }
+
         if self.stop.is_over(self.task.is_drained(), ctx) {
             self.task.flush(ctx.now());
             if self.is_ending {
@@ -96,9 +98,14 @@ impl Mirror {
     }
 
     fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
+        if TopicReader::owns(&message) {
+            // A stopping task reads no more, and only waits for its records in flight.
+            if !self.stop.has_begun() {
+                self.task.replicate(from, message, ctx);
+            }
+            return;
+        }
         match message {
-            _ if TopicReader::owns(&message) && self.stop.has_begun() => {}
-            _ if TopicReader::owns(&message) => self.task.replicate(from, message, ctx),
             Message::Response(response) if response.channel == Channel::Coordinator => {
                 self.on_admin_response(from, *response, ctx);
             }

@@ -38,7 +38,10 @@ impl OffsetSyncWriter {
     /// Notes a replicated record. It gets an offset sync if it is the first of this task, if the source has skipped
     /// offsets, if the remote offset has moved back, or after `offset.lag.max` records.
     pub(super) fn on_replicated(&mut self, partition: u16, (source, remote): OffsetSync, lag_max: u64) {
-        let follows = |last: &&PartitionState| source == last.latest.0 + 1 && remote >= last.latest.1;
+        let follows = |last: &&PartitionState| {
+            let (last_source, last_remote) = last.latest;
+            source == last_source + 1 && remote >= last_remote
+        };
         let synced = self.partitions.get(&partition).filter(follows).map(|last| last.synced);
         let recent = synced.filter(|synced| remote < synced + 1 + lag_max);
         let state = PartitionState {
@@ -72,8 +75,12 @@ impl OffsetSyncWriter {
     /// Takes the next offset sync to send, with its partition (`firePendingOffsetSyncs`). `None` if none is pending, or
     /// too many are in flight.
     pub(super) fn send_next(&mut self, now: Micros) -> Option<(u16, OffsetSync)> {
-        let in_flight = if self.in_flight.0 == now { self.in_flight.1 } else { 0 };
-        let next = self.pending.pop_front_if(|_| in_flight < MAX_IN_FLIGHT)?;
+        let (last_sent_us, sent) = self.in_flight;
+        let in_flight = if last_sent_us == now { sent } else { 0 };
+        if in_flight >= MAX_IN_FLIGHT {
+            return None;
+        }
+        let next = self.pending.pop_front()?;
         self.in_flight = (now, in_flight + 1);
         Some(next)
     }
@@ -123,7 +130,7 @@ impl OffsetSyncStore {
     #[must_use]
     pub fn translate(&self, committed: Offset) -> Option<Offset> {
         let (source, remote) = self.syncs.iter().find(|(source, _)| *source <= committed)?;
-        Some(remote + u64::from(*source < committed))
+        Some(if *source == committed { *remote } else { remote + 1 })
     }
 
     /// Returns the source offsets of the distinct offset syncs in the store, in ascending order.

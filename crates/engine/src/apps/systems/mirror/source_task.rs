@@ -67,10 +67,8 @@ impl SourceTask {
     /// Starts the task with new clients at the stored positions. The task cannot tell whether the source topic was
     /// recreated or truncated, because a stored position has no leader epoch.
     pub(super) fn start(&mut self, ctx: &mut Ctx) {
-        (self.reader, self.writer) = (
-            reader(&self.client, &self.config),
-            SystemProducer::new(&self.client, None),
-        );
+        self.reader = reader(&self.client, &self.config);
+        self.writer = SystemProducer::new(&self.client, None);
         self.syncs = OffsetSyncWriter::default();
         for (index, partition) in (0..).zip(&mut self.partitions) {
             partition.to = partition.stored;
@@ -88,7 +86,8 @@ impl SourceTask {
             self.partitions
                 .resize_with(partitions.into(), MirroredPartition::default);
         }
-        self.set_target(target) || has_more
+        let is_new_target = self.set_target(target);
+        is_new_target || has_more
     }
 
     /// Sets the id of the remote topic. Returns whether it replaces a different id.

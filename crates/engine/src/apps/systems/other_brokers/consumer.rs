@@ -128,7 +128,10 @@ impl OtherBroker {
             .resize(count, OtherConsumer::new(usual_us, Connection::Gone));
         let consumer = &mut self.consumers[index];
         match fault {
-            ConsumerFault::Start if consumer.is_up() => (consumer.frozen_us, consumer.is_stalled) = (None, false),
+            ConsumerFault::Start if consumer.is_up() => {
+                consumer.frozen_us = None;
+                consumer.is_stalled = false;
+            }
             ConsumerFault::Start => *consumer = OtherConsumer::new(consumer.processing_us, Connection::Wanted(now)),
             ConsumerFault::Crash => self.kill(index, now),
             ConsumerFault::Retire => {
@@ -155,8 +158,8 @@ impl OtherBroker {
             (Connection::Wanted(at_us), None) => Some(at_us),
             (Connection::Open(since_us), Some(frozen_us)) => {
                 let keep_alive = self.product.rules().keep_alive()?;
-                let passed = (frozen_us - since_us) / keep_alive.interval_us;
-                Some(since_us + (passed + keep_alive.checks) * keep_alive.interval_us)
+                let checks_passed = (frozen_us - since_us) / keep_alive.interval_us;
+                Some(since_us + (checks_passed + keep_alive.checks) * keep_alive.interval_us)
             }
             _ => None,
         }
@@ -222,10 +225,13 @@ impl OtherBroker {
     pub(super) fn finish(&mut self, index: usize, ctx: &mut AppCtx) {
         let consumer = &mut self.consumers[index];
         let now = ctx.now();
-        let is_stuck = consumer.is_stuck();
-        let Some(Task { delivery, .. }) = consumer.task.take_if(|task| task.until_us <= now && !is_stuck) else {
+        if consumer.is_stuck() {
+            return;
+        }
+        let Some(Task { delivery, .. }) = consumer.task.take_if(|task| task.until_us <= now) else {
             return;
         };
+
         let (item, published) = delivery.body;
         let outcome = attempt(&item, ctx);
         consumer.has_failed = matches!(outcome, AttemptOutcome::Failed(_));
@@ -241,8 +247,10 @@ impl OtherBroker {
                     consumer,
                 });
                 self.metrics.add(&item, now);
-                let is_migrated = matches!(self.product, Product::RabbitMq(_));
-                if let Some(migration) = ctx.downstream.migration.as_mut().filter(|_| is_migrated) {
+                // The old queue of a migration is always RabbitMQ.
+                if matches!(self.product, Product::RabbitMq(_))
+                    && let Some(migration) = &mut ctx.downstream.migration
+                {
                     migration.process(MigrationSide::Queue, (subject, sequence), item.sent_us);
                 }
                 self.product.rules_mut().ack(index, delivery.tag, now);

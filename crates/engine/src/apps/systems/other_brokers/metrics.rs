@@ -28,8 +28,11 @@ impl OtherBrokerMetrics {
         self.sink.apply(item.subject, item.sequence, false);
         if !is_repeat {
             let (highest, longest_us) = grown(&mut self.subjects, item.subject.index());
-            self.out_of_order += u64::from(item.sequence < *highest);
-            (*highest, *longest_us) = (item.sequence.max(*highest), (now - item.sent_us).max(*longest_us));
+            if item.sequence < *highest {
+                self.out_of_order += 1;
+            }
+            *highest = item.sequence.max(*highest);
+            *longest_us = (now - item.sent_us).max(*longest_us);
         }
     }
 

@@ -139,6 +139,7 @@ impl OtherBroker {
         self.product.rules_mut().advance(now);
         self.record_notices(ctx);
         self.start_work(ctx);
+
         let connections = self.consumers.iter().filter_map(|one| self.connection_deadline(one));
         if let Some(at) = connections.chain(self.product.rules().deadline()).min() {
             self.alarm.arm(at, AppTimer::Visibility, ctx);

@@ -43,8 +43,9 @@ pub(super) struct SqsQueue<T> {
     busy_groups: BTreeSet<Arc<str>>,
     arrivals: u64,
     last_tag: DeliveryTag,
-    /// The current second and the number of sends in it, for the rate limit of a FIFO queue.
-    second: (u64, u32),
+    /// The second of the last send, for the rate limit of a FIFO queue.
+    second: u64,
+    sends_in_second: u32,
     random: Random,
     notices: Vec<BrokerNotice<T>>,
 }
@@ -62,7 +63,8 @@ impl<T: Copy> SqsQueue<T> {
             busy_groups: BTreeSet::new(),
             arrivals: 0,
             last_tag: 0,
-            second: (0, 0),
+            second: 0,
+            sends_in_second: 0,
             random,
             notices: Vec::new(),
         }
@@ -97,14 +99,17 @@ impl<T: Copy> SqsQueue<T> {
 
 impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
     fn publish(&mut self, message: Publication<T>, now: Micros) {
-        if self.second.0 != now / 1_000_000 {
-            self.second = (now / 1_000_000, 0);
+        let second = now / 1_000_000;
+        if second != self.second {
+            self.second = second;
+            self.sends_in_second = 0;
         }
-        self.second.1 += 1;
-        if self.is_fifo && self.second.1 > FIFO_RATE {
+        self.sends_in_second += 1;
+        if self.is_fifo && self.sends_in_second > FIFO_RATE {
             let why = "a FIFO queue takes 300 messages per second";
             return self.notices.push(BrokerNotice::Dropped(message.body, why));
         }
+
         self.arrivals += 1;
         let visible_us = now + message.delay_us;
         let index = self.delayed.partition_point(|other| other.visible_us <= visible_us);
@@ -153,6 +158,7 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
     fn nack(&mut self, _: usize, _: DeliveryTag, _: Micros) {}
 
     fn advance(&mut self, now: Micros) {
+        // All messages have the same timeout, so the lowest tag expires first.
         while let Some((&tag, _)) = self.hidden.first_key_value().filter(|(_, one)| one.visible_us <= now)
             && let Some(message) = self.unhide(tag)
         {

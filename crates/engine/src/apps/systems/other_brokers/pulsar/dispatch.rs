@@ -125,7 +125,8 @@ impl<T: Copy> PulsarTopic<T> {
         let consumer = &mut self.consumers[index];
         self.pending.insert(id, consumer.id);
         if self.subscription == PulsarSubscription::KeyShared {
-            self.holders.entry(entry.hash).or_insert((consumer.id, 0)).1 += 1;
+            let (_, held) = self.holders.entry(entry.hash).or_insert((consumer.id, 0));
+            *held += 1;
         }
         consumer.receiver_queue.push_back(Delivery {
             body: entry.body,
@@ -141,7 +142,8 @@ impl<T: Copy> PulsarTopic<T> {
         let entry = *self.ledgers.unacked.get(&id)?;
         if let Some((holder, count)) = self.holders.get_mut(&entry.hash) {
             *count -= 1;
-            if let (holder, 0) = (*holder, *count) {
+            if *count == 0 {
+                let holder = *holder;
                 self.holders.remove(&entry.hash);
                 // The previous owner has drained this key, so the new owner may now get its skipped messages.
                 if self.ring.owner(entry.hash) != Some(holder) {
@@ -161,9 +163,12 @@ impl<T: Copy> PulsarTopic<T> {
 
     /// Requeues the unacknowledged messages of one consumer, or of all for `None`.
     pub(super) fn take_back_all(&mut self, consumer: Option<usize>, why: &'static str) {
-        let pending = self.pending.iter();
-        let ids = pending.filter_map(|(id, holder)| consumer.is_none_or(|one| one == *holder).then_some(*id));
-        for id in ids.collect::<Vec<_>>() {
+        let held = self
+            .pending
+            .iter()
+            .filter(|(_, holder)| consumer.is_none_or(|one| one == **holder));
+        let ids: Vec<MessageId> = held.map(|(id, _)| *id).collect();
+        for id in ids {
             self.take_back(id, why);
         }
     }

@@ -31,8 +31,10 @@ pub(super) struct Ledgers<T> {
     acked: BTreeMap<MessageId, LedgerEntry<T>>,
     /// The exclusive end id of each closed ledger that waits for deletion.
     closed: VecDeque<MessageId>,
-    /// The id of the first message in the open ledger, and the time at which that ledger was opened.
-    open: (MessageId, Micros),
+    /// The id of the first message in the open ledger.
+    open_from: MessageId,
+    /// The time at which the open ledger was opened.
+    opened_us: Micros,
     end: MessageId,
 }
 
@@ -43,15 +45,17 @@ impl<T> Ledgers<T> {
             unacked: BTreeMap::new(),
             acked: BTreeMap::new(),
             closed: VecDeque::new(),
-            open: (0, 0),
+            open_from: 0,
+            opened_us: 0,
             end: 0,
         }
     }
 
     pub(super) fn append(&mut self, entry: LedgerEntry<T>, now: Micros) -> MessageId {
-        let entries = self.end - self.open.0;
-        let age_us = now - self.open.1;
-        if entries >= FULL && age_us >= MIN_AGE_US || age_us >= MAX_AGE_US {
+        let entries = self.end - self.open_from;
+        let age_us = now - self.opened_us;
+        let is_full = entries >= FULL && age_us >= MIN_AGE_US;
+        if is_full || age_us >= MAX_AGE_US {
             self.close_ledger(now);
         }
         self.unacked.insert(self.end, entry);
@@ -60,10 +64,11 @@ impl<T> Ledgers<T> {
     }
 
     pub(super) fn close_ledger(&mut self, now: Micros) {
-        if !self.has_retention && self.end > self.open.0 {
+        if !self.has_retention && self.end > self.open_from {
             self.closed.push_back(self.end);
         }
-        self.open = (self.end, now);
+        self.open_from = self.end;
+        self.opened_us = now;
         self.trim();
     }
 

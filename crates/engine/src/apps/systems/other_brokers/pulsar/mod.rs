@@ -330,7 +330,9 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
 
     fn queued(&self) -> Box<dyn Iterator<Item = &T> + '_> {
         let stored = self.ledgers.unacked.iter();
-        let stored = stored.filter_map(|(id, entry)| (!self.pending.contains_key(id)).then_some(entry));
+        let stored = stored
+            .filter(|(id, _)| !self.pending.contains_key(*id))
+            .map(|(_, entry)| entry);
         let entries = stored.chain(self.unsent.iter().map(|(_, entry)| entry));
         Box::new(entries.map(|entry| &entry.body))
     }

@@ -8,7 +8,9 @@ pub(super) fn routes(binding: &str, key: &str) -> bool {
     let mut matches: Vec<bool> = (0..=words.len()).map(|n| n == 0).collect();
     for part in binding.split('.') {
         if part == "#" {
-            (1..matches.len()).for_each(|n| matches[n] |= matches[n - 1]);
+            for n in 1..matches.len() {
+                matches[n] |= matches[n - 1];
+            }
         } else {
             for (n, word) in words.iter().enumerate().rev() {
                 matches[n + 1] = matches[n] && (part == "*" || part == *word);

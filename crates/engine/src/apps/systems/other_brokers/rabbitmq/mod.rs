@@ -61,7 +61,7 @@ impl<T: Copy> RabbitMqQueue<T> {
         Self {
             is_quorum,
             binding_key: config.binding_key.clone(),
-            delivery_limit: config.delivery_limit.0.filter(|_| is_quorum),
+            delivery_limit: if is_quorum { config.delivery_limit.0 } else { None },
             ready: if is_quorum {
                 ReadyMessages::quorum()
             } else {
