@@ -94,10 +94,7 @@ impl<'w> Focus<'w> {
     /// The number of skipped records that the group has processed at another time, as in a replay.
     #[must_use]
     pub fn skipped_but_processed(self) -> u64 {
-        let classes = Classes {
-            sinks: self.sinks(),
-            counted: RecordSet::default(),
-        };
+        let classes = self.classes();
         self.reads()
             .skipped
             .iter()
@@ -116,10 +113,7 @@ impl<'w> Focus<'w> {
         }
         let (mut stored, aborted) = self.stored_and_aborted();
         let identities = &self.writes().identities;
-        let mut classes = Classes {
-            sinks: self.sinks(),
-            counted: RecordSet::default(),
-        };
+        let mut classes = self.classes();
         let mut balance = Balance {
             processed: self.sink_in_all_regions().applied,
             ..Balance::default()
@@ -241,9 +235,12 @@ impl<'w> Focus<'w> {
         (stored, aborted)
     }
 
-    /// The sinks of the group in both regions.
-    fn sinks(self) -> [Option<&'w Sink>; 2] {
-        [self.applied(), self.in_west().and_then(Focus::applied)]
+    /// Returns the classes with only the records that the group has processed, in either region.
+    fn classes(self) -> Classes<'w> {
+        Classes {
+            sinks: [self.applied(), self.in_west().and_then(Focus::applied)],
+            counted: RecordSet::default(),
+        }
     }
 
     /// The authoritative log of each partition that the consumers with this role read.
@@ -272,10 +269,7 @@ impl<'w> Focus<'w> {
         if self.group_so_far().all(GroupSetup::reads_committed) {
             return 0;
         }
-        let classes = Classes {
-            sinks: self.sinks(),
-            counted: RecordSet::default(),
-        };
+        let classes = self.classes();
         // With `read_committed`, the group passes the aborted record, and may process the same one from a later
         // transaction.
         let sent_again = if self.has_read_committed() {

@@ -52,37 +52,39 @@ impl ConfigSources<'_> {
         let configs = &self.image.configs;
         let setup = self.setup;
         let mut of_cluster = configs.get(ALL_BROKERS, &name).map(str::to_owned);
-        let mut fixed = None;
+        let mut static_value = None;
         let sharing = &setup.broker.sharing;
         match &*name {
             // With ELR, the controller writes its static value as the cluster-wide default (KIP-966).
             "min.insync.replicas" if setup.formatted().bootstraps_min_isr() => {
                 of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string()));
             }
-            "min.insync.replicas" => fixed = Some(setup.broker.min_insync_replicas.to_string()),
-            "unclean.leader.election.enable" => fixed = Some(setup.controller.unclean_leader_election.to_string()),
-            "message.max.bytes" => fixed = Some(setup.broker.message_max_bytes.to_string()),
-            "remote.fetch.max.wait.ms" | "follower.fetch.last.tiered.offset.enable" => {
-                fixed = Setting::find(&name).map(|setting| setting.read(setup));
+            "min.insync.replicas" => static_value = Some(setup.broker.min_insync_replicas.to_string()),
+            "unclean.leader.election.enable" => {
+                static_value = Some(setup.controller.unclean_leader_election.to_string());
             }
-            "group.share.delivery.count.limit" => fixed = Some(sharing.delivery_count_limit.to_string()),
+            "message.max.bytes" => static_value = Some(setup.broker.message_max_bytes.to_string()),
+            "remote.fetch.max.wait.ms" | "follower.fetch.last.tiered.offset.enable" => {
+                static_value = Setting::find(&name).map(|setting| setting.read(setup));
+            }
+            "group.share.delivery.count.limit" => static_value = Some(sharing.delivery_count_limit.to_string()),
             "group.share.record.lock.duration.ms" => {
-                fixed = Some((sharing.record_lock_duration_us / 1_000).to_string());
+                static_value = Some((sharing.record_lock_duration_us / 1_000).to_string());
             }
             _ => {}
         }
+
+        let of_broker = if broker.is_empty() {
+            None
+        } else {
+            configs.get(&format!("brokers/{broker}"), &name).map(str::to_owned)
+        };
         let sources = [
-            (
-                "DYNAMIC_BROKER_CONFIG",
-                configs
-                    .get(&format!("brokers/{broker}"), &name)
-                    .map(str::to_owned)
-                    .filter(|_| !broker.is_empty()),
-            ),
+            ("DYNAMIC_BROKER_CONFIG", of_broker),
             ("DYNAMIC_DEFAULT_BROKER_CONFIG", of_cluster),
             (
                 "STATIC_BROKER_CONFIG",
-                fixed.filter(|value| value != definition.default),
+                static_value.filter(|value| value != definition.default),
             ),
             (
                 DEFAULT,
@@ -103,6 +105,7 @@ impl ConfigSources<'_> {
         let segment_bytes = self.setup.broker.groups.offsets_topic_segment_bytes;
         let value_in = |log: &LogConfig| log.text(name);
         match (topic, name) {
+            // The typed value is a `u8`, so a number of three or more digits is taken from its text.
             (_, "min.insync.replicas") if text.is_none_or(|text| text.len() < 3) => {
                 state.min_insync_replicas.map(|n| n.to_string())
             }
@@ -163,7 +166,9 @@ impl ConfigSources<'_> {
             if let Some(start @ ("log.retention" | "log.roll")) = name.strip_suffix(".ms") {
                 synonyms.push((DEFAULT, format!("{start}.hours"), "168".to_owned()));
             }
-            synonyms.truncate(if broker.is_empty() { 1 } else { synonyms.len() });
+            if broker.is_empty() {
+                synonyms.truncate(1);
+            }
             config.synonyms = synonyms;
             config
         };

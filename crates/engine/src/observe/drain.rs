@@ -61,18 +61,23 @@ impl Focus<'_> {
             let lag = high_watermark.saturating_sub(start);
             let owner = owned.iter().find(|owned| owned.partition == id);
             let processed = owner.map_or(start, |owned| owned.processed.max(start));
-            let left = high_watermark.saturating_sub(processed);
             let in_per_s = counted.map_or(0, |counted| counted.in_per_s(self.now));
             let out_per_s = self.reads().out_rate(id.index, self.now);
+
             // No broker knows how fast a real client works, so there is no forecast for it.
             let is_real = real.iter().any(|member| member.partitions.contains(&id));
-            let (is_owned, left) = if is_real { (true, 0) } else { (owner.is_some(), left) };
+            let is_owned = is_real || owner.is_some();
+            let left = if is_real {
+                0
+            } else {
+                high_watermark.saturating_sub(processed)
+            };
             Drain {
                 partition: id.index,
                 lag,
                 in_per_s,
                 out_per_s,
-                when: self.drains(id, state, (is_owned, lag), left, (in_per_s, out_per_s)),
+                when: self.drain_time(id, state, (is_owned, lag), left, (in_per_s, out_per_s)),
             }
         });
         drains.collect()
@@ -85,29 +90,28 @@ impl Focus<'_> {
         members.flat_map(|(_, consumer)| consumer.owned()).collect()
     }
 
-    fn drains(
+    /// Returns when the lag of a partition reaches zero. `left` is the part of `lag` that is not processed yet.
+    fn drain_time(
         &self,
         id: PartitionId,
         state: &PartitionState,
-        (owned, lag): (bool, u64),
+        (is_owned, lag): (bool, u64),
         left: u64,
         (in_per_s, out_per_s): (u32, f64),
     ) -> DrainTime {
-        let lives = state.leader.is_some_and(|leader| self.is_alive(leader.into()));
-        let has_some = lag > 0 || in_per_s > 0;
+        let has_leader = state.leader.is_some_and(|leader| self.is_alive(leader.into()));
+        let has_work = lag > 0 || in_per_s > 0;
         // Without a leader, the end of the log is unknown.
-        if !lives && (has_some || self.writes().partitions.len() > usize::from(id.index)) {
+        if !has_leader && (has_work || self.writes().partitions.len() > usize::from(id.index)) {
             return DrainTime::Never(NoDrainReason::NoLeader);
         }
-        if !owned && has_some {
+        if !is_owned && has_work {
             return DrainTime::Never(NoDrainReason::NoOwner);
         }
-        if left
-            <= self
-                .group()
-                .application
-                .usual_batch_backlog(in_per_s.min(out_per_s as u32).into())
-        {
+
+        // An application that processes in batches has a backlog even while it keeps up.
+        let throughput = in_per_s.min(out_per_s as u32);
+        if left <= self.group().application.usual_batch_backlog(throughput.into()) {
             return DrainTime::Empty;
         }
         at_rates(left, in_per_s, out_per_s)

@@ -19,6 +19,7 @@ impl World {
             .iter()
             .filter_map(|(name, level)| Some((Feature::named(name)?, *level)));
         let refused = controller.refused_features(&self.feature_update(kind, known.collect()));
+
         let local = NodeId::Controller(controller.number());
         let unknown = wanted
             .iter()
@@ -30,12 +31,14 @@ impl World {
                 FeatureRefusal::Unsupported(local, controller.version()),
             )
         });
+
         let refused = refused
             .into_iter()
             .map(|(feature, level, why)| (feature.name(), level, why));
         let mut reasons = refused
             .chain(unknown)
             .map(|(name, level, why)| (name.to_owned(), self.feature_message(kind, (name, level), why)));
+
         if controller.version() == KafkaVersion::V3_9 {
             return Some(reasons.collect());
         }
@@ -71,12 +74,12 @@ impl World {
             FeatureRefusal::Needs(needed) => {
                 format!("{name} could not be set to {level} because it depends on metadata.version level {needed}")
             }
-            FeatureRefusal::LosesMetadata(now) => {
+            FeatureRefusal::LosesMetadata(current) => {
                 let reason = match kind {
                     UpgradeType::UnsafeDowngrade => "Unsafe metadata downgrade is not supported in this version.",
                     _ => "Refusing to perform the requested downgrade because it might delete metadata information.",
                 };
-                return format!("Unsupported metadata.version downgrade from {now} to {level}. {reason}");
+                return format!("Unsupported metadata.version downgrade from {current} to {level}. {reason}");
             }
         };
         format!("Invalid update version {level} for feature {name}. {reason}")

@@ -32,6 +32,8 @@ impl Focus<'_> {
                 journey.add(&parcel.message, flights);
             }
         }
+
+        // Pictures draw a real member of the group under a consumer number, so its batches must go there.
         for flight in flights.iter_mut().filter(|flight| flight.to.is_external()) {
             let mut owners = real
                 .iter()
@@ -43,6 +45,7 @@ impl Focus<'_> {
     }
 }
 
+/// A message in flight, which gives one [`Flight`] for each partition of `topic` that it has records of.
 struct Journey {
     id: u64,
     from: NodeId,

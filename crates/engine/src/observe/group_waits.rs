@@ -88,10 +88,9 @@ impl Focus<'_> {
             let next = self.lag_start(self.group().name(), id, row.position.or(row.committed));
             self.first_waiting(row.index, (row.unprocessed > 0).then_some(next))
         });
-        let processed_us = (latency.count() > 0).then(|| latency.percentile_us(1_000));
         let unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
         let mut waits = GroupWaits {
-            longest_us: processed_us.unwrap_or(0).max(self.reads().longest_given_up_us),
+            longest_us: latency.percentile_us(1_000).max(self.reads().longest_given_up_us),
             still_waits: None,
             unowned: unowned
                 .filter(|row| row.unowned_us > 0)
@@ -148,9 +147,17 @@ impl Focus<'_> {
         let leader = self.leader_of(partition)?;
         // A deleted record waits no longer, even if the group has not passed it yet.
         let offset = next.unwrap_or(leader.high_watermark).max(leader.log.start());
-        (offset < leader.log.end()).then(|| WaitingRecord {
+        if offset >= leader.log.end() {
+            return None;
+        }
+        let place = if next.is_some() {
+            WaitingPlace::Partition
+        } else {
+            WaitingPlace::AboveHighWatermark
+        };
+        Some(WaitingRecord {
             age_us: self.age_of(leader, offset),
-            place: next.map_or(WaitingPlace::AboveHighWatermark, |_| WaitingPlace::Partition),
+            place,
             partition,
         })
     }
@@ -210,6 +217,7 @@ impl Focus<'_> {
     }
 }
 
+/// Whether the lag increases. One that merely stays as it is never drains either.
 fn grows(drain: &Drain) -> bool {
     matches!(drain.when, DrainTime::Never(_)) && f64::from(drain.in_per_s) > drain.out_per_s
 }

@@ -24,7 +24,8 @@ impl Focus<'_> {
             .image()
             .partitions_of(partition.topic)
             .find(|(id, _)| *id == partition)?;
-        Some(self.effective_min_isr(partition.topic, state)).filter(|minimum| state.is_under_min_isr(*minimum))
+        let min_isr = self.effective_min_isr(partition.topic, state);
+        state.is_under_min_isr(min_isr).then_some(min_isr)
     }
 
     /// Counts the topic's partitions, and those that are unwritable or under-replicated. Much cheaper than a

@@ -61,12 +61,17 @@ impl Focus<'_> {
     /// Returns the load on a consumer's partitions divided by its processing capacity, in thousandths. `None` if
     /// processing takes no time.
     pub(crate) fn consumer_heat(&self, app: &ConsumerApp) -> Option<u32> {
-        let each_us = Some(app.processing_us()).filter(|us| *us > 0)?;
+        let each_us = app.processing_us();
+        if each_us == 0 {
+            return None;
+        }
+
         let owned = app
             .consumer()
             .owned()
             .map(|owned| self.load(owned.partition).records_per_s);
         let busy_us = u128::from(owned.sum::<u64>()) * u128::from(each_us) / u128::from(app.parallelism());
+        // `busy_us` is the work that arrives in one second, so its milliseconds are thousandths of the capacity.
         Some(u32::try_from((busy_us + 500) / 1_000).unwrap_or(u32::MAX))
     }
 }

@@ -62,6 +62,7 @@ impl<'w> Focus<'w> {
             counted: RecordSet::default(),
             budget,
         };
+
         let mut missed = Missed::default();
         for focus in [Some(self), west].into_iter().flatten() {
             for (id, _) in focus.topic_partitions() {
@@ -71,6 +72,7 @@ impl<'w> Focus<'w> {
                     .sum();
             }
         }
+
         let roles = self.group().side_roles().into_iter();
         let of_retries = roles.flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
         missed.in_retry_topics = of_retries.map(|(role, id)| search.partition(self, role, id)).sum();
@@ -86,25 +88,32 @@ impl<'w> Focus<'w> {
         let handled = &self.downstreams[self.group].handled;
         // Offsets tell nothing about a group that reads the same records in two regions.
         let reads_in_west = self.in_west().is_some_and(|west| west.reads().processed > 0);
-        let partitions = self
-            .topic_partitions()
-            .filter(|_| !reads_in_west && !self.is_real_group())
-            .filter_map(|(id, state)| {
-                let start = self.authoritative_replica(id, state)?.1.start();
-                let next = (start > 0).then(|| self.next_to_read(name, id, start))?;
-                let fetched = self
-                    .owner_with_position(name, id)
-                    .map(|owned| owned.processed + owned.buffered);
-                let from = next.max(fetched.unwrap_or(0));
-                let gaps = handled.gaps(id, start).into_iter();
-                let unread = gaps.map(|gap| length(&(gap.start.max(from)..gap.end))).sum::<u64>();
-                (from > 0 || self.reads().processed > 0).then_some(unread)
-            });
+        if reads_in_west || self.is_real_group() {
+            return 0;
+        }
+
+        let partitions = self.topic_partitions().filter_map(|(id, state)| {
+            let (_, log) = self.authoritative_replica(id, state)?;
+            let start = log.start();
+            if start == 0 {
+                return None;
+            }
+            // Records that the owner has fetched already are processed although the log has deleted them.
+            let fetched = self
+                .owner_with_position(name, id)
+                .map(|owned| owned.processed + owned.buffered);
+            let from = self.next_to_read(name, id, start).max(fetched.unwrap_or(0));
+            let gaps = handled.gaps(id, start).into_iter();
+            let unread = gaps.map(|gap| length(&(gap.start.max(from)..gap.end))).sum::<u64>();
+            let has_started = from > 0 || self.reads().processed > 0;
+            has_started.then_some(unread)
+        });
         partitions.sum()
     }
 }
 
 impl Search<'_> {
+    /// Counts the missed records of one partition that the consumers with this role read.
     fn partition(&mut self, focus: Focus, role: ConsumerRole, id: PartitionId) -> NeverRead {
         let handled = &focus.downstreams[focus.group].handled;
         let state = focus.image().partitions.get(&id);
@@ -113,23 +122,26 @@ impl Search<'_> {
             .map(|(_, log)| log);
         let next = focus.next_to_read(&focus.group().name_for(role), id, log.map_or(0, Log::start));
         let reset_to = handled.reset_to(id);
+
         // In a remote topic, a translated offset skips everything that the group read in the other region, so gaps in
         // the offsets prove nothing.
         let is_remote_topic =
             role == ConsumerRole::Main && focus.setup.systems.regions.is_remote_topic(&focus.topic().name);
         // What a retry topic no longer has counts as lost after a failure, and must not count twice.
         let ignores_gaps = is_remote_topic || role != ConsumerRole::Main;
-        let by_offset = |offsets: Range<Offset>| NeverRead {
-            records: if ignores_gaps { 0 } else { length(&offsets) },
-            skipped_by_reset: if ignores_gaps {
-                0
-            } else {
-                length(&(offsets.start..offsets.end.min(reset_to)))
-            },
+        let by_offset = |offsets: Range<Offset>| {
+            if ignores_gaps {
+                return NeverRead::default();
+            }
+            NeverRead {
+                records: length(&offsets),
+                skipped_by_reset: length(&(offsets.start..offsets.end.min(reset_to))),
+            }
         };
         let Some(log) = log else {
             return handled.gaps(id, next).into_iter().map(by_offset).sum();
         };
+
         let mut parts = Vec::new();
         // Read the newest gaps first, because a failover can only miss the newest records.
         for gap in handled.gaps(id, next).into_iter().rev() {
@@ -137,8 +149,12 @@ impl Search<'_> {
             let from = gap.start.max(log.start()).max(end.saturating_sub(self.budget)).min(end);
             parts.extend([by_offset(gap.start..from), self.read(focus, (role, id), log, from..end)]);
         }
+
         // A group beyond the end of the log will be reset.
-        for reused in handled.reused(id, log).filter(|_| next <= log.end()) {
+        if next > log.end() {
+            return parts.into_iter().sum();
+        }
+        for reused in handled.reused(id, log) {
             // The group may have passed these records as aborted. Without their marker, the next commit includes them.
             let from = if focus.has_read_committed() {
                 start_of_unfinished_transactions(log, reused.start)
@@ -146,12 +162,8 @@ impl Search<'_> {
                 reused.start
             };
             let from = from.max(log.start());
-            parts.push(self.read(
-                focus,
-                (role, id),
-                log,
-                from..reused.end.min(next).min(from.saturating_add(self.budget)),
-            ));
+            let end = reused.end.min(next).min(from.saturating_add(self.budget));
+            parts.push(self.read(focus, (role, id), log, from..end));
         }
         parts.into_iter().sum()
     }

@@ -37,7 +37,10 @@ impl World {
                 status: "Follower",
             });
         }
-        let observers = (if setup.combined { setup.controllers + 1 } else { 1 }..=setup.brokers).map(BrokerId);
+
+        // A broker that shares its process with a controller is listed already, as a voter.
+        let first_observer = if setup.combined { setup.controllers + 1 } else { 1 };
+        let observers = (first_observer..=setup.brokers).map(BrokerId);
         for broker in observers.filter_map(|broker| self.running_broker(broker)) {
             replicas.push(QuorumReplica {
                 id: setup.broker_ids.of(broker.id()),

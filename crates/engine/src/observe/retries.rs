@@ -156,6 +156,8 @@ impl Focus<'_> {
         let (here, Some(there)) = (self.sink(), self.in_west().and_then(Focus::applied)) else {
             return self.sink();
         };
+
+        // A record that both regions have processed has one effect. The other is a duplicate, unless it is suppressed.
         let both = self.applied().map_or(0, |here| here.common(there));
         let there = there.metrics();
         let ignored = if self.group().downstream.dedup { both } else { 0 };

@@ -176,12 +176,12 @@ impl<'w> RetryLogs<'w> {
         };
         let of_topic = |role| {
             let partitions = self.partitions(role);
+            let overdue: Vec<&TierPartitionView> = partitions.iter().filter(is_overdue).collect();
+            if overdue.is_empty() {
+                return None;
+            }
             Some(OverdueRetries {
-                has_consumers: partitions
-                    .iter()
-                    .filter(is_overdue)
-                    .map(|partition| partition.has_owner)
-                    .min()?,
+                has_consumers: overdue.iter().all(|partition| partition.has_owner),
                 records: partitions.iter().map(|partition| partition.waiting).sum(),
                 topic: self.focus.topic_for(role),
             })

@@ -34,9 +34,10 @@ impl World {
     #[must_use]
     pub fn agreement(&self) -> Option<DatabaseAgreement> {
         let topic = self.on_topic(self.setup.find_topic(&self.setup.systems.service_topic)?);
+        let database_rows = self.database().map_or(&[][..], |database| database.rows());
         let mut rows = Sink::default();
         let mut events = Sink::default();
-        for row in self.database().map_or(&[][..], |database| database.rows()) {
+        for row in database_rows {
             rows.apply(row.subject, row.sequence, false);
         }
         for replica in topic.longest_logs() {
@@ -45,19 +46,21 @@ impl World {
             }
         }
         let both = rows.common(&events);
+
+        // An event counts as in flight only while the processes that could write it are alive.
         let writers = [System::Service, System::Connect].map(NodeId::System);
         let grace_us = if writers.into_iter().all(|node| self.is_alive(node)) {
             DatabaseAgreement::GRACE_PERIOD_US
         } else {
             0
         };
-        let all = self.database().map_or(&[][..], |database| database.rows());
         let expired = &topic.writes().identities.expired;
-        let missing = all.iter().filter(|row| {
+        let missing = database_rows.iter().filter(|row| {
             let is_due = row.sent_us + grace_us <= self.now && !topic.is_deleted();
             is_due && !events.has(row.subject, row.sequence) && !expired.contains(row.subject, row.sequence)
         });
         let missing_events = missing.count() as u64;
+
         let rows = rows.metrics();
         let events = events.metrics();
         Some(DatabaseAgreement {
@@ -65,7 +68,11 @@ impl World {
             events: events.applied,
             only_in_database: rows.applied - both,
             missing_events,
-            only_in_kafka: self.database().map_or(0, |_| events.applied - both),
+            only_in_kafka: if self.database().is_some() {
+                events.applied - both
+            } else {
+                0
+            },
             repeated: events.repeated,
         })
     }
@@ -76,13 +83,8 @@ impl World {
     pub fn migration(&self) -> Option<(&Migration, u64)> {
         let Focus { topic, group, .. } = self.beside_other_brokers();
         let migration = self.downstreams[group].migration.as_deref()?;
-        Some((
-            migration,
-            self.sources[topic]
-                .subjects
-                .total()
-                .saturating_sub(migration.effects().applied),
-        ))
+        let sent = self.sources[topic].subjects.total();
+        Some((migration, sent.saturating_sub(migration.effects().applied)))
     }
 }
 

@@ -51,11 +51,11 @@ impl World {
             let number = controller.number();
             let first_of_equals = u8::MAX - number;
             // Compare the high watermark before the epoch: a candidate is in a later epoch, but has no newer metadata.
-            let (epoch, knows) = epoch_and_high_watermark(controller);
+            let (epoch, high_watermark) = epoch_and_high_watermark(controller);
             (
                 active == Some(number),
                 self.processes.is_there(NodeId::Controller(number)),
-                knows,
+                high_watermark,
                 epoch,
                 first_of_equals,
             )
@@ -72,18 +72,16 @@ impl World {
     /// The authoritative image, and the epoch of its last record.
     fn latest(&self) -> (QuorumEpoch, &MetadataImage) {
         let authority = self.authority();
-        let known = applied(authority);
+        let (epoch, image) = applied(authority);
         let leads = authority.is_active() && self.processes.is_running(NodeId::Controller(authority.number()));
-        let leads_in = leads.then(|| authority.epoch());
-        match &self.last_image {
-            Some((epoch, last))
-                if leads_in.is_none_or(|leads_in| leads_in < *epoch)
-                    && (*epoch, last.offset) > (known.0, known.1.offset) =>
-            {
-                (*epoch, last)
+        if let Some((saved_epoch, saved)) = &self.last_image {
+            // An image from the epoch of the running leader, or from an earlier one, never wins over that leader's.
+            let is_superseded = leads && authority.epoch() >= *saved_epoch;
+            if !is_superseded && (*saved_epoch, saved.offset) > (epoch, image.offset) {
+                return (*saved_epoch, saved);
             }
-            _ => known,
         }
+        (epoch, image)
     }
 
     /// Saves the metadata image of a controller that is about to die or to be paused. An image from a later epoch wins,

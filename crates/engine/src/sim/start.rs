@@ -92,6 +92,7 @@ impl World {
             dictionary: Arc::new(dictionary),
             setup: Arc::new(setup.clone()),
         };
+
         for topic in &setup.topics {
             world.trace.statistics.add_topic(topic.producers);
         }
@@ -122,6 +123,7 @@ impl World {
                 },
             );
         }
+
         setup.topic_indexes().for_each(|topic| self.start_producers(topic, 0));
         setup.group_indexes().for_each(|group| self.start_group(group));
         for node in (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer) {
@@ -163,7 +165,8 @@ pub(super) fn bootstrap(setup: &Setup) -> Arc<[BrokerId]> {
 fn nodes(setup: &Setup) -> Nodes {
     let stream = |node: NodeId| Random::named(setup.seed, &node.to_string());
     let mut controller_config = setup.controller.clone();
-    (controller_config.version, controller_config.formatted) = (setup.version, setup.formatted());
+    controller_config.version = setup.version;
+    controller_config.formatted = setup.formatted();
     controller_config.sharing = setup.broker.sharing.clone();
     if setup.combined {
         controller_config.own_min_insync_replicas = setup.broker.min_insync_replicas;
@@ -175,6 +178,7 @@ fn nodes(setup: &Setup) -> Nodes {
         let controller = Controller::new(number, setup.controllers, controller_config.clone(), &mut stream);
         (controller.with_first_access(first_access.clone()), stream)
     });
+
     let brokers = (1..=setup.brokers).map(|number| new_broker(setup, BrokerId(number), setup.version));
     let producers: Vec<_> = setup
         .topic_indexes()
@@ -196,7 +200,8 @@ fn nodes(setup: &Setup) -> Nodes {
 /// A broker that has not started, with its random stream.
 pub(super) fn new_broker(setup: &Setup, id: BrokerId, version: KafkaVersion) -> (Broker, Random) {
     let mut config = setup.broker.clone();
-    (config.version, config.groups.formatted) = (version, setup.formatted());
+    config.version = version;
+    config.groups.formatted = setup.formatted();
     let voters = (1..=setup.controllers).map(NodeId::Controller).collect();
     let broker = Broker::new(id, setup.rack_of(id).map(Arc::from), voters, Arc::new(config));
     let stream = Random::named(setup.seed, &NodeId::from(id).to_string());

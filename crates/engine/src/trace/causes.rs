@@ -24,7 +24,10 @@ impl Causes {
         match event.fact {
             Fact::IsrChanged { .. } => self.isr_changed = event.id,
             Fact::LeaderLost { .. } => self.leader_lost = event.id,
-            Fact::Commanded(CommandFact::Rate(1..)) => (self.rate, self.slowdown) = (event.id, event.id),
+            Fact::Commanded(CommandFact::Rate(1..)) => {
+                self.rate = event.id;
+                self.slowdown = event.id;
+            }
             Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused
                 if matches!(event.node, NodeId::Consumer(_)) =>
             {

@@ -129,7 +129,8 @@ impl Trace {
     #[must_use]
     pub fn missing(&self) -> Option<Range<EventId>> {
         let oldest = self.next.saturating_sub(self.events.limit() as EventId).max(1);
-        Some(oldest..self.first()).filter(|missing| !missing.is_empty())
+        let first = self.first();
+        (oldest < first).then_some(oldest..first)
     }
 
     /// Takes the events out, and leaves a copy of the last `keep`.

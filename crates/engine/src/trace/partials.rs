@@ -70,7 +70,9 @@ impl Partials {
             }
             // The backlog from before a salt adds to the count that the subject already has.
             let continues_count = is_new_key && key == subject && sum.before > 0;
-            sum.partials += u32::from(!continues_count);
+            if !continues_count {
+                sum.partials += 1;
+            }
         }
     }
 

@@ -217,6 +217,7 @@ impl Reads {
         }
         *highest = record.sequence;
         if record.sequence < self.about(record.subject).highest {
+            // The record is in order within its key, so it moves out of the count that `add_late` has chosen.
             *self.late_count(partition, record.id()) -= 1;
             self.late_across_keys += 1;
         }

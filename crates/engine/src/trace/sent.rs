@@ -143,12 +143,12 @@ impl Sent {
                 self.more = others(produced.partitions.len());
             }
             ResponseBody::Fetch(fetched) => {
-                let tells = |p: &&FetchedPartition| !p.entries.is_empty() || p.error != ErrorCode::None;
-                let mut telling = fetched.partitions.iter().filter(tells);
-                if let Some(first) = telling.next() {
+                let has_news = |p: &&FetchedPartition| !p.entries.is_empty() || p.error != ErrorCode::None;
+                let mut with_news = fetched.partitions.iter().filter(has_news);
+                if let Some(first) = with_news.next() {
                     self.partition = Some(first.partition);
                     self.offset = first.entries.first().map_or(0, |e| e.base_offset);
-                    self.more = others(telling.count() + 1);
+                    self.more = others(with_news.count() + 1);
                 }
                 self.records = fetched
                     .partitions

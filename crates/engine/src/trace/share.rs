@@ -156,8 +156,10 @@ impl ShareCounters {
         }
 
         let highest = grown(&mut group.highest, subject.index());
-        self.out_of_order += u64::from(sequence < *highest);
-        group.out_of_order += u64::from(sequence < *highest);
+        if sequence < *highest {
+            self.out_of_order += 1;
+            group.out_of_order += 1;
+        }
         *highest = (*highest).max(sequence);
 
         for given_up in self.given_up.values_mut() {

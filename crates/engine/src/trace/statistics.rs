@@ -141,6 +141,7 @@ impl Statistics {
         self.part_of(node).next().map(|first| self.reads[first].of.1)
     }
 
+    /// The range of `reads` that belongs to the group of a consumer or its relay. Empty for other nodes.
     #[inline]
     fn part_of(&self, node: NodeId) -> Range<usize> {
         let (NodeId::Consumer(number) | NodeId::Relay(number)) = node else {
@@ -200,6 +201,7 @@ impl Statistics {
 
     /// The merge steps that wait for the records of a producer.
     fn merges(&mut self, producer: NodeId) -> impl Iterator<Item = &mut Box<Merge>> {
+        // No group reads the fallback index, so any other node has no merge steps.
         let topic = self.topic_of(producer).unwrap_or(TopicIndex(usize::MAX));
         self.readers(topic).filter_map(|reads| reads.merge.as_mut())
     }
@@ -264,7 +266,10 @@ impl Statistics {
                     .removed
                     .extend(batch.records_at(deltas).iter().map(Record::id));
             }
-        } else if let Some(topic) = self.topic_with(partition.topic).filter(|_| batch.payload().is_none()) {
+        } else if batch.payload().is_none()
+            && let Some(topic) = self.topic_with(partition.topic)
+        {
+            // Real clients, whose batches have a payload, have a ledger of their own.
             let records = batch.records_at(deltas).iter().map(Record::id);
             self.writes[topic].identities.expired.extend(records.clone());
             self.writes[topic].identities.removed.extend(records);

@@ -184,8 +184,9 @@ impl TopicWrites {
                 ..
             } => {
                 self.batches += 1;
-                let drained = &mut grown(&mut self.partitions, partition.index.into()).drained;
-                *drained = (drained.0 + u64::from(records), drained.1 + u64::from(bytes));
+                let (all_records, all_bytes) = &mut grown(&mut self.partitions, partition.index.into()).drained;
+                *all_records += u64::from(records);
+                *all_bytes += u64::from(bytes);
             }
             Fact::RecordsAbandoned { records, .. } => self.abandoned += u64::from(records),
             Fact::RecordsFailed { records, error, .. } => {

@@ -201,16 +201,16 @@ impl Readings<'_> {
     }
 
     pub(super) fn remote_bytes(&self) -> u64 {
-        let asked = self
+        let selected = self
             .focus
             .topic_partitions()
             .filter(|(id, _)| self.is_selected(id.index));
-        asked.map(|(id, _)| self.focus.remote_store().bytes(id)).sum()
+        selected.map(|(id, _)| self.focus.remote_store().bytes(id)).sum()
     }
 
     fn leader_logs(&self) -> Vec<&Replica> {
-        let asked = (0..self.focus.partition_count()).filter(|index| self.is_selected(*index));
-        asked.filter_map(|index| self.focus.leader_of(index)).collect()
+        let selected = (0..self.focus.partition_count()).filter(|index| self.is_selected(*index));
+        selected.filter_map(|index| self.focus.leader_of(index)).collect()
     }
 
     /// Counts the records in the leaders' logs, from the log start offset on.
@@ -222,17 +222,20 @@ impl Readings<'_> {
     }
 
     fn count_stored(&self) -> StoredRecords {
-        let is_asked =
+        let is_selected =
             |record: &Record| !matches!(self.selection, MetricSubject::Key(key) if key != Some(record.subject));
         let mut stored = StoredRecords::default();
         for log in self.leader_logs().into_iter().map(Replica::log) {
             for entry in log.scan_from(log.start()) {
                 for (_, record) in entry
                     .records()
-                    .filter(|(offset, record)| *offset >= log.start() && is_asked(record))
+                    .filter(|(offset, record)| *offset >= log.start() && is_selected(record))
                 {
-                    stored.tombstones += u64::from(record.is_tombstone());
-                    stored.values += u64::from(!record.is_tombstone());
+                    if record.is_tombstone() {
+                        stored.tombstones += 1;
+                    } else {
+                        stored.values += 1;
+                    }
                 }
             }
         }
@@ -251,8 +254,8 @@ impl Readings<'_> {
 
     pub(super) fn ledger(&self) -> LedgerMetrics {
         let partitions = self.ledger.get_or_init(|| self.focus.ledger_by_partition());
-        let asked = (0..).zip(partitions).filter(|(index, _)| self.is_selected(*index));
-        asked.map(|(_, metrics)| *metrics).sum()
+        let selected = (0..).zip(partitions).filter(|(index, _)| self.is_selected(*index));
+        selected.map(|(_, metrics)| *metrics).sum()
     }
 
     pub(super) fn effects(&self) -> &EffectMetrics {
@@ -279,8 +282,8 @@ impl Readings<'_> {
     /// Longest time for which a partition was not writable.
     pub(super) fn unavailable_us(&self) -> Option<Micros> {
         let partitions = self.view().partitions.iter().map(|row| row.index);
-        let asked = partitions.filter(|index| self.is_selected(*index));
-        asked.map(|index| self.focus.longest_unavailable_us(index)).max()
+        let selected = partitions.filter(|index| self.is_selected(*index));
+        selected.map(|index| self.focus.longest_unavailable_us(index)).max()
     }
 
     /// Returns the record count of the busiest partition, the record count of all partitions, and the number of

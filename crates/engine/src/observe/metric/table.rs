@@ -264,9 +264,12 @@ metrics! { |s|
     live_brokers (Run) "brokers whose process runs"
         = s.view().brokers.iter().filter(|broker| runs(broker.process)).count() as u64;
     empty_brokers (Run) "brokers of the cluster without a replica of the topic"
-        = s.focus.cluster_brokers().filter(|_| !s.view().partitions.is_empty())
-            .filter(|id| s.view().partitions.iter().all(|row| !row.replicas.contains(id)))
-            .count() as u64;
+        = {
+            let partitions = &s.view().partitions;
+            let empty = s.focus.cluster_brokers().filter(|id| partitions.iter().all(|row| !row.replicas.contains(id)));
+            // Before the topic exists, no broker counts as empty.
+            if partitions.is_empty() { 0 } else { empty.count() as u64 }
+        };
     reassigning (RunOrPartition) "partitions whose replicas are being moved"
         = s.partitions(|row| row.reassigning.into());
     fenced_brokers (Run) "brokers that are registered and fenced" = s.focus.fenced_brokers();

@@ -114,14 +114,20 @@ impl Focus<'_> {
             let high_watermark = self.readable_end(owned.partition);
             let committed = self.committed_by(&consumer.config().group, group, owned.partition);
             lag += high_watermark.saturating_sub(self.lag_start(&consumer.config().group, owned.partition, committed));
+            let processed = if owned.has_position {
+                owned.processed
+            } else {
+                committed.unwrap_or(owned.processed)
+            };
             OwnedView {
                 partition: owned.partition.index,
-                processed: committed.filter(|_| !owned.has_position).unwrap_or(owned.processed),
+                processed,
                 committed: owned.committed,
                 buffered: owned.buffered,
             }
         });
         let owned: Vec<OwnedView> = owned.collect();
+
         let node = NodeId::Consumer(number);
         let workers = app.worker_tasks();
         let (process, process_since_us) = self.process(node);

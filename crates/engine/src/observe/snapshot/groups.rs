@@ -49,16 +49,13 @@ impl Focus<'_> {
         let topic = self.topic_id();
         let real = self.real_members();
         let numbered = group.members().filter_map(|(node, id, partitions)| {
-            let is_it = |member: &&RealMember| member.id == id && member.at_coordinator.id() == group.id();
-            let number = if node.is_external() {
-                real.iter().find(is_it)?.number
-            } else {
-                node.number()
-            };
-            let client_id = node
-                .is_external()
-                .then(|| self.dictionary.client_id(node.number()).clone());
-            Some((number, client_id, id, partitions))
+            let is_same_member = |member: &&RealMember| member.id == id && member.at_coordinator.id() == group.id();
+            if !node.is_external() {
+                return Some((node.number(), None, id, partitions));
+            }
+            let number = real.iter().find(is_same_member)?.number;
+            let client_id = self.dictionary.client_id(node.number()).clone();
+            Some((number, Some(client_id), id, partitions))
         });
         let members = numbered.map(|(consumer, client_id, id, partitions)| MemberView {
             consumer,
@@ -84,19 +81,23 @@ impl Focus<'_> {
             let end = leader.map(|replica| replica.high_watermark);
             let committed = self.committed_by(name, group, id);
             let lag = self.lag_of(name, group, id);
+            let lag_us = match leader {
+                Some(replica) if lag > 0 => self.age_of(replica, self.lag_start(name, id, committed)),
+                _ => 0,
+            };
+            // The history follows simulated consumers only.
+            let unowned_us = match history {
+                Some(history) if real.is_empty() => history.unowned_us(id, self.now),
+                _ => 0,
+            };
             GroupPartitionView {
                 partition: id.index,
                 committed,
                 end,
                 lag,
-                lag_us: leader
-                    .filter(|_| lag > 0)
-                    .map_or(0, |replica| self.age_of(replica, self.lag_start(name, id, committed))),
+                lag_us,
                 owner: self.owner(name, id).or_else(|| real_owner(id)),
-                // The history follows simulated consumers only.
-                unowned_us: history
-                    .filter(|_| real.is_empty())
-                    .map_or(0, |history| history.unowned_us(id, self.now)),
+                unowned_us,
             }
         });
         of_topic.collect()
@@ -113,7 +114,7 @@ impl Focus<'_> {
         latest.map(|(number, _)| number)
     }
 
-    /// The age of the record at an offset.
+    /// The age of the first record at or after an offset; 0 if there is none.
     pub(crate) fn age_of(&self, replica: &Replica, offset: Offset) -> Micros {
         let mut entries = replica.log.entries_from(offset);
         let oldest = entries.find(|entry| entry.index_of(offset) < entry.batch.records().len());

@@ -50,11 +50,11 @@ impl Focus<'_> {
             index: partition,
         };
         let replica = self.leader_replica(id)?;
-        let entry = replica
-            .log
-            .entries_from(offset)
-            .next()
-            .filter(|_| offset >= replica.log.start())?;
+        // A segment can still hold records from before the log start offset.
+        if offset < replica.log.start() {
+            return None;
+        }
+        let entry = replica.log.entries_from(offset).next()?;
         entry
             .record_at(offset)
             .map(|(index, _)| self.record_view(id, entry, index))
@@ -65,9 +65,10 @@ impl World {
     /// Returns the times of a broker's next retention check and next log cleaner run. `None` if the broker is down.
     #[must_use]
     pub fn next_log_tasks(&self, broker: BrokerId) -> Option<[Option<Micros>; 2]> {
-        self.broker(broker)
-            .filter(|_| self.is_alive(broker.into()))
-            .map(Broker::next_log_tasks)
+        if !self.is_alive(broker.into()) {
+            return None;
+        }
+        self.broker(broker).map(Broker::next_log_tasks)
     }
 
     /// Returns the partition's high watermark. Without a live leader, returns the highest one among its replicas,

@@ -25,6 +25,7 @@ impl Focus<'_> {
             let sent = counted.map_or(0, |p| p.sent);
             let high_watermark = self.readable_end(id);
             let committed = self.committed_by(&self.group().consumer.group, group, id);
+
             let owner = real.iter().find(|member| member.partitions.contains(&id));
             let position = owner.map_or_else(|| self.position(id), |member| self.position_of(member, id));
             let mut of_owners = self.own_apps().map(|(_, app)| app.begun_by_workers(id));
@@ -32,13 +33,15 @@ impl Focus<'_> {
             let begun = begun.unwrap_or_default();
             let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
             let finished_ahead: u64 = finished.map(|(offsets, _)| offsets.end - offsets.start).sum();
+
             // The records that `auto.offset.reset` has skipped wait for no one, also if the group has never committed.
             let reset_to = self.downstreams[self.group].handled.reset_to(id);
             let done = position.or(committed).unwrap_or(reset_to) + finished_ahead;
             let log_start = self.authoritative_replica(id, state).map_or(0, |(_, log)| log.start());
             let deleted_ahead = log_start.min(high_watermark).saturating_sub(done);
+
             // Kafka computes these metrics at leaders only.
-            let is_led = state.leader.is_some();
+            let has_leader = state.leader.is_some();
             let min_isr = self.effective_min_isr(topic, state);
             PartitionView {
                 index: id.index,
@@ -49,12 +52,12 @@ impl Focus<'_> {
                 elr: state.elr.to_vec(),
                 last_known_leader: state.last_known_leader,
                 under_replicated: state.is_under_replicated(),
-                offline: !is_led,
+                offline: !has_leader,
                 under_min_isr: state.is_under_min_isr(min_isr),
-                at_min_isr: is_led && state.isr.len() == min_isr,
+                at_min_isr: has_leader && state.isr.len() == min_isr,
                 adding: state.adding.to_vec(),
                 removing: state.removing.to_vec(),
-                reassigning: !state.adding.is_empty() || !state.removing.is_empty(),
+                reassigning: state.is_reassigning(),
                 unavailable_since_us: self.unavailable_since(id.index),
                 sent,
                 share_permille: permille(sent, counters.sent),
@@ -107,7 +110,8 @@ impl Focus<'_> {
             let leader = leader.and_then(|leader| {
                 // A leader that has crashed may have lost the end of its log. The ISR will not truncate to that.
                 let its_replica = self.broker(leader)?.replica(id)?;
-                (!in_sync || its_replica.is_leader() && self.is_alive(leader.into())).then_some(its_replica)
+                let is_leading = its_replica.is_leader() && self.is_alive(leader.into());
+                (is_leading || !in_sync).then_some(its_replica)
             });
             Some(ReplicaView {
                 partition: id.index,

@@ -14,10 +14,11 @@ impl Focus<'_> {
     pub(super) fn controller_views(&self) -> Vec<ControllerView> {
         let views = self.controllers().map(|controller| {
             let number = controller.number();
-            let shares = |id: &BrokerId| self.processes.controller_of(*id) == Some(number);
+            let broker = BrokerId(number);
+            let is_combined = self.processes.controller_of(broker) == Some(number);
             ControllerView {
                 number,
-                with_broker: Some(BrokerId(number)).filter(shares),
+                with_broker: is_combined.then_some(broker),
                 process: self.process(NodeId::Controller(number)).0,
                 role: controller.role(),
                 epoch: controller.epoch(),

@@ -36,7 +36,7 @@ struct PartitionOutages {
     since: Option<Micros>,
     longest: Option<Outage>,
     /// Whether the first leader has taken over. Before that, the partition is being created, which is no outage.
-    is_made: bool,
+    is_created: bool,
 }
 
 /// Whether a partition accepts writes.
@@ -50,8 +50,8 @@ struct Writable {
 
 impl PartitionOutages {
     fn note(&mut self, now: Micros, writable: Writable) {
-        self.is_made |= writable.is_taken_over;
-        if writable.is_possible && (writable.is_taken_over || !self.is_made) {
+        self.is_created |= writable.is_taken_over;
+        if writable.is_possible && (writable.is_taken_over || !self.is_created) {
             self.longest = self.longest(now).map(|longest| Outage {
                 until_us: longest.until_us.or(Some(now)),
                 ..longest
@@ -64,13 +64,13 @@ impl PartitionOutages {
 
     /// Returns the longest outage so far, or the earlier one in a tie.
     fn longest(&self, now: Micros) -> Option<Outage> {
-        let lasts = self.since.map(|from_us| Outage {
+        let current = self.since.map(|from_us| Outage {
             lasted_us: now.saturating_sub(from_us),
             from_us,
             until_us: None,
         });
-        let is_longer = |lasts: &Outage| self.longest.is_none_or(|longest| lasts.lasted_us > longest.lasted_us);
-        lasts.filter(is_longer).or(self.longest)
+        let is_longer = |current: &Outage| self.longest.is_none_or(|longest| current.lasted_us > longest.lasted_us);
+        current.filter(is_longer).or(self.longest)
     }
 }
 
@@ -112,16 +112,17 @@ impl Focus<'_> {
             let is_cut = self.network.is_cut(node, follower) || self.network.is_cut(follower, node);
             **broker == leader || (self.processes.is_running(follower) && !is_cut)
         };
-        let enough = self.acks() != Acks::All || {
+        let has_enough_replicas = self.acks() != Acks::All || {
             let in_sync = isr.unwrap_or(&*state.isr).iter().filter(is_replicating).count();
             in_sync >= self.effective_min_isr(id.topic, state)
         };
         Writable {
-            is_possible: enough && self.processes.is_running(node) && self.is_reached_by_a_producer(node),
+            is_possible: has_enough_replicas && self.processes.is_running(node) && self.is_reached_by_a_producer(node),
             is_taken_over: isr.is_some(),
         }
     }
 
+    /// Whether some producer of the topic can talk to the leader. Also true for a topic without producers.
     fn is_reached_by_a_producer(&self, leader: NodeId) -> bool {
         let reaches = |producer| !self.network.is_cut(producer, leader) && !self.network.is_cut(leader, producer);
         let real = self.writes().real_producers.iter().copied().map(NodeId::External);
@@ -156,9 +157,9 @@ impl World {
     /// Updates the outages after a broker's input, if a broker learned of another leader or ISR.
     #[inline]
     pub(crate) fn account_for_leaders(&mut self) {
-        let heard = self.trace.counters().leader_changes;
-        if heard != self.availability.leader_changes {
-            self.availability.leader_changes = heard;
+        let changes = self.trace.counters().leader_changes;
+        if changes != self.availability.leader_changes {
+            self.availability.leader_changes = changes;
             self.account_for_availability();
         }
     }

@@ -11,7 +11,10 @@ impl<'w> Focus<'w> {
     /// The partition's leader, if it has one that runs.
     pub(crate) fn running_leader(self, id: PartitionId) -> Option<&'w Replica> {
         let leader = self.image().leader(id)?;
-        self.world().leader_replica(id).filter(|_| self.is_alive(leader.into()))
+        if !self.is_alive(leader.into()) {
+            return None;
+        }
+        self.world().leader_replica(id)
     }
 
     /// The lag of a group, up to the leader's high watermark. 0 without a running leader.

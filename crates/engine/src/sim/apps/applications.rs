@@ -24,10 +24,11 @@ impl World {
         let new = |name: &str, like: &TopicSetup| NewTopic {
             name: name.into(),
             partitions: like.partitions,
-            replicas: like
-                .placed_replicas(setup)
-                .filter(|_| name == like.name)
-                .unwrap_or_default(),
+            replicas: if name == like.name {
+                like.placed_replicas(setup).unwrap_or_default()
+            } else {
+                Vec::new()
+            },
             replication_factor: like.replication_factor,
             min_insync_replicas: like.min_insync_replicas,
             unclean: like.unclean_leader_election,
@@ -35,6 +36,7 @@ impl World {
             accepts_dead_letters: *name == *setup.broker.sharing.dead_letter_topic,
             when_brokers: self.cluster_brokers().count() as u8,
         };
+
         let own = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
         let mut wanted: Vec<NewTopic> = own.map(|topic| new(&topic.name, topic)).collect();
         for (group, own) in setup.indexed_groups() {
@@ -115,6 +117,7 @@ impl World {
         if !application.forwards_records() && !application.has_output() {
             return None;
         }
+
         let mut producer = if application.has_output() {
             ProducerConfig {
                 acks: Acks::All,
@@ -140,9 +143,12 @@ impl World {
                 String::new()
             };
             producer.transactional_id = format!("{}-c{number}{start}", config.name()).into();
-            (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
+            // Transactions need an idempotent producer, which needs retries and has a limit of requests in flight.
+            producer.enable_idempotence = true;
+            producer.retries = producer.retries.max(1);
             producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MAX_IN_FLIGHT);
         }
+
         let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         let topic = |role| self.setup.topic_for(group, role).into();
         let changelog = self.setup.internal_changelog(group).map(Arc::from);
@@ -151,7 +157,7 @@ impl World {
             (1..=application.tiers())
                 .map(|tier| topic(ConsumerRole::Retry(tier)))
                 .collect(),
-            Some(topic(ConsumerRole::DeadLetter)).filter(|_| application.has_dead_letters()),
+            application.has_dead_letters().then(|| topic(ConsumerRole::DeadLetter)),
         );
         let random = Random::named(self.setup.seed, &NodeId::Relay(number).to_string());
         Some((relay, random))
@@ -213,6 +219,7 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
     consumer.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
     consumer.login = setup.login(setup.user_of_group(group), Credentials::Valid);
     application.stream = setup.stream_of(group);
+
     if role != ConsumerRole::Main && application.has_transactions() {
         // An abort rewinds the original record, which is read again, so its aborted retry record or dead letter must be
         // skipped.
@@ -223,7 +230,8 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
     }
     if application.has_output() {
         // The application's output records must be stored before any of its offsets is committed.
-        (application.commit, consumer.auto_commit) = (CommitStrategy::EachPoll, false);
+        application.commit = CommitStrategy::EachPoll;
+        consumer.auto_commit = false;
     }
     if !application.survives_rebalance_in_work() || role == ConsumerRole::DeadLetter {
         consumer.rebalance_waits_for_work = true;
@@ -231,6 +239,7 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
     if application.stream.is_kafka_streams() {
         adapt_to_kafka_streams(&mut consumer, &mut application);
     }
+
     if role != ConsumerRole::Main {
         consumer.topics = vec![setup.topic_for(group, role).into()];
         consumer.group = own.name_for(role).into();
@@ -245,9 +254,13 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
         if application.commit == CommitStrategy::BeforeProcessing {
             application.commit = CommitStrategy::EachPoll;
         }
-        consumer.auto_commit &= role != ConsumerRole::DeadLetter;
-        (application.workers, application.batch_size) = (1, 1);
+        if role == ConsumerRole::DeadLetter {
+            consumer.auto_commit = false;
+        }
+        application.workers = 1;
+        application.batch_size = 1;
     }
+
     let outputs = application.output_topics().filter_map(|name| setup.find_topic(name));
     let config = ConsumerAppConfig {
         outputs: outputs.map(|topic| output(setup, group, topic)).collect(),
@@ -273,15 +286,18 @@ fn output(setup: &Setup, group: GroupIndex, topic: TopicIndex) -> OutputTopic {
     let tasks = inputs.iter().map(|input| setup.topics[*input].partitions).max();
     OutputTopic {
         sources: inputs.iter().map(source).collect(),
-        merged_tasks: tasks.filter(|_| setup.is_merged(topic)),
+        merged_tasks: if setup.is_merged(topic) { tasks } else { None },
     }
 }
 
 /// Overrides the settings that Kafka Streams sets itself, whatever its user has configured (`StreamsConfig`).
 fn adapt_to_kafka_streams(consumer: &mut ConsumerConfig, application: &mut ApplicationConfig) {
-    (application.commit, application.commits_position) = (CommitStrategy::EachPoll, false);
-    (consumer.auto_commit, consumer.has_tasks) = (false, true);
-    (consumer.heartbeats_between_records, consumer.has_poll_limit) = (false, true);
+    application.commit = CommitStrategy::EachPoll;
+    application.commits_position = false;
+    consumer.auto_commit = false;
+    consumer.has_tasks = true;
+    consumer.heartbeats_between_records = false;
+    consumer.has_poll_limit = true;
     consumer.leaves_on_close = application.stream.leaves_on_close;
     consumer.strategies = vec![Strategy::CooperativeSticky];
     // Of the coordinator's assignors, only range keeps the partitions of a task together.

@@ -82,6 +82,7 @@ impl World {
         Some(percent.min(100))
     }
 
+    /// Reads each metric, fires or resolves its alert, and schedules the next scrape.
     pub(crate) fn scrape(&mut self) {
         self.queue
             .push(self.now + SCRAPE_INTERVAL_US, QueuedEvent::Task(ScheduledTask::Scrape));
@@ -96,13 +97,8 @@ impl World {
             };
             let value = self.metric(metric);
             let name = metric.name();
-            match self
-                .operations
-                .monitor
-                .alerts
-                .iter()
-                .position(|alert| alert.metric == metric)
-            {
+            let firing = self.alerts().iter().position(|alert| alert.metric == metric);
+            match firing {
                 Some(index) if value >= limit => self.operations.monitor.alerts[index].value = value,
                 Some(index) => {
                     let fired = self.operations.monitor.alerts.remove(index).event;

@@ -5,7 +5,7 @@ use crate::apps::systems::RestartOrder;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System};
 use crate::command::ProcessFault;
 use crate::sim::event_loop::queue::QueuedEvent;
-use crate::sim::{Command, World};
+use crate::sim::{Command, ProcessState, World};
 use crate::trace::Fact;
 use crate::wire::KafkaVersion;
 
@@ -84,25 +84,22 @@ impl World {
         let order = self.setup.systems.restart_order;
         let down_us = self.setup.systems.restart_down_us;
         for (broker, state) in (1..).map(NodeId::Broker).zip(&mut rolling.brokers) {
-            if self.process_of(broker) == Some(crate::sim::ProcessState::Removed) {
+            if self.process_of(broker) == Some(ProcessState::Removed) {
                 *state = BrokerRestartState::Removed;
             }
         }
+
         let is_in_sync = self.is_all_in_sync();
-        let is_settled = |brokers: &[BrokerRestartState]| {
-            brokers.iter().all(|state| {
-                matches!(
-                    state,
-                    BrokerRestartState::Waiting | BrokerRestartState::Started | BrokerRestartState::Removed
-                )
-            })
-        };
-        let mut may_stop = is_settled(&rolling.brokers) && (is_in_sync || order == RestartOrder::NoWait);
+        let is_restarting =
+            |state: &BrokerRestartState| matches!(state, BrokerRestartState::Stopping | BrokerRestartState::Down(_));
+        // The first waiting broker takes this permission, so that only one is down at a time.
+        let mut may_stop = !rolling.brokers.iter().any(is_restarting) && (is_in_sync || order == RestartOrder::NoWait);
         rolling.is_done = is_in_sync
             && rolling
                 .brokers
                 .iter()
                 .all(|state| matches!(state, BrokerRestartState::Started | BrokerRestartState::Removed));
+
         for (broker, state) in (1..).map(BrokerId).zip(&mut rolling.brokers) {
             let is_up = self.is_alive(broker.into());
             let (next, fault) = match *state {
@@ -117,7 +114,7 @@ impl World {
                 }
                 // Someone else has killed and restarted the broker, so the new process needs the signal again.
                 BrokerRestartState::Stopping
-                    if is_up && self.process_of(broker.into()) == Some(crate::sim::ProcessState::Running) =>
+                    if is_up && self.process_of(broker.into()) == Some(ProcessState::Running) =>
                 {
                     (BrokerRestartState::Stopping, ProcessFault::Stop)
                 }
@@ -139,6 +136,7 @@ impl World {
                 self.fault(broker.into(), fault, cause);
             }
         }
+
         if rolling.is_done && rolling.is_upgrade && self.uses_versions() {
             rolling.is_done = self.upgrade_controllers(rolling.cause);
         }
@@ -166,8 +164,9 @@ impl World {
         let old = (1..=self.setup.controllers)
             .map(NodeId::Controller)
             .find(|node| self.is_old(*node));
-        old.inspect(|node| self.restart_with(*node, KafkaVersion::V4_4, cause))
-            .is_none()
+        let Some(node) = old else { return true };
+        self.restart_with(node, KafkaVersion::V4_4, cause);
+        false
     }
 
     /// Whether each broker runs and is active in the metadata with its current broker epoch, and no partition is

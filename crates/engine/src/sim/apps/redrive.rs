@@ -83,14 +83,17 @@ impl World {
             });
         }
 
-        match only {
-            _ if is_any_new => Ok(Redrive {
+        if is_any_new {
+            Ok(Redrive {
                 client: number,
                 requests,
-            }),
-            _ if !requests.is_empty() => Err("the dead letters are being sent back already"),
-            Some(_) => Err("the DLQ has no dead letter at that offset"),
-            None => Err("the DLQ has no dead letters"),
+            })
+        } else if !requests.is_empty() {
+            Err("the dead letters are being sent back already")
+        } else if only.is_some() {
+            Err("the DLQ has no dead letter at that offset")
+        } else {
+            Err("the DLQ has no dead letters")
         }
     }
 }

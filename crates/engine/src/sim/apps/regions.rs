@@ -172,6 +172,7 @@ impl World {
             }));
     }
 
+    /// Queues the messages that the other region has put on the link.
     fn arrive_from(&mut self, other: &mut World) {
         for Crossing {
             arrival_us,
@@ -204,15 +205,20 @@ impl World {
         west.run_until(self.now);
         // The clients keep their rate, also while their region is down.
         let rate_in = |world: &World| world.mirrored().map_or(0, Focus::rate);
-        let rate = Some(rate_in(self).max(rate_in(&west)))
-            .filter(|rate| *rate > 0)
-            .unwrap_or(self.operations.regions.interrupted_rate);
+        let current_rate = rate_in(self).max(rate_in(&west));
+        let rate = if current_rate > 0 {
+            current_rate
+        } else {
+            self.operations.regions.interrupted_rate
+        };
         let consumers = self.operations.regions.consumers;
         self.operations.regions.interrupted_rate = if matches!(command, Command::Region { .. }) {
             rate
         } else {
             0
         };
+
+        // West has a trace of its own, in which the event of the command does not exist.
         for (own, world, cause) in [(Region::East, &mut *self, cause), (Region::West, &mut *west, 0)] {
             match *command {
                 Command::Region { region, is_up } if region == own => world.switch_region(is_up, cause),
@@ -228,7 +234,9 @@ impl World {
     fn switch_region(&mut self, is_up: bool, cause: EventId) {
         let mut nodes: Vec<NodeId> = (1..=self.setup.controllers).map(NodeId::Controller).collect();
         nodes.extend(self.cluster_brokers().map(NodeId::from));
-        nodes.extend(self.mirror().map(|_| NodeId::System(System::Mirror)));
+        if self.mirror().is_some() {
+            nodes.push(NodeId::System(System::Mirror));
+        }
         if !is_up {
             nodes.extend(self.members.iter().flatten().copied().map(NodeId::Consumer));
             self.setup
@@ -267,6 +275,7 @@ impl World {
             .and_then(|(mirror, id)| mirror.written_to(id));
         let is_mirrored = |record: &Record| in_remote_topic.is_some_and(|all| all.has(record.subject, record.sequence));
         let skips_aborted = target.setup.systems.regions.isolation() == IsolationLevel::ReadCommitted;
+
         let mut not_mirrored = 0;
         let mut aborted_mirrored = 0;
         // Each replica deletes by its own clock, so the leader can still have what a follower has deleted.
@@ -287,14 +296,15 @@ impl World {
                     missing().count()
                 };
                 let is_aborted = log.is_aborted(entry);
-                not_mirrored += if is_aborted && skips_aborted { 0 } else { missing as u64 };
-                aborted_mirrored += if is_aborted {
-                    (records.len() - missing) as u64
-                } else {
-                    0
-                };
+                if !(is_aborted && skips_aborted) {
+                    not_mirrored += missing as u64;
+                }
+                if is_aborted {
+                    aborted_mirrored += (records.len() - missing) as u64;
+                }
             }
         }
+
         let written = source.longest_logs().map(|replica| replica.log().end()).sum();
         let sinks = [source.applied(), target.remote_topic()?.applied()];
         let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
@@ -384,8 +394,11 @@ fn west_of(east: &Setup, topic: TopicIndex, group: GroupIndex) -> Setup {
     let producers_start_us = east.topics[topic].producers_start_us;
     regions.has_group_in_east = own.consumers > 0 && own.consumers_start_us <= producers_start_us;
     regions.is_west = true;
+
     for own in west.topics.iter_mut() {
-        (own.workload.rate, own.workload.listed, own.share_groups) = Default::default();
+        own.workload.rate = Rate::default();
+        own.workload.listed = Default::default();
+        own.share_groups = Default::default();
         if own.name == remote_topic_in_east {
             own.name = regions.remote_topic();
         }
@@ -401,13 +414,18 @@ fn west_of(east: &Setup, topic: TopicIndex, group: GroupIndex) -> Setup {
             *name = regions.remote_topic().into();
         }
     }
+
     west.topics[topic].workload.rate = Rate {
         per_second: regions.west_rate,
         ..Rate::default()
     };
     west.groups[group].consumers = regions.west_consumers;
-    (west.seed, west.limits.trace_events) = (!east.seed, WEST_EVENTS);
-    (west.commands, west.systems) = Default::default();
-    (west.systems.regions, west.systems.offset_flush_interval_us) = (regions, east.systems.offset_flush_interval_us);
+    // With the same seed, both regions would draw the same random numbers.
+    west.seed = !east.seed;
+    west.limits.trace_events = WEST_EVENTS;
+    west.commands = Default::default();
+    west.systems = Default::default();
+    west.systems.regions = regions;
+    west.systems.offset_flush_interval_us = east.systems.offset_flush_interval_us;
     west
 }

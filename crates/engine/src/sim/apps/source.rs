@@ -43,8 +43,11 @@ impl Source {
         let workload = &topic.workload;
         let keys: Vec<KeyId> = workload.keys.iter().filter_map(|key| dictionary.key(key)).collect();
         // A topic without producers may have inherited a rate.
-        let rate = Some(workload.rate.clone()).filter(|_| topic.producers > 0);
-        let Rate { per_second, bursts } = rate.unwrap_or_default();
+        let Rate { per_second, bursts } = if topic.producers > 0 {
+            workload.rate.clone()
+        } else {
+            Rate::default()
+        };
         let mut source = Self {
             subjects: Subjects::default(),
             per_second,
@@ -156,7 +159,7 @@ impl World {
             producers_start_us,
             ..
         } = &setup.topics[topic];
-        let mut dealt = vec![Vec::new(); usize::from(*producers).max(1)];
+        let mut listed_by_producer = vec![Vec::new(); usize::from(*producers).max(1)];
         let dictionary = Arc::make_mut(&mut self.dictionary);
         for event in workload.listed.iter().filter(|event| event.at_us >= self.now) {
             if let (Some(subject), Some(value)) = (dictionary.key(&event.key), dictionary.value(&event.value)) {
@@ -167,12 +170,13 @@ impl World {
                     value,
                     timestamp,
                 };
-                dealt[KeySampler::producer_of(subject, *producers)].push((at, record));
+                listed_by_producer[KeySampler::producer_of(subject, *producers)].push((at, record));
             }
         }
+
         self.make_keys(topic, &workload.key);
         let limits = self.resolve_limits(&workload.limits);
-        for (index, (number, mut listed)) in setup.producers_of(topic).zip(dealt).enumerate() {
+        for (index, (number, mut listed)) in setup.producers_of(topic).zip(listed_by_producer).enumerate() {
             let application = &mut self.nodes.producer_apps[usize::from(number) - 1];
             sort_by_key(&mut listed, |(at, _)| *at);
             application.configure((workload, index), self.sources[topic].keying.clone(), &limits, listed);
@@ -332,12 +336,15 @@ impl World {
             return 1;
         };
         let source = &mut self.sources[topic];
-        add_new(&mut source.known, is_key.then_some(subject).as_slice());
+        if is_key {
+            add_new(&mut source.known, &[subject]);
+        }
         let last = source.subjects.last(subject);
         *last += 1;
         *last
     }
 
+    /// Has the topic's producer for this key send one record. Returns the reason if it cannot.
     pub(crate) fn send_by_hand(
         &mut self,
         topic: TopicIndex,
@@ -350,12 +357,14 @@ impl World {
         let key = key.map(|_| subject);
         let value = Arc::make_mut(&mut self.dictionary).value(value);
         add_new(&mut self.sources[topic].known, key.as_slice());
+
         let keying = &self.sources[topic].keying;
         if key.is_some() && partition.is_none() && keying.lacks_keys_of(subject, &self.dictionary) {
             let rule = keying.rule().clone();
             self.sources[topic].salted_by_hand.push(subject);
             self.set_key_rule(topic, &rule, cause);
         }
+
         let index = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
         if let Some(producer) = self.setup.producers_of(topic).nth(index) {
             if !self.is_alive(NodeId::Producer(producer)) {

@@ -48,6 +48,7 @@ impl World {
             let at = topic.map_or(0, |topic| setup.topics[topic].producers_start_us);
             self.queue.push(at, QueuedEvent::Start { node: id, cause: 0 });
         }
+
         let others = &setup.systems.others;
         let group = self.beside_other_brokers().group;
         let migration = Migration::new(others.migration, others.switches_by_send_time);
@@ -56,6 +57,7 @@ impl World {
         } else {
             Some(Box::new(migration))
         };
+
         if setup.systems.has_alerts {
             self.queue.push(0, QueuedEvent::Task(ScheduledTask::Scrape));
         }
@@ -89,7 +91,7 @@ impl World {
         };
         // Connect's workers retry forever, and keep the order with one request in flight
         // (`Worker.baseProducerConfigs`).
-        let patient = ProducerConfig {
+        let connect_producer = ProducerConfig {
             enable_idempotence: false,
             max_in_flight: 1,
             delivery_timeout_us: Some(i32::MAX as u64 * 1_000),
@@ -114,7 +116,7 @@ impl World {
                 )))
             }
             System::Connect if let Some(name) = self.key("outbox-connector") => {
-                let connect = Connect::new(client(&own.name, &patient), name, config);
+                let connect = Connect::new(client(&own.name, &connect_producer), name, config);
                 SystemNode::Connect(Box::new(connect))
             }
             System::Registry => {
@@ -126,7 +128,7 @@ impl World {
                 SystemNode::Registry(Box::new(Registry::new(client, config.compatibility, keys)))
             }
             System::Mirror if let Some(start) = self.mirror_start() => {
-                let client = client(&config.regions.remote_topic(), &patient);
+                let client = client(&config.regions.remote_topic(), &connect_producer);
                 SystemNode::Mirror(Box::new(Mirror::new(client, config, start)))
             }
             System::Database => SystemNode::Database(Database::default()),
@@ -209,7 +211,8 @@ impl World {
     /// Executes a command for the service of `service.topic`: a new rate, a new schema, or a crash between its writes.
     pub(crate) fn order_service(&mut self, command: &Command, cause: EventId) {
         let node = NodeId::System(System::Service);
-        if *command == Command::CrashBetween && !(self.database().is_some() && self.is_alive(node)) {
+        let runs_with_database = self.database().is_some() && self.is_alive(node);
+        if *command == Command::CrashBetween && !runs_with_database {
             return self.had_no_effect(command, "no service with a database runs");
         }
         let Some((_, SystemNode::Service(service), _)) = self.nodes.systems.first_mut() else {
@@ -231,6 +234,7 @@ impl World {
         let Some((_, SystemNode::Service(service), _)) = self.nodes.systems.first_mut() else {
             return self.had_no_effect(command, "there is no service: set service.topic");
         };
+
         service.set_writes(writes, self.now);
         let config = &mut Arc::make_mut(&mut self.setup).systems;
         let before = std::mem::replace(&mut config.service_writes, writes);
@@ -243,6 +247,7 @@ impl World {
                 self.queue.push(at, QueuedEvent::Start { node, cause });
             }
         }
+
         let missing = self
             .topics_of_systems()
             .filter(|topic| !self.topic_names.contains(&topic.name));

@@ -73,6 +73,7 @@ impl World {
     }
 
     fn alter_acl(&mut self, acl: Acl, is_added: bool) -> AdminRequest {
+        // The trace names the user and the resource by their ids, and a node cannot add to the dictionary.
         self.key(acl.user());
         self.key(&acl.name);
         let acl = Box::new(acl);
@@ -93,6 +94,7 @@ impl World {
         if wrong.is_empty() && missing.is_empty() && has_password {
             return self.had_no_effect(command, "the producers have valid credentials");
         }
+
         for number in wrong {
             self.send_command(NodeId::Producer(number), NodeCommand::SetLogin(valid.clone()), cause);
         }

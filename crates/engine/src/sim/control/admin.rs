@@ -98,7 +98,10 @@ impl World {
             Fact::AdminRefused { error } => Some(error),
             _ => None,
         });
-        refusal.map_or(Ok(()), Err)
+        match refusal {
+            Some(error) => Err(error),
+            None => Ok(()),
+        }
     }
 
     /// Asks the leader of a partition to move its log start offset. `cause` is the event of the command, or 0.

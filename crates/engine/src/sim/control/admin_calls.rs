@@ -176,6 +176,9 @@ impl World {
     /// Returns a broker, or `None` if its process is not running.
     #[must_use]
     pub fn running_broker(&self, id: BrokerId) -> Option<&crate::server::broker::Broker> {
-        self.broker(id).filter(|_| self.is_running(NodeId::from(id)))
+        if !self.is_running(NodeId::from(id)) {
+            return None;
+        }
+        self.broker(id)
     }
 }

@@ -26,10 +26,12 @@ impl World {
         if rack.is_some() && self.setup.racks.is_empty() {
             return self.had_no_effect(command, "the other brokers have no rack");
         }
+
         let racks = || self.cluster_brokers().filter_map(|broker| self.setup.rack_of(broker));
         let smallest = racks().min_by_key(|name| racks().filter(|other| other == name).count());
         let rack = rack.or(smallest).map(str::to_owned);
         let newest = self.brokers().map(crate::server::broker::Broker::version).max();
+
         let setup = Arc::make_mut(&mut self.setup);
         setup.brokers += 1;
         setup.racks.extend(rack);
@@ -47,7 +49,7 @@ impl World {
     #[must_use]
     pub fn why_not_removable(&self, broker: BrokerId) -> Option<&'static str> {
         let image = self.image();
-        let has = |is_internal: bool| {
+        let has_replicas = |is_internal: bool| {
             let topics = image.topics.iter();
             let mut topics = topics.filter(|(_, topic)| topic.name.starts_with("__") == is_internal);
             topics.any(|(id, _)| {
@@ -56,15 +58,24 @@ impl World {
                     .any(|(_, state)| state.replicas.contains(&broker))
             })
         };
-        match self.process_of(broker.into()) {
-            None => Some("there is no such broker"),
-            Some(ProcessState::Removed) => Some("it is removed already"),
-            _ if self.leaving.iter().any(|(other, _)| *other == broker) => Some("it is about to leave already"),
-            _ if self.processes.controller_of(broker).is_some() => Some("its process is a controller, too"),
-            _ if self.cluster_brokers().count() <= self.leaving.len() + 1 => Some("it is the last broker"),
-            _ if has(false) => Some("it still has replicas: reassign them first"),
-            _ if has(true) => Some("it still has replicas of Kafka's own topics: reassign all topics"),
-            _ => None,
+
+        let Some(state) = self.process_of(broker.into()) else {
+            return Some("there is no such broker");
+        };
+        if state == ProcessState::Removed {
+            Some("it is removed already")
+        } else if self.leaving.iter().any(|(other, _)| *other == broker) {
+            Some("it is about to leave already")
+        } else if self.processes.controller_of(broker).is_some() {
+            Some("its process is a controller, too")
+        } else if self.cluster_brokers().count() <= self.leaving.len() + 1 {
+            Some("it is the last broker")
+        } else if has_replicas(false) {
+            Some("it still has replicas: reassign them first")
+        } else if has_replicas(true) {
+            Some("it still has replicas of Kafka's own topics: reassign all topics")
+        } else {
+            None
         }
     }
 
@@ -120,6 +131,7 @@ impl World {
         };
         let brokers: Option<Vec<UsableBroker>> = to.iter().map(usable).collect();
         let brokers = brokers.ok_or(ErrorCode::InvalidReplicaAssignment)?;
+
         let mut random = JavaRandom::new((self.setup.seed ^ self.now).cast_signed());
         let mut moves = Vec::new();
         for (id, topic) in image
@@ -131,10 +143,8 @@ impl World {
                 .partitions_of(*id)
                 .map(|(_, state)| state.replicas.len())
                 .collect();
-            let first = replica_counts
-                .first()
-                .map_or(1, |replica_counts| *replica_counts as u32);
-            let placed = place(&mut random, replica_counts.len() as u32, first, &brokers);
+            let replication_factor = replica_counts.first().map_or(1, |count| *count as u32);
+            let placed = place(&mut random, replica_counts.len() as u32, replication_factor, &brokers);
             let placed = placed.map_err(|_| ErrorCode::InvalidReplicationFactor)?;
             moves.extend((0..).zip(placed).map(|(partition, replicas)| AdminRequest::Reassign {
                 topic: topic.name.clone(),

@@ -28,6 +28,7 @@ impl World {
         let key = self.key(&consumer.group)?;
         self.trace.groups.add_consumer(key);
         self.trace.statistics.add_consumer(GroupIndex::FIRST);
+
         let node = NodeId::Consumer(number);
         let relay = NodeId::Relay(number);
         let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());
@@ -35,6 +36,7 @@ impl World {
         producer.make_relay(topics, Vec::new(), None);
         let consumer = Consumer::new(number, Arc::new(consumer), bootstrap(&self.setup));
         let app = ConsumerApp::new(Arc::default(), consumer).by_hand();
+
         self.nodes.consumers.push((app, random(node)));
         self.nodes.relays.push(Some((producer, random(relay))));
         self.processes.add_consumer(vec![node, relay]);

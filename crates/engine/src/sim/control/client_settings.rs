@@ -16,14 +16,11 @@ impl World {
     pub(super) fn note_quotas_without_client(&mut self, entries: &[ConfigEntry], command: &Command) {
         let set = entries.iter().filter(|entry| entry.value.is_some());
         let quotas: Vec<_> = set.filter_map(ConfigEntry::client_quota).collect();
-        if !quotas.is_empty()
-            && quotas.iter().all(|(of, entity)| {
-                entity
-                    .client_id
-                    .as_ref()
-                    .is_some_and(|id| !id.is_empty() && !self.has_client(*of, id))
-            })
-        {
+        let limits_no_client = quotas.iter().all(|(quota_type, entity)| {
+            let client_id = entity.client_id.as_ref();
+            client_id.is_some_and(|id| !id.is_empty() && !self.has_client(*quota_type, id))
+        });
+        if !quotas.is_empty() && limits_no_client {
             self.stored_without_effect(command, Self::NO_CLIENT_WITH_ID);
         }
     }
@@ -56,6 +53,7 @@ impl World {
         let permission = user.map(|user| Acl::allow(&user, AclOperation::Write, ResourceType::TransactionalId, id));
         let ready_us = self.grant_acls(&|_| permission.iter().cloned().collect(), cause);
         if ready_us > self.now {
+            // The command is repeated when the ACL for the new id has reached the brokers.
             return self.schedule(ready_us, command.clone());
         }
         self.send_command(

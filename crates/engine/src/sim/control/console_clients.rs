@@ -21,6 +21,7 @@ const CONSOLE: NodeId = NodeId::System(System::Console);
 /// The longest timeout: one day. Longer ones are clamped, so that sums of times cannot overflow.
 const LONGEST_MS: u64 = 86_400_000;
 
+/// Sets `time_us` from the field `name`, which is in milliseconds. Does nothing if the field is no number.
 pub(super) fn set_time(fields: &Fields, name: &str, time_us: &mut u64, min_ms: u64) {
     if let Some(ms) = fields.number(name) {
         *time_us = ms.clamp(min_ms, LONGEST_MS) * 1_000;
@@ -105,7 +106,9 @@ impl World {
         cause: EventId,
     ) -> Result<(), ErrorCode> {
         let mut config = ProducerConfig::new(topic);
-        (config.linger_us, config.request_timeout_us, config.retries) = (1_000_000, 1_500_000, 3);
+        config.linger_us = 1_000_000;
+        config.request_timeout_us = 1_500_000;
+        config.retries = 3;
         config.client_id = "console-producer".into();
         set_producer_properties(&mut config, fields);
         config.login = self.console_login(fields);
@@ -116,7 +119,8 @@ impl World {
     /// `Admin.fenceProducers`: ends the open transaction of that id, and raises its epoch.
     pub(crate) fn fence_producer(&mut self, id: &str, cause: EventId) -> Result<(), ErrorCode> {
         let mut config = ProducerConfig::new(&self.setup.topics[0].name);
-        (config.transactional_id, config.transaction_timeout_us) = (id.into(), 30_000_000);
+        config.transactional_id = id.into();
+        config.transaction_timeout_us = 30_000_000;
         self.start_console(config, cause);
         self.visit_console(cause, &mut ConsoleProducer::fence);
         Ok(())
@@ -143,7 +147,11 @@ impl World {
             QueuedEvent::Timer { node: to, .. } | QueuedEvent::LocalCall { to, .. } => *to != CONSOLE,
             _ => true,
         });
-        was_open.then_some(()).ok_or(ErrorCode::InvalidRequest)
+        if was_open {
+            Ok(())
+        } else {
+            Err(ErrorCode::InvalidRequest)
+        }
     }
 
     pub(super) fn visit_console(&mut self, cause: EventId, act: &mut dyn FnMut(&mut ConsoleProducer, &mut Ctx)) {
@@ -174,6 +182,7 @@ impl World {
         {
             self.open_console_producer(topic, &Fields::default(), cause)?;
         }
+
         let key = fields.get("key");
         let value = fields.get("value");
         let headers = fields.get("headers");
@@ -216,17 +225,24 @@ impl World {
             };
             (first.partition_at(partition), to)
         });
-        let shown = assigned.is_none().then(|| self.group_to_show(&config)).flatten();
+        let shown = if assigned.is_none() {
+            self.group_to_show(&config)
+        } else {
+            None
+        };
         let printing = Some(ConsoleConsumerOptions {
             max_messages: fields.number("max.messages").unwrap_or(u64::MAX),
             assigned,
             is_counted: shown.is_some(),
         });
+
         let key = self.key(group).ok_or(ErrorCode::PolicyViolation)?;
         self.trace.groups.add_consumer(key);
+        // No group has the index `MAX_GROUPS`, so a consumer that is not shown counts for none.
         self.trace
             .statistics
             .add_consumer(shown.unwrap_or(GroupIndex(Limits::MAX_GROUPS)));
+
         let node = NodeId::Consumer(number);
         let consumer = Consumer::new(number, Arc::new(config), bootstrap(&self.setup));
         let app = ConsumerApp::new(
@@ -264,7 +280,8 @@ impl World {
 fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
     let topics = fields
         .iter()
-        .filter_map(|(name, value)| value.filter(|_| name == "topic"));
+        .filter(|(name, _)| *name == "topic")
+        .filter_map(|(_, value)| value);
     let mut config = ConsumerConfig {
         group: group.into(),
         client_id: fields.get("client.id").unwrap_or("console-consumer").into(),

@@ -37,13 +37,18 @@ impl Setup {
         if !has_capacity || is_internal_topic(name) || self.find_topic(name).is_some() {
             return None;
         }
+
         let workload = Workload {
             keys: self.topics[0].workload.keys.iter().take(12).cloned().collect(),
             ..Workload::default()
         };
         let topic = self.topics.add(name);
-        (topic.partitions, topic.producers, topic.producers_start_us) = (partitions, 1, 0);
-        (topic.workload, topic.log, topic.producer) = (workload, Default::default(), Default::default());
+        topic.partitions = partitions;
+        topic.producers = 1;
+        topic.producers_start_us = 0;
+        topic.workload = workload;
+        topic.log = LogConfig::default();
+        topic.producer = Default::default();
         topic.workload.rate = Default::default();
         topic.share_groups.clear();
         let index = TopicIndex(self.topics.len() - 1);
@@ -65,6 +70,7 @@ impl World {
         if is_no_number("partitions") || is_no_number("replication.factor") {
             return Err(ErrorCode::InvalidRequest);
         }
+
         let replicas = self.assignment(fields)?;
         let defaults = &self.setup.broker;
         let partitions = match replicas.len() {
@@ -87,8 +93,8 @@ impl World {
     pub(crate) fn more_partitions(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
         let before = self.image().topic(name).map_or(0, |(_, state)| state.partitions);
         let count = self.with_spare_capacity(before, fields.number("partitions").unwrap_or(0))?;
-        let is_drawn = self.setup.find_topic(name);
-        if is_drawn.is_some_and(|topic| !self.has_capacity_for(topic, count)) {
+        let drawn = self.setup.find_topic(name);
+        if drawn.is_some_and(|topic| !self.has_capacity_for(topic, count)) {
             return Err(ErrorCode::PolicyViolation);
         }
         Ok(AdminRequest::CreatePartitions {
@@ -104,9 +110,10 @@ impl World {
         let others = (self.image().partitions.len() - usize::from(before)) as u64;
         let has_capacity =
             partitions <= Limits::MAX_PARTITIONS.into() && others + partitions <= Limits::MAX_ALL_PARTITIONS;
-        has_capacity
-            .then_some(partitions as u16)
-            .ok_or(ErrorCode::PolicyViolation)
+        if !has_capacity {
+            return Err(ErrorCode::PolicyViolation);
+        }
+        Ok(partitions as u16)
     }
 
     /// Sets up the statistics and the producers of a newly created topic. If a topic of that name existed before, they
@@ -119,13 +126,16 @@ impl World {
             // The group's clients find their topic by its name.
             return;
         }
+
         let known = self.setup.find_topic(&new.name);
         let setup = Arc::make_mut(&mut self.setup);
         let Some(topic) = known.or_else(|| setup.add_silent_topic(&new.name, new.partitions)) else {
             return;
         };
         let own = &mut setup.topics[topic];
-        (own.partitions, own.replication_factor) = (new.partitions, new.replication_factor);
+        own.partitions = new.partitions;
+        own.replication_factor = new.replication_factor;
+
         let setup = self.setup.clone();
         let producers = producers_of(&self.setup, topic);
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
@@ -151,6 +161,7 @@ impl World {
             self.open_group();
             self.start_group(GroupIndex(setup.groups.len() - 1));
         }
+
         self.trace.statistics.set_id(topic, id);
         self.configure_producers(topic);
         self.start_producers(topic, cause);
@@ -162,11 +173,10 @@ impl World {
         for (controller, _) in &mut self.nodes.controllers {
             controller.forget_wanted(name);
         }
-        for number in self
-            .setup
-            .find_topic(name)
-            .map_or(0..0, |topic| self.setup.producers_of(topic))
-        {
+        let Some(topic) = self.setup.find_topic(name) else {
+            return;
+        };
+        for number in self.setup.producers_of(topic) {
             self.send_app_command(NodeId::Producer(number), AppCommand::Stop, cause);
         }
     }

@@ -87,14 +87,18 @@ impl World {
         if role == ConsumerRole::Main {
             self.members[group].push(number);
         }
+
         let node = NodeId::Consumer(number);
         let random = Random::named(self.setup.seed, &node.to_string());
         self.nodes.consumers.push((app, random));
         self.give_client_rack(group, number);
         let relay = self.relay_of(number);
         let mut residents = vec![node];
-        residents.extend(relay.as_ref().map(|_| NodeId::Relay(number)));
+        if relay.is_some() {
+            residents.push(NodeId::Relay(number));
+        }
         self.nodes.relays.push(relay);
+
         let ready_us = self.grant_acls(&|setup| setup.permissions_of_group(group), cause);
         let at = self.setup.groups[group].consumers_start_us.max(ready_us);
         for &node in &residents {
@@ -209,8 +213,8 @@ impl World {
         let brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
         let mut brokers = brokers.filter(|broker| self.is_alive(broker.id().into()));
         brokers.find_map(|broker| {
-            let coordinates = broker.coordinates(name);
-            Some((broker, broker.coordinator().group(name)?)).filter(|_| coordinates)
+            let group = broker.coordinator().group(name)?;
+            broker.coordinates(name).then_some((broker, group))
         })
     }
 }

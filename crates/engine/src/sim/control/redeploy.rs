@@ -52,18 +52,26 @@ impl World {
     #[must_use]
     pub fn slow_redeployments(&self) -> Vec<String> {
         let of_producers = self.setup.indexed_topics().filter_map(|(index, topic)| {
-            let producers = || self.setup.producers_of(index).filter_map(|number| self.producer(number));
+            let producers = || {
+                self.setup
+                    .producers_of(index)
+                    .filter_map(|number| self.producer(number))
+            };
             let downtime_us = producers().map(|producer| producer.downtime_us(self.now)).max()?;
-            let (topic, seconds) = (&topic.name, downtime_us / SECOND);
+            let topic = &topic.name;
+            let seconds = downtime_us / SECOND;
             if producers().any(Producer::is_closing) {
                 return Some(format!(
                     "the redeployment of the producers of {topic} is not over: close() still waits for their records, \
                      and they send no new ones"
                 ));
             }
-            (seconds > 0).then(|| {
-                format!("redeploying kept producers of {topic} from sending for {seconds} s: close() waited for their records")
-            })
+            if seconds == 0 {
+                return None;
+            }
+            Some(format!(
+                "redeploying kept producers of {topic} from sending for {seconds} s: close() waited for their records"
+            ))
         });
         let of_consumers = self.redeployments.iter().map(|pending| {
             let group = self.setup.groups[pending.group].name();

@@ -100,11 +100,16 @@ impl World {
 
     /// Returns the id of a group that exists and has no members. Only such a group can be changed.
     fn empty_share_group(&self, group: &str) -> Result<GroupId, ErrorCode> {
-        match self.describe_share_group(group) {
-            Some(found) if !found.members.is_empty() => Err(ErrorCode::NonEmptyGroup),
-            _ if self.is_share_group(group) => Ok(group.into()),
-            _ => Err(ErrorCode::GroupIdNotFound),
+        if self
+            .describe_share_group(group)
+            .is_some_and(|found| !found.members.is_empty())
+        {
+            return Err(ErrorCode::NonEmptyGroup);
         }
+        if !self.is_share_group(group) {
+            return Err(ErrorCode::GroupIdNotFound);
+        }
+        Ok(group.into())
     }
 
     /// Whether a share group has this name. After a coordinator change, an empty group is known only from its stored

@@ -60,9 +60,10 @@ impl World {
     pub(super) fn features_in(&self, kind: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
         let kind = UpgradeType::ALL.into_iter().find(|known| known.name() == kind);
         let level = |(name, level): (&str, Option<&str>)| Some((Feature::named(name)?, level?.parse().ok()?));
-        let (kind, levels) = kind
-            .zip(fields.iter().map(level).collect())
-            .ok_or(ErrorCode::InvalidRequest)?;
+        let levels: Option<Vec<(Feature, u8)>> = fields.iter().map(level).collect();
+        let (Some(kind), Some(levels)) = (kind, levels) else {
+            return Err(ErrorCode::InvalidRequest);
+        };
         Ok(AdminRequest::UpdateFeatures(self.feature_update(kind, levels)))
     }
 

@@ -238,6 +238,7 @@ impl World {
         }
     }
 
+    /// Carries out the effects in the outbox, and updates the accounting that this kind of node can affect.
     #[inline(always)]
     fn carry_out(&mut self, from: NodeId) {
         // Most inputs only append a record to a batch, and leave the outbox empty.
@@ -245,7 +246,7 @@ impl World {
             self.post_messages(from);
         }
         if !self.outbox.local_calls.is_empty() {
-            self.hand_over_all();
+            self.queue_local_calls();
         }
         if !self.outbox.timers.is_empty() {
             self.set_timers(from);
@@ -277,10 +278,7 @@ impl World {
     #[inline(never)]
     fn set_timers(&mut self, from: NodeId) {
         let incarnation = self.processes.incarnation(from);
-        for (at, timer, cause) in &self.outbox.timers {
-            let at = *at;
-            let timer = *timer;
-            let cause = *cause;
+        for &(at, timer, cause) in &self.outbox.timers {
             if let (NodeId::Producer(producer), Timer::App(AppTimer::Arrival(schedule))) = (from, timer)
                 && self.shortcuts.take(Shortcut::ArrivalList)
             {
@@ -327,7 +325,7 @@ impl World {
     }
 
     #[inline(never)]
-    fn hand_over_all(&mut self) {
+    fn queue_local_calls(&mut self) {
         for (to, mut local_call, cause) in self.outbox.local_calls.drain(..) {
             // Add the subject here, because a node cannot change the dictionary.
             if let LocalCall::Send(relayed) = &mut local_call

@@ -156,27 +156,26 @@ impl Processes {
     pub(in crate::sim) fn new(setup: &Setup) -> Self {
         let with_broker = |n| setup.combined && n <= setup.controllers;
         let brokers = (1..=setup.brokers).map(|n| {
-            let mate = with_broker(n).then_some(NodeId::Controller(n));
-            [NodeId::Broker(n)].into_iter().chain(mate).collect()
+            let controller = with_broker(n).then_some(NodeId::Controller(n));
+            [NodeId::Broker(n)].into_iter().chain(controller).collect()
         });
-        let own = if setup.combined { 0 } else { setup.controllers };
-        let controllers = (1..=own).map(|n| vec![NodeId::Controller(n)]);
+        let dedicated = if setup.combined { 0 } else { setup.controllers };
+        let controllers = (1..=dedicated).map(|n| vec![NodeId::Controller(n)]);
         let producers = (1..=setup.producer_count()).map(|n| vec![NodeId::Producer(n)]);
-        let sharing = setup.share_consumer_count();
-        let sharers = (1..=sharing).map(|n| vec![NodeId::ShareConsumer(n)]);
+        let share_consumers = (1..=setup.share_consumer_count()).map(|n| vec![NodeId::ShareConsumer(n)]);
         let mut systems = System::ALL.to_vec();
         systems.retain(|system| system.is_process() && setup.systems.has(*system));
-        let around = systems.iter().map(|system| vec![NodeId::System(*system)]);
+        let of_systems = systems.iter().map(|system| vec![NodeId::System(*system)]);
         Self {
             all: brokers
                 .chain(controllers)
                 .chain(producers)
-                .chain(around)
-                .chain(sharers)
+                .chain(of_systems)
+                .chain(share_consumers)
                 .map(Process::new)
                 .collect(),
             systems,
-            share_consumers: sharing,
+            share_consumers: setup.share_consumer_count(),
             brokers: setup.brokers,
             controllers: setup.controllers,
             producers: setup.producer_count(),
@@ -223,12 +222,8 @@ impl Processes {
 
     /// The number of processes of brokers and controllers.
     fn servers(&self) -> usize {
-        usize::from(self.brokers)
-            + if self.combined {
-                0
-            } else {
-                usize::from(self.controllers)
-            }
+        let dedicated = if self.combined { 0 } else { self.controllers };
+        usize::from(self.brokers) + usize::from(dedicated)
     }
 
     /// Adds the process of a system that the run did not have at its start.
@@ -243,22 +238,22 @@ impl Processes {
     /// The index of a node's process, and the node's index in it. `None` for a node without a process.
     fn indices_of(&self, node: NodeId) -> Option<(usize, usize)> {
         let index = |n: u8, max: u8| (1..=max).contains(&n).then(|| usize::from(n) - 1);
-        let clients = || self.all.len() - usize::from(self.consumers);
+        let first_consumer = || self.all.len() - usize::from(self.consumers);
         match node {
             NodeId::Broker(n) => Some((index(n, self.brokers)?, 0)),
             NodeId::Controller(n) if self.combined => Some((index(n, self.controllers)?, 1)),
             NodeId::Controller(n) => Some((index(n, self.controllers)? + usize::from(self.brokers), 0)),
             NodeId::Producer(n) => Some((index(n, self.producers)? + self.servers(), 0)),
             NodeId::ShareConsumer(n) => {
-                let first = clients() - usize::from(self.share_consumers);
+                let first = first_consumer() - usize::from(self.share_consumers);
                 Some((index(n, self.share_consumers)? + first, 0))
             }
             NodeId::System(system) => {
-                let first = clients() - usize::from(self.share_consumers) - self.systems.len();
+                let first = first_consumer() - usize::from(self.share_consumers) - self.systems.len();
                 Some((self.systems.iter().position(|known| *known == system)? + first, 0))
             }
-            NodeId::Consumer(n) => Some((index(n, self.consumers)? + clients(), 0)),
-            NodeId::Relay(n) => Some((index(n, self.consumers)? + clients(), 1)),
+            NodeId::Consumer(n) => Some((index(n, self.consumers)? + first_consumer(), 0)),
+            NodeId::Relay(n) => Some((index(n, self.consumers)? + first_consumer(), 1)),
             _ => None,
         }
     }
@@ -299,11 +294,11 @@ impl Processes {
         let Some(resident) = process.residents.get(index) else {
             return Reachability::Void;
         };
-        let is_next_incarnation = connects && !incarnation.is_multiple_of(2) && resident.incarnation == incarnation + 1;
-        match (
-            resident.is_there(),
-            resident.incarnation == incarnation || is_next_incarnation,
-        ) {
+
+        let was_dead = !incarnation.is_multiple_of(2);
+        let is_next_incarnation = connects && was_dead && resident.incarnation == incarnation + 1;
+        let is_addressed = resident.incarnation == incarnation || is_next_incarnation;
+        match (resident.is_there(), is_addressed) {
             (true, true) if process.state == ProcessState::Paused => Reachability::Waits,
             (true, true) => Reachability::Handled,
             (false, true) if connects => Reachability::Refused(resident.died),
@@ -329,11 +324,11 @@ impl Processes {
     /// Returns `set` plus all nodes that share a process with one of its nodes, because a network or power cut affects
     /// the whole machine.
     pub(in crate::sim) fn with_colocated(&self, set: NodeSet) -> NodeSet {
-        let in_it = self
+        let affected = self
             .all
             .iter()
             .filter(|process| process.residents.iter().any(|resident| set.contains(resident.node)));
-        let nodes = in_it.flat_map(|process| process.residents.iter().map(|resident| resident.node));
+        let nodes = affected.flat_map(|process| process.residents.iter().map(|resident| resident.node));
         set.union(nodes.collect())
     }
 

@@ -115,8 +115,8 @@ impl Queue {
         self.heap.push(Reverse(QueuePosition::new(at, self.sequence, slot)));
     }
 
-    pub(in crate::sim) fn any(&self, is_it: fn(&QueuedEvent) -> bool) -> bool {
-        self.slots.iter().flatten().any(is_it)
+    pub(in crate::sim) fn any(&self, predicate: fn(&QueuedEvent) -> bool) -> bool {
+        self.slots.iter().flatten().any(predicate)
     }
 
     /// Removes the events for which `keep` returns false. Arrivals always stay.
@@ -182,7 +182,7 @@ impl Queue {
     /// Removes and returns the next event that is not an arrival.
     pub(in crate::sim) fn pop(&mut self) -> Option<(Micros, QueuedEvent)> {
         let Reverse(position) = self.heap.pop()?;
-        Some((position.at(), self.empty(position)))
+        Some((position.at(), self.take_slot(position)))
     }
 
     /// Removes the `wanted` events, and returns them in queue order. Scans the whole queue, so use it only for rare
@@ -199,7 +199,7 @@ impl Queue {
         });
         let mut out = Vec::with_capacity(taken.len());
         while let Some(Reverse(position)) = taken.pop() {
-            out.push(self.empty(position));
+            out.push(self.take_slot(position));
         }
         out
     }
@@ -211,7 +211,7 @@ impl Queue {
             .filter_map(|Reverse(position)| Some((position.at(), self.slots[position.slot()].as_ref()?)))
     }
 
-    fn empty(&mut self, position: QueuePosition) -> QueuedEvent {
+    fn take_slot(&mut self, position: QueuePosition) -> QueuedEvent {
         self.free.push(position.slot() as u32);
         self.slots[position.slot()]
             .take()

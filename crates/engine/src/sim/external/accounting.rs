@@ -18,14 +18,14 @@ impl World {
         let mut ledger = std::mem::take(self.externals.ledgers.entry(partition).or_default());
         let mut recent = std::mem::take(&mut self.externals.recent);
         let empty;
-        let log = match self
-            .image()
-            .partitions
-            .get(&partition)
-            .map(|state| self.authoritative_replica(partition, state))
-        {
+        let state = self.image().partitions.get(&partition);
+        let log = match state.map(|state| self.authoritative_replica(partition, state)) {
             Some(Some((authoritative_replica, log))) => {
-                let leader = self.leader_replica(partition).filter(|_| authoritative_replica.leads);
+                let leader = if authoritative_replica.leads {
+                    self.leader_replica(partition)
+                } else {
+                    None
+                };
                 Some((log, leader.map(|replica| replica.high_watermark)))
             }
             // All replicas of the partition have lost their disks.
@@ -71,14 +71,18 @@ impl World {
             }
         }
         self.externals.absorbed = self.trace.count();
+
         assigned.into_iter().for_each(|group| self.adopt_assigned_group(group));
         for (group, topic) in committed {
             self.adopt_real_group(group, topic);
         }
+
+        // Topic ids are consecutive, so each id without a topic stands for a deleted one.
         let deleted = usize::from(self.image().next_topic_id) - self.image().topics.len();
         if std::mem::replace(&mut self.externals.deleted_topics, deleted) != deleted {
             self.forget_deleted_topics();
         }
+
         grown.extend(changed.keys());
         grown.retain(|partition| self.externals.ledgers.contains_key(partition));
         for &partition in &grown {
@@ -106,6 +110,7 @@ impl World {
             ledger.keep_only_lost();
         }
         positions.retain(|(.., partition), _| !image.is_deleted(partition.topic));
-        (self.externals.ledgers, self.externals.fetched_to) = (ledgers, positions);
+        self.externals.ledgers = ledgers;
+        self.externals.fetched_to = positions;
     }
 }

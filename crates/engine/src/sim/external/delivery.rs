@@ -109,6 +109,8 @@ impl World {
                 offsets: u32::try_from(to.saturating_sub(from)).unwrap_or(u32::MAX),
             };
             self.trace.record(self.now, client, cause, fact);
+
+            // A fetch names no group. If it could belong to several, none of their positions is known any more.
             let groups = self.groups_fetching(client, partition);
             let positions = &mut self.externals.fetched_to;
             match groups[..] {
@@ -139,6 +141,7 @@ impl World {
                 }
                 continue;
             }
+
             let fact = Fact::BatchAcknowledged {
                 partition,
                 base_offset,
@@ -150,8 +153,11 @@ impl World {
                 ledger.acknowledge(base_offset, batch, event, log.map(|(log, _)| log))
             });
             self.externals.recent.retries.acknowledged(real);
+
             let client = self.externals.client(number);
-            client.acknowledged += if is_new { u64::from(batch.len()) } else { 0 };
+            if is_new {
+                client.acknowledged += u64::from(batch.len());
+            }
             client.stalls.acknowledged(partition, write.sent_us, self.now);
             if let Some(socket) = self.externals.sockets.get_mut(&id) {
                 socket.acknowledged_us.insert(partition, self.now);

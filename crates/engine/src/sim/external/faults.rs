@@ -68,7 +68,8 @@ impl World {
         for socket in externals.sockets.values() {
             let client = &mut externals.clients[usize::from(socket.client) - 1];
             if client.acknowledged > 0 {
-                (client.loses_answer, externals.next_loses_answer) = (true, false);
+                client.loses_answer = true;
+                externals.next_loses_answer = false;
             }
         }
     }

@@ -46,7 +46,10 @@ impl<'w> Focus<'w> {
     /// name of the application's group. `None` for the topic of an application, and for each topic of a scenario.
     #[must_use]
     pub fn framework(self) -> Option<&'w str> {
-        let topic = Some(self.topic()).filter(|topic| topic.is_created_by_client)?;
+        let topic = self.topic();
+        if !topic.is_created_by_client {
+            return None;
+        }
         self.framework_of(&topic.name)
     }
 }

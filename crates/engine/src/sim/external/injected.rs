@@ -34,6 +34,7 @@ impl World {
         let error = injected.error();
         let fact = Fact::ErrorInjected { client, error };
         self.trace.record(self.now, socket.broker.into(), 0, fact);
+
         let new = InjectedErrorReport {
             request: injected.request.to_string(),
             error: error.name(),
@@ -46,9 +47,10 @@ impl World {
             Some(same) => same.times += 1,
             None => self.externals.injected.push(new),
         }
+
         for request in requests {
             let fails = injected.is_for(request, self.image());
-            self.send_request(id, request, Some(injected).filter(|_| fails));
+            self.send_request(id, request, fails.then_some(injected));
         }
     }
 

@@ -65,14 +65,18 @@ impl World {
         let Some(topic) = self.trace.statistics.topic_with(partition.topic) else {
             return Vec::new();
         };
-        let has_it = |group: &GroupIndex| {
+        let is_assigned = |group: &GroupIndex| {
             self.group_named(self.setup.groups[*group].name())
                 .is_some_and(|(_, own)| {
                     own.members()
                         .any(|(node, _, all)| node == client && all.contains(&partition))
                 })
         };
-        self.trace.statistics.groups_reading(topic).filter(has_it).collect()
+        self.trace
+            .statistics
+            .groups_reading(topic)
+            .filter(is_assigned)
+            .collect()
     }
 
     /// The offset up to which a member has fetched a partition. Falls back to its group's committed offset if no fetch
@@ -96,12 +100,14 @@ impl<'w> Focus<'w> {
     pub fn real_keys(self) -> impl Iterator<Item = KeyId> {
         let writes = self.writes();
         let dictionary = self.world().dictionary();
-        let subjects = writes
-            .subjects
+        let subjects = if writes.real_producers.is_empty() {
+            &[]
+        } else {
+            writes.subjects.as_slice()
+        };
+        let keys = subjects
             .iter()
             .enumerate()
-            .filter(|_| !writes.real_producers.is_empty());
-        let keys = subjects
             .filter(|(_, own)| own.sent > 0)
             .filter_map(|(index, _)| dictionary.key_at(index));
         keys.filter(|key| ![Dictionary::NO_KEY, Dictionary::OTHER_KEYS].contains(&&**dictionary.key_text(*key)))

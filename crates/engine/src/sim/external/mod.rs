@@ -212,6 +212,7 @@ impl World {
             self.externals.names.learn_group(group, &mut self.dictionary);
         }
         self.note_outputs(client, request);
+
         let before = self.trace.count();
         let mut body = request.to_body(|produce| self.produce_request(client, produce));
         match (&mut body, request) {
@@ -227,12 +228,15 @@ impl World {
         {
             socket.failures.push_back(failure);
         }
-        let login = self.setup.broker.is_secured.then(|| {
+
+        let login = if self.setup.broker.is_secured {
             let user = user.unwrap_or_else(|| Login::ANONYMOUS.into());
             let proof = Proof::Checked;
             learn_names(&mut self.dictionary, &user, &body);
-            Arc::new(Login { user, proof })
-        });
+            Some(Arc::new(Login { user, proof }))
+        } else {
+            None
+        };
         let message = Message::from(Request {
             correlation,
             channel: Channel::Socket(id),
@@ -240,8 +244,10 @@ impl World {
             client_id: Some(Arc::clone(self.dictionary.client_id(client))),
             body,
         });
+
         // A Produce request is caused by the event of its last record.
-        let cause = Some(self.trace.count()).filter(|last| *last > before).unwrap_or(0);
+        let last_event = self.trace.count();
+        let cause = if last_event > before { last_event } else { 0 };
         let from = NodeId::External(client);
         let to = broker.into();
         let sent = Sent::from_message(to, &message, message.wire_bytes());
@@ -281,6 +287,7 @@ impl World {
         }
     }
 
+    /// Enters the batches of a Produce request in the ledgers, and keeps them until their response arrives.
     fn note_write(&mut self, id: SocketId, produce: &ProduceRequest, external: &ExternalProduce) {
         let both = produce.batches.iter().zip(&external.batches);
         let writes = Vec::from_iter(both.map(|((partition, batch), (_, external))| RealWrite {
@@ -290,6 +297,7 @@ impl World {
         }));
         let exists = |real: &&RealWrite| self.image().partitions.contains_key(&real.partition);
         let known: Vec<_> = writes.iter().filter(exists).collect();
+
         let externals = &mut *self.externals;
         let now = self.now;
         let Some(socket) = externals.sockets.get_mut(&id) else {
@@ -305,6 +313,7 @@ impl World {
             });
         }
         externals.note_overdue_writes(number, now);
+
         let is_first = externals.last_written.is_none() && !known.is_empty();
         let mut has_other_acks = false;
         for real @ RealWrite { partition, batch, .. } in known {
@@ -319,6 +328,7 @@ impl World {
                 externals.client(number).stalls.sent(*partition, now);
             }
         }
+
         if has_other_acks {
             self.account_for_availability();
         }
@@ -336,9 +346,10 @@ impl World {
         }
         let from = NodeId::External(socket.client);
         let to = socket.broker.into();
-        let fact = match socket.is_closed {
-            true => Fact::ConnectionLost { with: to },
-            false => Fact::Disconnected { from: to },
+        let fact = if socket.is_closed {
+            Fact::ConnectionLost { with: to }
+        } else {
+            Fact::Disconnected { from: to }
         };
         let cause = self.trace.record(self.now, from, 0, fact);
         // The disconnect makes the broker forget the connection, even if the broker closed it first.

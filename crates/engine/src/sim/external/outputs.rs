@@ -68,7 +68,11 @@ impl World {
                     self.externals.client(client).outputs.streams_group = self.streams_group_of(client);
                 }
             }
-            _ => outputs.own_group = request.new_group().cloned().or(outputs.own_group.take()),
+            _ => {
+                if let Some(group) = request.new_group() {
+                    outputs.own_group = Some(group.clone());
+                }
+            }
         }
     }
 

@@ -76,7 +76,7 @@ impl World {
     pub(super) fn slot_for_group(&self, may_replace: bool) -> Option<GroupIndex> {
         let groups = &self.setup.groups;
         let movable = || (self.externals.adopted.groups.iter().copied()).filter(|group| self.is_only_real(*group));
-        let next = Some(GroupIndex(groups.len())).filter(|next| next.0 < Limits::MAX_GROUPS);
+        let next = (groups.len() < Limits::MAX_GROUPS).then_some(GroupIndex(groups.len()));
         let empty = || movable().find(|group| may_replace && !self.has_members(groups[*group].name()));
         movable()
             .find(|group| groups[*group].is_stand_in)
@@ -97,12 +97,15 @@ impl World {
             setup.add_group_on(name, topic);
             // The scenario's application would bring consumers of its own, for retries and dead letters.
             let own = &mut setup.groups[group];
-            (own.application, own.downstream) = Default::default();
+            own.application = Default::default();
+            own.downstream = Default::default();
             self.open_group();
         } else {
             let topics = vec![setup.topics[topic].name.as_str().into()];
             let own = &mut setup.groups[group];
-            (own.consumer.group, own.consumer.topics, own.is_stand_in) = (name.into(), topics, false);
+            own.consumer.group = name.into();
+            own.consumer.topics = topics;
+            own.is_stand_in = false;
             setup
                 .topic_indexes()
                 .for_each(|old| self.trace.statistics.unsubscribe(old, group));

@@ -243,7 +243,9 @@ impl GroupHistory {
             Fact::PartitionRevoked { partition } => self.end(event.node, partition, SpanEnd::Revoked, now),
             Fact::PartitionLost { partition } => self.end(event.node, partition, SpanEnd::Lost, now),
             Fact::ConsumerStarted => self.change(event.node, now, |member| {
-                (member.is_there, member.is_paused, member.is_stalled) = (true, false, false);
+                member.is_there = true;
+                member.is_paused = false;
+                member.is_stalled = false;
                 member.is_spare = false;
             }),
             Fact::NothingAssigned { .. } => self.change(event.node, now, |member| member.is_spare = true),
@@ -260,6 +262,7 @@ impl GroupHistory {
         }
     }
 
+    /// Handles a new state of the group, which may begin or end a rebalance.
     fn enter(&mut self, state: GroupStateName, generation: u32, members: u32, reason: EventId, now: Micros) {
         let is_over = matches!(
             state,
@@ -267,6 +270,7 @@ impl GroupHistory {
         );
         self.waiting_members = None;
         self.is_dead = state == GroupStateName::Dead;
+
         if !is_over && !self.is_rebalancing() {
             keep(
                 &mut self.rebalances,
@@ -284,8 +288,11 @@ impl GroupHistory {
             self.is_forming = self
                 .first_consumers
                 .is_none_or(|first| members > self.most_members && (self.most_members as usize) < first);
-            self.rebalanced_after_forming += u64::from(!self.is_forming);
+            if !self.is_forming {
+                self.rebalanced_after_forming += 1;
+            }
         }
+
         if self.first_consumers.is_some_and(|first| members as usize > first) {
             self.end_forming();
         }
@@ -293,8 +300,10 @@ impl GroupHistory {
         if state == GroupStateName::Stable && self.first_consumers.is_none() {
             self.first_consumers = Some(self.members.iter().filter(|member| member.is_there).count());
         }
+
         if let Some(last) = self.rebalances.back_mut().filter(|last| last.until_us.is_none()) {
-            (last.generation, last.members) = (generation, members);
+            last.generation = generation;
+            last.members = members;
             if is_over {
                 last.until_us = Some(now);
                 self.rebalancing_us += now.saturating_sub(last.from_us);
@@ -336,8 +345,8 @@ impl GroupHistory {
                 known.owners += 1;
                 if known.last != consumer {
                     known.last = consumer;
-                    let of_it = |rebalance: &&mut Rebalance| rebalance.generation == generation;
-                    if let Some(rebalance) = self.rebalances.iter_mut().rev().find(of_it) {
+                    let is_same_generation = |rebalance: &&mut Rebalance| rebalance.generation == generation;
+                    if let Some(rebalance) = self.rebalances.iter_mut().rev().find(is_same_generation) {
                         rebalance.moved += 1;
                     }
                 }
@@ -359,7 +368,8 @@ impl GroupHistory {
         let index = open.position(|span| (span.consumer, span.partition) == (consumer, partition));
         if let Some(index) = index {
             let mut span = self.open.remove(index);
-            (span.until_us, span.end) = (now, end);
+            span.until_us = now;
+            span.end = end;
             keep(&mut self.spans, span, Self::MAX_SPANS);
             let mut known = self.partitions.iter_mut();
             if let Some(known) = known.find(|known| known.partition == partition) {
@@ -397,10 +407,11 @@ impl GroupHistory {
     /// Starts a new activity span if the member's activity has changed.
     fn update_activity(&mut self, index: usize, now: Micros) {
         let member = &mut self.members[index];
-        let does = member.activity();
-        if does != member.current_activity {
+        let activity = member.activity();
+        if activity != member.current_activity {
             let mut span = member.activity_span();
-            (member.current_activity, member.since_us) = (does, now);
+            member.current_activity = activity;
+            member.since_us = now;
             span.until_us = now;
             if span.from_us < now && span.activity != MemberActivity::Gone {
                 keep(&mut self.activities, span, Self::MAX_SPANS);
@@ -424,13 +435,18 @@ impl Member {
     }
 
     fn activity(&self) -> MemberActivity {
-        match self.is_there {
-            false => MemberActivity::Gone,
-            true if self.is_paused => MemberActivity::Paused,
-            true if self.is_stalled => MemberActivity::Stalled,
-            true if self.owned > 0 => MemberActivity::Working,
-            true if self.is_spare => MemberActivity::Idle,
-            true => MemberActivity::Waiting,
+        if !self.is_there {
+            MemberActivity::Gone
+        } else if self.is_paused {
+            MemberActivity::Paused
+        } else if self.is_stalled {
+            MemberActivity::Stalled
+        } else if self.owned > 0 {
+            MemberActivity::Working
+        } else if self.is_spare {
+            MemberActivity::Idle
+        } else {
+            MemberActivity::Waiting
         }
     }
 
@@ -455,6 +471,7 @@ impl Ownership {
     }
 }
 
+/// Appends `new`, and drops the oldest entry if the list is full.
 fn keep<T>(kept: &mut VecDeque<T>, new: T, capacity: usize) {
     if kept.len() == capacity {
         kept.pop_front();

@@ -120,8 +120,10 @@ impl Audit {
 
 impl PartitionAudit {
     fn has_read(&self, authoritative_replica: AuthoritativeReplica, log: &Log) -> bool {
-        (self.authoritative_replica, self.start..self.read_to, self.rewrites)
-            == (Some(authoritative_replica), log.start()..log.end(), log.rewrites())
+        self.authoritative_replica == Some(authoritative_replica)
+            && self.start == log.start()
+            && self.read_to == log.end()
+            && self.rewrites == log.rewrites()
     }
 
     /// Reads the new records of the log. Returns whether it had to start over from the beginning.
@@ -130,16 +132,19 @@ impl PartitionAudit {
             return false;
         }
         // A leader only appends. A different log, or one that may have been truncated, is read again from its start.
-        let is_other = self.authoritative_replica != Some(authoritative_replica)
+        let starts_over = self.authoritative_replica != Some(authoritative_replica)
             || !authoritative_replica.leads
             || log.end() < self.read_to
             || (self.start, self.rewrites) != (log.start(), log.rewrites());
-        if is_other {
+        if starts_over {
             self.lanes.clear();
             self.relayed = RecordSet::default();
-            (self.start, self.read_to, self.rewrites) = (log.start(), log.start(), log.rewrites());
+            self.start = log.start();
+            self.read_to = log.start();
+            self.rewrites = log.rewrites();
             self.authoritative_replica = Some(authoritative_replica);
         }
+
         // Real clients have a ledger of their own. No one can read a record before the log start offset, although its
         // segment may still be there.
         for entry in log
@@ -168,7 +173,7 @@ impl PartitionAudit {
             }
         }
         self.read_to = log.end();
-        is_other
+        starts_over
     }
 }
 
@@ -216,11 +221,13 @@ impl World {
             };
             return Some((authoritative_replica, &replica.log));
         }
+
         let logs = state
             .replicas
             .iter()
             .filter_map(|broker| Some((*broker, &self.replica(*broker, id)?.log)));
         let epoch_of = |log: &Log| log.entries_backwards().next().map_or(0, |entry| entry.leader_epoch);
+        // The epoch counts before the length, because a longer log from an earlier epoch has diverged.
         let (broker, log) = logs.max_by_key(|(broker, log)| (epoch_of(log), log.end(), std::cmp::Reverse(*broker)))?;
         let authoritative_replica = AuthoritativeReplica {
             broker,

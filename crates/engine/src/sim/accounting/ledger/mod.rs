@@ -62,10 +62,12 @@ impl Focus<'_> {
         for (producer, partition, _) in writes.ledger.lanes() {
             let arriving = LazyCell::new(|| self.on_their_way(producer, partition));
             for ordinal in self.absent_ordinals(&audit, producer, partition).into_iter().flatten() {
-                match writes.ledger.line(producer, partition, ordinal) {
-                    _ if arriving.iter().any(|ordinals| ordinals.contains(&ordinal)) => absent.in_flight += 1,
-                    Some(line) => _ = absent.named.insert(line.subject, line.sequence),
-                    None => absent.unnamed += 1,
+                if arriving.iter().any(|ordinals| ordinals.contains(&ordinal)) {
+                    absent.in_flight += 1;
+                } else if let Some(line) = writes.ledger.line(producer, partition, ordinal) {
+                    absent.named.insert(line.subject, line.sequence);
+                } else {
+                    absent.unnamed += 1;
                 }
             }
         }
@@ -102,12 +104,14 @@ impl Focus<'_> {
             }
             partitions[index] = [partitions[index], metrics].into_iter().sum();
         }
+
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
             grown(&mut partitions, index).outcomes.stored_twice += twice;
         }
         if !self.writes().real_producers.is_empty() {
             self.add_real_metrics(&mut partitions);
         }
+
         let lost_relayed = if self.is_deleted() {
             Vec::new()
         } else {
@@ -115,7 +119,8 @@ impl Focus<'_> {
         };
         for (index, lost) in lost_relayed.into_iter().enumerate().filter(|(_, lost)| *lost > 0) {
             let metrics = grown(&mut partitions, index);
-            (metrics.outcomes.lost, metrics.lost_relayed) = (metrics.outcomes.lost + lost, lost);
+            metrics.outcomes.lost += lost;
+            metrics.lost_relayed = lost;
         }
         partitions
     }
@@ -158,11 +163,11 @@ impl Focus<'_> {
                     .collect()
             }
             LedgerColumn::Acknowledged | LedgerColumn::Refused | LedgerColumn::Retried => {
-                let told = ledger.results(column).flat_map(|told| {
-                    let ids = told.ordinals.clone().map(|n| (told.partition, told.producer, n));
-                    ids.map(|id| (id, told.event))
+                let records = ledger.results(column).flat_map(|result| {
+                    let ids = result.ordinals.clone().map(|n| (result.partition, result.producer, n));
+                    ids.map(|id| (id, result.event))
                 });
-                told.take(max).collect()
+                records.take(max).collect()
             }
             LedgerColumn::StoredTwice => {
                 let ids = ledger.lanes().flat_map(|(producer, partition, _)| {
@@ -172,7 +177,7 @@ impl Focus<'_> {
                         .flat_map(|f| f.twice.iter());
                     twice.flatten().map(move |n| (partition, producer, n))
                 });
-                self.in_order_of_sending(ids, max, |id| self.told_of(LedgerColumn::Retried, id))
+                self.in_order_of_sending(ids, max, |id| self.result_event(LedgerColumn::Retried, id))
             }
             LedgerColumn::Lost => {
                 let ids = ledger.lanes().flat_map(|(producer, partition, _)| {
@@ -182,9 +187,11 @@ impl Focus<'_> {
                 self.in_order_of_sending(ids, max, |id| self.lost_by(id))
             }
         };
+
         let offsets = self.offsets_of(&listed);
         let lines = listed.into_iter().filter_map(|(id, event)| {
-            let sent = ledger.line(id.1, id.0, id.2)?;
+            let (partition, producer, ordinal) = id;
+            let sent = ledger.line(producer, partition, ordinal)?;
             Some(LedgerLine {
                 producer: sent.producer,
                 partition: sent.partition,
@@ -264,6 +271,7 @@ impl Focus<'_> {
             .collect()
     }
 
+    /// Returns the `max` records that were sent first, each with the event that `why` finds for it, or 0 for none.
     fn in_order_of_sending(
         &self,
         ids: impl Iterator<Item = RecordId>,
@@ -273,16 +281,19 @@ impl Focus<'_> {
         let ledger = &self.writes().ledger;
         // A heap sorts many records with little code.
         let by_sending: BinaryHeap<(EventId, RecordId)> = ids
-            .filter_map(|id| Some((ledger.line(id.1, id.0, id.2)?.event, id)))
+            .filter_map(|id @ (partition, producer, ordinal)| {
+                Some((ledger.line(producer, partition, ordinal)?.event, id))
+            })
             .collect();
         let first = by_sending.into_sorted_vec().into_iter().take(max);
         first.map(|(_, id)| (id, why(id).unwrap_or(0))).collect()
     }
 
-    fn told_of(&self, column: LedgerColumn, (partition, producer, ordinal): RecordId) -> Option<EventId> {
-        let told = self.writes().ledger.results(column);
-        let mut of_it = told.filter(|t| (t.partition, t.producer) == (partition, producer));
-        of_it.find(|t| t.ordinals.contains(&ordinal)).map(|t| t.event)
+    /// Returns the event of the first produce result that put a record into `column`.
+    fn result_event(&self, column: LedgerColumn, (partition, producer, ordinal): RecordId) -> Option<EventId> {
+        let results = self.writes().ledger.results(column);
+        let mut of_lane = results.filter(|result| (result.partition, result.producer) == (partition, producer));
+        Some(of_lane.find(|result| result.ordinals.contains(&ordinal))?.event)
     }
 
     /// Returns the event that explains a lost record: the election of the leader whose log has another record, or none,
@@ -292,15 +303,17 @@ impl Focus<'_> {
         let ledger = &self.writes().ledger;
         let sent_us = ledger.line(producer, index, ordinal)?.sent_us;
         if self.producer_during(sent_us..=sent_us).any(|it| it.acks == Acks::None) {
-            return self.told_of(LedgerColumn::Acknowledged, id);
+            return self.result_event(LedgerColumn::Acknowledged, id);
         }
-        let mut told = ledger.results(LedgerColumn::Acknowledged);
-        let told = told.find(|t| (t.partition, t.producer) == (index, producer) && t.ordinals.contains(&ordinal))?;
-        let offset = told.base_offset + u64::from(ordinal - told.ordinals.start);
+
+        let mut acks = ledger.results(LedgerColumn::Acknowledged);
+        let ack =
+            acks.find(|ack| (ack.partition, ack.producer) == (index, producer) && ack.ordinals.contains(&ordinal))?;
+        let offset = ack.base_offset + u64::from(ordinal - ack.ordinals.start);
         let (partition, state) = self.topic_partitions().find(|(id, _)| id.index == index)?;
         let (_, log) = self.authoritative_replica(partition, state)?;
-        let instead = log.entries_from(offset).next().map(|entry| entry.leader_epoch);
-        ledger.election(partition, instead.unwrap_or(state.leader_epoch))
+        let epoch_at_offset = log.entries_from(offset).next().map(|entry| entry.leader_epoch);
+        ledger.election(partition, epoch_at_offset.unwrap_or(state.leader_epoch))
     }
 
     /// The first offset of each record in the leaders' logs, found in one pass.

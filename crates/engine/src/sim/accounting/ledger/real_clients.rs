@@ -96,9 +96,12 @@ impl PartitionLedger {
         }
         // A stale leader can still acknowledge, until it learns of the new leader.
         let is_lost = log.is_some_and(|log| matches!(presence(log, key), Presence::Missing));
-        let (batch, records) = (batch.clone(), u64::from(batch.len()));
+        let records = u64::from(batch.len());
         self.metrics.acknowledged += records;
-        self.metrics.outcomes.lost += if is_lost { records } else { 0 };
+        if is_lost {
+            self.metrics.outcomes.lost += records;
+        }
+        let batch = batch.clone();
         let lost_by = is_lost.then_some(event);
         self.acknowledged.insert(key, Acknowledged { batch, lost_by });
         true
@@ -122,7 +125,10 @@ impl PartitionLedger {
         self.acknowledged.retain(|key, own| {
             match presence(log, *key) {
                 // After compaction the log has a smaller version of the batch, so the original can be freed.
-                Presence::There(batch) => (own.batch, own.lost_by) = (batch.clone(), None),
+                Presence::There(batch) => {
+                    own.batch = batch.clone();
+                    own.lost_by = None;
+                }
                 Presence::Removed => return own.lost_by.is_some(),
                 Presence::Missing => _ = own.lost_by.get_or_insert(event),
             }
@@ -138,23 +144,24 @@ impl PartitionLedger {
         (log, high_watermark): (&Log, Offset),
         recent: &mut RecentRecords,
     ) {
+        // After a leader change, what was read is valid only as far as its last epoch reaches in this log.
         let (from, epoch) = self.read_to;
         let shared = epoch.and_then(|epoch| log.end_offset_for(epoch));
         let shared = shared.map_or(log.end(), |end| end.end_offset.max(log.start()).min(log.end()));
         if shared < from {
-            self.truncate(
-                shared,
-                log.entries_between(shared.saturating_sub(1), shared)
-                    .last()
-                    .map(|last| last.leader_epoch),
-            );
+            let last_shared = log.entries_between(shared.saturating_sub(1), shared).last();
+            self.truncate(shared, last_shared.map(|last| last.leader_epoch));
             recent.truncate(partition, shared);
         }
+
         for entry in log.entries_between(self.read_to.0, log.last_stable(high_watermark)) {
             self.read_to = (entry.end_offset(), Some(entry.leader_epoch));
-            let Some(payload) = entry.batch.payload().filter(|_| !log.is_aborted(entry)) else {
+            // Only the batches of real clients have a payload.
+            let Some(payload) = entry.batch.payload() else { continue };
+            if log.is_aborted(entry) {
                 continue;
-            };
+            }
+
             let offsets = narrow(entry.base_offset..entry.end_offset());
             if payload.is_unacknowledged {
                 self.stored_unacknowledged.add(offsets.clone());

@@ -54,7 +54,8 @@ impl RecentRecords {
     /// Notes a batch that a client has sent.
     pub(in crate::sim) fn sent(&mut self, real: &RealWrite, acks: Acks) {
         if self.sent >= AWAITED {
-            (self.uncommitted[1], self.sent) = (std::mem::take(&mut self.uncommitted[0]), 0);
+            self.uncommitted[1] = std::mem::take(&mut self.uncommitted[0]);
+            self.sent = 0;
         }
         self.sent += real.fingerprints.len();
         self.uncommitted[0]
@@ -78,9 +79,10 @@ impl RecentRecords {
         let Some(fingerprints) = self.uncommitted.iter_mut().find_map(|map| map.remove(&id)) else {
             return;
         };
-        let write = match entry.batch.sequence().filter(|_| entry.batch.transaction().is_some()) {
-            Some(own) => hash(own.producer_id, own.epoch.into()),
-            None => hash(entry.base_offset, !u64::from(partition.index)),
+
+        let write = match entry.batch.sequence() {
+            Some(own) if entry.batch.transaction().is_some() => hash(own.producer_id, own.epoch.into()),
+            _ => hash(entry.base_offset, !u64::from(partition.index)),
         };
         for (index, (key, timestamp)) in contents(partition.topic, &entry.batch, &fingerprints).enumerate() {
             let own = FirstOccurrence {
@@ -91,18 +93,22 @@ impl RecentRecords {
                 latest: timestamp,
             };
             let offset = entry.offset_at(index);
-            let equal = self.compare(key, own);
-            if let Some(repeat) = equal.filter(|_| !retried.contains(&offset)) {
+            // A retry is reported above, but must be registered like any other record.
+            if let Some(repeat) = self.compare(key, own)
+                && !retried.contains(&offset)
+            {
                 found(offset, repeat);
             }
         }
     }
 
+    /// Registers a record, and returns how it repeats a record of another write, if it does.
     fn compare(&mut self, key: u64, own: FirstOccurrence) -> Option<DuplicateKind> {
         let first = self.add(key, own);
-        let twin = match first.timestamp == own.timestamp {
-            true => first,
-            false => self.add(hash(key, own.timestamp.cast_unsigned()), own),
+        let twin = if first.timestamp == own.timestamp {
+            first
+        } else {
+            self.add(hash(key, own.timestamp.cast_unsigned()), own)
         };
         if twin.write != own.write {
             return Some(DuplicateKind::SameTimestamp);

@@ -44,12 +44,14 @@ impl RetryTracker {
             return;
         }
         self.open.insert(id, OpenWrite::default());
+
         let topic = real.partition.topic;
         let client = real.batch.producer;
-        let own = ((topic, client, 0), 0)..=((topic, client, u64::MAX), u64::MAX);
-        if self.in_doubt.range(own).next().is_none() {
+        let of_client = ((topic, client, 0), 0)..=((topic, client, u64::MAX), u64::MAX);
+        if self.in_doubt.range(of_client).next().is_none() {
             return;
         }
+
         let producer = real.producer();
         for (index, content) in real.contents() {
             // An idempotent producer retries with the same sequence numbers, so other numbers in its epoch mean other

@@ -109,6 +109,7 @@ impl<'w> Focus<'w> {
         } else {
             position = self.owner_with_position(group, partition).map(|owned| owned.processed);
             let next = self.next_to_read(group, partition, log.start());
+            // If the log has diverged below the commit, the group reads again from there.
             match resumes_at {
                 Some(offset) if commit.is_some_and(|commit| offset < commit.offset) => next.min(offset),
                 _ => resume_offset(&next.into(), log),

@@ -17,7 +17,6 @@ use crate::sim::start::bootstrap;
 use crate::sim::{CutView, ProcessState, World};
 use crate::trace::Fact;
 use crate::wire::{Channel, Message, RequestBody};
-use std::collections::VecDeque;
 use tiny_sort::stable::sort_by_key;
 
 impl World {
@@ -39,6 +38,7 @@ impl World {
         if fault == ProcessFault::Stop {
             self.change(node, |process| process.pending_start = None);
         }
+
         match fault {
             ProcessFault::Crash if is_up => self.kill(node, ProcessState::Crashed, cause),
             ProcessFault::LoseDisk if state != ProcessState::DiskLost => self.lose_disk(node, cause),
@@ -111,10 +111,11 @@ impl World {
         }
         let Some(id) = broker else { return };
         self.enter(node, ProcessState::DiskLost);
-        let cause = self.processes.resident(id.into()).map_or(cause, |resident| {
-            let died_of_it = resident.died > cause;
-            if died_of_it { resident.died } else { cause }
-        });
+        // If the command has just killed the broker, that crash is the later event, and so the direct cause.
+        let cause = self
+            .processes
+            .resident(id.into())
+            .map_or(cause, |resident| resident.died.max(cause));
         self.trace.record(self.now, id.into(), cause, Fact::DiskLost);
         if let Some((Node::Broker(broker), _)) = self.nodes.get(id.into()) {
             broker.lose_disk();
@@ -179,14 +180,14 @@ impl World {
             return;
         };
         let state = process.before_pause;
-        let (waiting, stop_waits): (VecDeque<WaitingInput>, _) =
-            (std::mem::take(&mut process.waiting), process.pending_stop.take());
+        let mut waiting = Vec::from(std::mem::take(&mut process.waiting));
+        let pending_stop = process.pending_stop.take();
         self.enter(node, state);
         self.share_freeze(node, false, cause);
         for resident in self.residents(node) {
             self.trace.record(self.now, resident, cause, Fact::ProcessResumed);
         }
-        let mut waiting = Vec::from(waiting);
+
         sort_by_key(&mut waiting, |waiting| match waiting.input {
             // The group coordinator's timer has a thread of its own. On Kafka 4.4.0 it beat the waiting heartbeats.
             Delivery::ToNode(Input::Timer(Timer::Coordinator(CoordinatorTimer::Session { .. }))) => 0,
@@ -209,12 +210,13 @@ impl World {
                 }
             }
         }
+
         // The process may have ended meanwhile, if it was already shutting down.
         let runs = self
             .processes
             .of(node)
             .is_some_and(|process| process.state == ProcessState::Running);
-        if let Some(cause) = stop_waits.filter(|_| runs) {
+        if runs && let Some(cause) = pending_stop {
             self.stop(node, cause);
         }
     }
@@ -231,6 +233,7 @@ impl World {
         for resident in &mut process.residents {
             resident.incarnation += 1;
         }
+
         let residents: Vec<NodeId> = process.residents.iter().rev().map(|resident| resident.node).collect();
         for node in residents {
             if !self.processes.is_there(node) {
@@ -245,6 +248,7 @@ impl World {
                 }
             }
             self.hand_over(node, Input::Start, cause);
+            // The run's topics may not exist yet, so the new process is asked for them again.
             if matches!(node, NodeId::Controller(_)) {
                 for topic in self.topics_wanted() {
                     if !self.topic_names.contains(&topic.name) {
@@ -263,6 +267,7 @@ impl World {
         }
     }
 
+    /// Makes a node that has ended drop the state in its memory. `clean` is true if it has shut down in order.
     fn tell_killed(&mut self, node: NodeId, clean: bool) {
         if let NodeId::Controller(number) = node {
             self.remember_image(number);
@@ -281,6 +286,7 @@ impl World {
         if node == NodeId::System(System::Connect) {
             self.lose_connect_worker(clean);
         }
+
         let bootstrap = bootstrap(&self.setup);
         match self.nodes.get(node) {
             Some((Node::Broker(broker), _)) => broker.killed(clean),

@@ -130,8 +130,10 @@ impl Network {
         let mut released = Vec::new();
         for (Direction { from, to, .. }, link) in self.links.iter_mut().filter(|(_, link)| link.faults.is_some()) {
             if faults.is_cut(*from, *to) {
+                // A machine without power stays cut off.
                 let faults = link.faults();
-                (faults.delay_us, faults.loss_permille) = (0, 0);
+                faults.delay_us = 0;
+                faults.loss_permille = 0;
             } else {
                 released.extend(link.heal(now));
             }

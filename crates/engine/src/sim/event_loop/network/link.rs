@@ -157,8 +157,8 @@ impl Link {
     /// time by size, latency, jitter, and the delay of faults.
     pub(crate) fn arrival(&mut self, now: Micros, bytes: u32) -> Micros {
         let config = &self.config;
-        let on_the_line = u64::from(bytes) * 1_000_000 / config.bytes_per_s.max(1);
-        self.free_at = self.free_at.max(now) + on_the_line;
+        let transmission_us = u64::from(bytes) * 1_000_000 / config.bytes_per_s.max(1);
+        self.free_at = self.free_at.max(now) + transmission_us;
         let jitter = self.random.below_u64(config.jitter_us + 1);
         let mut arrival = self.free_at + config.latency_us + jitter;
         if let Some(faults) = &self.faults {
@@ -237,6 +237,7 @@ impl LinkFaults {
     /// the sender opened the connection during the cut, the other side has never seen it: its requests are removed, and
     /// the result is `false`.
     pub(crate) fn give_up(&mut self, channel: Channel) -> bool {
+        // A held disconnect has ended the connection that the other side knows. Any later one began during the cut.
         let closes = |parcel: &Parcel| matches!(parcel.message, Message::Disconnect(closed) if closed == channel);
         let Some(earlier) = self.held.iter().rposition(closes) else {
             return true;
@@ -244,8 +245,9 @@ impl LinkFaults {
         let mut count = 0;
         self.held.retain(|parcel| {
             count += 1;
-            let asks = matches!(&parcel.message, Message::Request(request) if request.channel == channel);
-            count <= earlier + 1 || !asks
+            let is_of_old_connection = count <= earlier + 1;
+            let is_request = matches!(&parcel.message, Message::Request(request) if request.channel == channel);
+            is_of_old_connection || !is_request
         });
         false
     }

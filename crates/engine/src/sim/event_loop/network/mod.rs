@@ -126,13 +126,13 @@ impl Network {
     /// Closes all connections of a node. Returns each peer that must get a disconnect, with the channel. Messages that
     /// the peers send before the disconnect arrives are dropped.
     pub(in crate::sim) fn close(&mut self, node: NodeId) -> Vec<(NodeId, Channel)> {
-        let mut told = Vec::new();
+        let mut peers = Vec::new();
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if *from == node {
-                told.extend(link.open.iter().map(|channel| (*to, channel)));
+                peers.extend(link.open.iter().map(|channel| (*to, channel)));
                 link.forget_all();
             } else if *to == node {
-                told.extend(link.open.iter().map(|channel| (*from, channel)));
+                peers.extend(link.open.iter().map(|channel| (*from, channel)));
                 link.stale.add_all(link.open);
                 link.open = Channels::default();
                 if let Some(faults) = &mut link.faults {
@@ -140,9 +140,9 @@ impl Network {
                 }
             }
         }
-        sort(&mut told);
-        told.dedup();
-        told
+        sort(&mut peers);
+        peers.dedup();
+        peers
     }
 
     /// Refuses a request to a node that is not running. Returns whether the sender needs a disconnect: only the first

@@ -29,8 +29,11 @@ impl World {
         let image = self.image();
         let replicas = image.partitions_of(id).next().map_or(1, |(_, own)| own.replicas.len());
         let partitions = u16::try_from(image.partitions_of(id).count().max(1)).unwrap_or(u16::MAX);
+        if partitions > Limits::MAX_PARTITIONS || is_internal_topic(name) {
+            return;
+        }
+
         let topic = match self.setup.find_topic(name) {
-            _ if partitions > Limits::MAX_PARTITIONS || is_internal_topic(name) => return,
             _ if self.awaits_first_topic() => self.replace_placeholder(name),
             Some(topic) if self.setup.topics[topic].is_created_by_client => {
                 self.trace.statistics.restart_topic(topic);
@@ -79,7 +82,8 @@ impl World {
         name.clone_into(&mut setup.topics[0].name);
         let stand_in = setup.spare_group_name(name);
         let group = &mut setup.groups[0];
-        (group.consumer.group, group.consumer.topics) = (stand_in.into(), vec![name.into()]);
+        group.consumer.group = stand_in.into();
+        group.consumer.topics = vec![name.into()];
         group.is_stand_in = true;
         self.start_group(GroupIndex::FIRST);
         self.externals
@@ -91,10 +95,15 @@ impl World {
 
     fn add_topic(&mut self, name: &str) -> Option<TopicIndex> {
         let topic = TopicIndex(self.setup.topics.len());
-        let group = self.slot_for_group(true).filter(|_| topic.0 < Limits::MAX_TOPICS)?;
+        if topic.0 >= Limits::MAX_TOPICS {
+            return None;
+        }
+        let group = self.slot_for_group(true)?;
+
         let setup = Arc::make_mut(&mut self.setup);
         let own = setup.topics.add(name);
-        (own.producers, own.is_created_by_client) = (0, true);
+        own.producers = 0;
+        own.is_created_by_client = true;
         own.share_groups.clear();
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         self.sources.push(source);
