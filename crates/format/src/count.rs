@@ -82,6 +82,7 @@ pub fn two_digits_rounded(value: f64) -> String {
         return format!("{value:.1}");
     }
     let whole = value.round() as u64;
+    // The unit is the place value of the second digit. Zero has no logarithm, and counts as one digit.
     let unit = 10_u64.pow(whole.checked_ilog10().unwrap_or(0).saturating_sub(1));
     grouped(whole.saturating_add(unit / 2) / unit * unit)
 }

@@ -19,20 +19,25 @@ pub fn shortened_among(name: &str, others: &[&str], max_chars: usize) -> String 
     if differences.iter().all(|index| index + 1 < max_chars) {
         return shortened(name, max_chars);
     }
+
     let mut is_kept = vec![false; letters.len()];
+    // While nothing is kept, the result is a single `…`.
     let mut length = 1;
     let mut keep = |index: usize| {
         // Each run of dropped characters becomes one `…`. Keeping a character splits, shortens or removes such a run.
         let is_gap = |beside: usize| usize::from(is_kept.get(beside) == Some(&false));
         let longer = length + is_gap(index.wrapping_sub(1)) + is_gap(index + 1);
         if !is_kept[index] && longer <= max_chars {
-            (is_kept[index], length) = (true, longer);
+            is_kept[index] = true;
+            length = longer;
         }
     };
     let is_word = |from: usize, to: usize| {
         let part = letters.get(from..to);
         part.is_some_and(|part| part.iter().all(|letter| letter.is_alphanumeric()))
     };
+
+    // Space goes first to the characters that differ, then to the words around them, and last to the start of the name.
     differences.iter().for_each(|index| keep(*index));
     for distance in 1..=WORD {
         for &index in &differences {
@@ -46,6 +51,7 @@ pub fn shortened_among(name: &str, others: &[&str], max_chars: usize) -> String 
         }
     }
     (0..max_chars).for_each(keep);
+
     let mut short = String::new();
     for (index, letter) in letters.iter().enumerate() {
         if is_kept[index] {

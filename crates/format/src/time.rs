@@ -59,11 +59,15 @@ pub fn time_down(us: u64) -> String {
 /// Formats a duration, rounded up to whole seconds, minutes, hours or days: `99 s`, `2 min`, `2 h`, `7 days`.
 #[must_use]
 pub fn time_up(us: u64) -> String {
-    let (size, unit) = match us.div_ceil(SECOND) {
-        0..=99 => (SECOND, "s"),
-        100..=5_940 => (MINUTE, "min"),
-        5_941..172_800 => (HOUR, "h"),
-        _ => (DAY, "days"),
+    let rounded_us = us.div_ceil(SECOND).saturating_mul(SECOND);
+    let (size, unit) = if rounded_us <= 99 * SECOND {
+        (SECOND, "s")
+    } else if rounded_us <= 99 * MINUTE {
+        (MINUTE, "min")
+    } else if rounded_us < 2 * DAY {
+        (HOUR, "h")
+    } else {
+        (DAY, "days")
     };
     format!("{} {unit}", grouped(us.div_ceil(size)))
 }

@@ -25,12 +25,15 @@ impl HandbookAddress {
     #[must_use]
     pub fn parse(fragment: &str) -> Option<Self> {
         let (name, rest) = fragment.split_once(';').unwrap_or((fragment, ""));
+        if name != "#handbook" {
+            return None;
+        }
         let query = rest.replace(';', "&");
         let part = |wanted: &str| {
             let found = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == wanted);
             found.unwrap_or_default().1
         };
-        (name == "#handbook").then(|| Self::new(&part("chapter"), &part("heading")))
+        Some(Self::new(&part("chapter"), &part("heading")))
     }
 }
 

@@ -153,6 +153,7 @@ fn for_the_page<'e>(chapter: &str, events: &[Event<'e>], links: &mut Vec<String>
     shown
 }
 
+/// Returns the page's address for a link from `chapter` to `target`, or `None` if the site lacks that file.
 fn page_address(chapter: &str, target: &str) -> Option<String> {
     let (file, heading) = target.split_once('#').unwrap_or((target, ""));
     if let Some(lesson) = file.strip_prefix("../../scenarios/") {
@@ -167,6 +168,7 @@ fn page_address(chapter: &str, target: &str) -> Option<String> {
     Some(HandbookAddress::new(chapter, heading).to_string())
 }
 
+/// Converts a link's target, which is relative to `docs/handbook`, to a path from the root of the project.
 fn project_path(target: &str) -> String {
     match (target.strip_prefix("../../"), target.strip_prefix("../")) {
         (Some(path), _) => path.to_owned(),

@@ -55,8 +55,10 @@ fn moment(location: &str, step: &str) -> Option<HandbookStep> {
     let (chapter, heading) = location.split_once('#').unwrap_or((location, ""));
     let (lesson, step) = step.split_once(':')?;
     let step = step.parse().ok()?;
-    let moved = MOVED.iter().find(|moved| moved.id == lesson);
-    let (lesson, step) = moved.map_or(Some((lesson, step)), |moved| moved.successor(step))?;
+    let (lesson, step) = match MOVED.iter().find(|moved| moved.id == lesson) {
+        Some(moved) => moved.successor(step)?,
+        None => (lesson, step),
+    };
     Some(HandbookStep {
         chapter: chapter.to_owned(),
         heading: heading.to_owned(),

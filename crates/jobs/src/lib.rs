@@ -170,7 +170,8 @@ impl JobRunner {
             Job::AnswerQuestion(file) => answer_question(file).map(JobReply::Number),
             Job::FindChanges(file) => find_changes(file).map(JobReply::Changes),
             Job::StartExport(job) => {
-                (self.export, self.exported_bytes) = (Some(job.start()?), 0);
+                self.export = Some(job.start()?);
+                self.exported_bytes = 0;
                 self.continue_export()
             }
             Job::ContinueExport => self.continue_export(),

@@ -92,7 +92,7 @@ impl Forecast {
 
     /// The load, once it is known.
     pub(crate) fn load(&self) -> Option<&ClipLoad> {
-        Some(&self.load).filter(|_| self.run.is_none())
+        self.run.is_none().then_some(&self.load)
     }
 
     /// Plays on as long as `may_go_on` returns true.
@@ -103,6 +103,7 @@ impl Forecast {
                 return;
             }
             self.moments.pop();
+
             let view = run.focus().view();
             for partition in &view.partitions {
                 let replicas = view
@@ -116,6 +117,7 @@ impl Forecast {
                 load.last_end = replicas.map(|replica| replica.log_end).max().unwrap_or(0);
                 load.first_end.get_or_insert(load.last_end);
                 load.lag = load.lag.max(partition.unprocessed);
+                // A replica that is down is left out. If none runs, none lags.
                 let shortest = running.map(|replica| replica.log_end).min().unwrap_or(load.last_end);
                 load.replica_lag = load.replica_lag.max(load.last_end - shortest + 1);
             }

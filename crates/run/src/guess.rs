@@ -87,7 +87,9 @@ impl Guess {
         if ask.has_actions() {
             // The world may be that of a wrong answer.
             self.solution = Some(ask.scripted_choice().map_or(Solution::Nothing, Solution::Choice));
-        } else if let Some(before) = self.before.as_ref().filter(|_| self.solution.is_none()) {
+        } else if self.solution.is_none()
+            && let Some(before) = &self.before
+        {
             self.solution = Some(ask.solution(before, world));
         }
     }
@@ -117,13 +119,14 @@ impl Guess {
                     _ => None,
                 };
                 let is_right = given.zip(right).map(|(given, right)| given == right);
-                let wrong = given.filter(|_| is_right == Some(false));
+                let wrong = if is_right == Some(false) { given } else { None };
                 let solution = right.map(|choice| (choice.answer.to_string(), choice.why.clone()));
                 (is_right, wrong.map(|choice| choice.why.clone()), solution)
             }
             Answers::Number(number) => {
                 let right = match solution {
                     Solution::Number(right) => right,
+                    // A question that asks for a number always has a number as its solution.
                     _ => 0,
                 };
                 let is_right = match self.given {

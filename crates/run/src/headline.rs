@@ -52,6 +52,8 @@ pub struct Headline {
 
 /// The longest line, in characters.
 const LONGEST: usize = 64;
+/// The lowest rank of a headline that [lasts](Headline::is_lasting).
+const MIN_LASTING_RANK: u8 = 6;
 
 impl Headline {
     /// Returns the headline for an event, or `None` if the event is not notable.
@@ -111,7 +113,7 @@ impl Headline {
     /// Whether the headline reports something that broke or recovered. Outside of the lesson, such a headline stays
     /// after the next step starts.
     pub fn is_lasting(&self) -> bool {
-        self.rank >= 6
+        self.rank >= MIN_LASTING_RANK
     }
 
     /// Whether this headline replaces the one shown, because it is later or at least as important.
@@ -130,8 +132,8 @@ fn had_no_effect(event: &Event, focus: Focus) -> bool {
 }
 
 /// Any event as a sentence: `Consumer 2 processed …`.
-fn event_sentence(event: &Event, wording: &Labels) -> String {
-    let text = format!("{} {}", subject(event, false, wording), sentence(&event.fact, wording));
+fn event_sentence(event: &Event, labels: &Labels) -> String {
+    let text = format!("{} {}", subject(event, false, labels), sentence(&event.fact, labels));
     shortened(&capitalised(&text), LONGEST)
 }
 
@@ -158,71 +160,76 @@ fn forwarding_result(fact: &Fact) -> Option<(HeadlineTone, &'static str)> {
 }
 
 /// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable.
-fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTone, String)> {
+fn rank_tone_and_text(event: &Event, labels: &Labels) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
     if let Some((tone, text)) = forwarding_result(fact) {
         return Some((2, tone, text.to_owned()));
     }
     if fact
         .partition()
-        .is_some_and(|partition| Some(partition.topic) != wording.topic)
+        .is_some_and(|partition| Some(partition.topic) != labels.topic)
     {
         return None;
     }
-    let who = || capitalised(&wording.node(event.node));
-    let of = |index: u16| format!("P{index}");
+    let who = || capitalised(&labels.node(event.node));
+    let partition_name = |index: u16| format!("P{index}");
     // A controller that shares a broker's process goes down with it, so the broker's headline ranks higher.
-    let process = if matches!(event.node, NodeId::Controller(_)) {
+    let process_rank = if matches!(event.node, NodeId::Controller(_)) {
         4
     } else {
         6
     };
     Some(match *fact {
-        Fact::ProcessCrashed => (process, HeadlineTone::Bad, format!("{} crashed", who())),
-        Fact::ProcessStopped => (process, HeadlineTone::Plain, format!("{} stopped", who())),
-        Fact::ProcessPaused => (process, HeadlineTone::Bad, format!("{} is paused", who())),
-        Fact::ProcessResumed => (process, HeadlineTone::Good, format!("{} runs again", who())),
+        Fact::ProcessCrashed => (process_rank, HeadlineTone::Bad, format!("{} crashed", who())),
+        Fact::ProcessStopped => (process_rank, HeadlineTone::Plain, format!("{} stopped", who())),
+        Fact::ProcessPaused => (process_rank, HeadlineTone::Bad, format!("{} is paused", who())),
+        Fact::ProcessResumed => (process_rank, HeadlineTone::Good, format!("{} runs again", who())),
         Fact::DiskLost => (7, HeadlineTone::Bad, format!("{} lost its disk", who())),
         Fact::PowerLost => (7, HeadlineTone::Bad, format!("{} lost power", who())),
         Fact::VersionTooOld { version } => (7, HeadlineTone::Bad, format!("{} cannot start with {version}", who())),
         Fact::LogDirFailed => (
             7,
             HeadlineTone::Bad,
-            format!("The disk of {} is full", wording.node(event.node)),
+            format!("The disk of {} is full", labels.node(event.node)),
         ),
-        Fact::BrokerStarted | Fact::ConsumerStarted => (process, HeadlineTone::Plain, format!("{} starts", who())),
+        Fact::BrokerStarted | Fact::ConsumerStarted => (process_rank, HeadlineTone::Plain, format!("{} starts", who())),
         Fact::ApplicationStalled => (6, HeadlineTone::Bad, format!("{} hangs", who())),
         Fact::ApplicationCrashed { .. } => (
             6,
             HeadlineTone::Bad,
-            format!("A record crashed {}", wording.node(event.node)),
+            format!("A record crashed {}", labels.node(event.node)),
         ),
         Fact::BrokerFenced { broker, .. } => (
             7,
             HeadlineTone::Bad,
-            format!("Broker {} is fenced: out of service", wording.names.brokers.of(broker)),
+            format!("Broker {} is fenced: out of service", labels.names.brokers.of(broker)),
         ),
+        // The first leader of a new partition is no news.
         Fact::LeaderElected { epoch: 0, .. } => return None,
         Fact::LeaderElected {
             partition, leader, how, ..
         } => {
             let text = format!(
                 "Broker {} now leads {}",
-                wording.names.brokers.of(leader),
-                of(partition.index)
+                labels.names.brokers.of(leader),
+                partition_name(partition.index)
             );
             match how {
                 Election::Unclean => (8, HeadlineTone::Bad, text + ", without all records"),
                 _ => (8, HeadlineTone::Good, text),
             }
         }
-        Fact::LeaderLost { partition, .. } => (9, HeadlineTone::Bad, format!("{} has no leader", of(partition.index))),
+        Fact::LeaderLost { partition, .. } => (
+            9,
+            HeadlineTone::Bad,
+            format!("{} has no leader", partition_name(partition.index)),
+        ),
         Fact::Truncated { partition, records, .. } => {
             let records = counted(records.into(), "record");
             (
                 6,
                 HeadlineTone::Bad,
-                format!("{} deletes {records} of {}", who(), of(partition.index)),
+                format!("{} deletes {records} of {}", who(), partition_name(partition.index)),
             )
         }
         Fact::RecordsAbandoned { .. } => (
@@ -244,7 +251,7 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
             (
                 2,
                 HeadlineTone::Plain,
-                format!("Retention deletes {records} of {}", of(partition.index)),
+                format!("Retention deletes {records} of {}", partition_name(partition.index)),
             )
         }
         Fact::RemoteRead {
@@ -254,7 +261,7 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
         } => (
             5,
             HeadlineTone::Bad,
-            format!("The remote store is too slow for {}", of(partition.index)),
+            format!("The remote store is too slow for {}", partition_name(partition.index)),
         ),
         Fact::StoreRefused { call, .. } => (
             5,
@@ -271,7 +278,7 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
             (
                 2,
                 HeadlineTone::Plain,
-                format!("The cleaner removes {records} of {}", of(partition.index)),
+                format!("The cleaner removes {records} of {}", partition_name(partition.index)),
             )
         }
         Fact::ProducerFenced { .. } => (
@@ -292,7 +299,7 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
             ..
         } => {
             let name = group.map_or_else(String::new, |group| {
-                format!(" “{}”", wording.names.dictionary.key_text(group))
+                format!(" “{}”", labels.names.dictionary.key_text(group))
             });
             (
                 3,
@@ -323,7 +330,8 @@ fn rank_tone_and_text(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTo
             return None;
         }
         Fact::Commanded(command) => {
-            let text = executed_command_label(command, wording);
+            let text = executed_command_label(command, labels);
+            // The name of a setting keeps its lower case.
             let begins_with_setting = text.split(' ').next().is_some_and(|word| word.contains(['_', '.']));
             (
                 5,

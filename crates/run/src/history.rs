@@ -90,12 +90,14 @@ impl History {
             return;
         }
         if self.marks.len() == Self::MAX_MARKS {
-            let counts = |mark: &Mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault);
-            let least_important = self.marks.iter().rposition(|mark| !counts(mark));
-            match least_important.filter(|_| counts(&mark)) {
-                Some(least_important) => drop(self.marks.remove(least_important)),
-                None => return,
+            let is_important = |mark: &Mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault);
+            if !is_important(&mark) {
+                return;
             }
+            let Some(replaced) = self.marks.iter().rposition(|mark| !is_important(mark)) else {
+                return;
+            };
+            self.marks.remove(replaced);
         }
         // Some markers are only detected later, and belong to an earlier moment.
         let index = self.marks.partition_point(|before| before.at_us <= mark.at_us);

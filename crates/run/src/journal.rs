@@ -63,7 +63,8 @@ impl JournalHeader {
         for (_, command) in &setup.commands {
             check_nodes(command, setup).map_err(|problem| problem.message)?;
         }
-        (setup.serves_clients, setup.start_ms) = (true, self.start_ms);
+        setup.serves_clients = true;
+        setup.start_ms = self.start_ms;
         Ok(scenario)
     }
 
@@ -188,7 +189,7 @@ impl JournalReader {
             return Ok(None);
         };
         let position = self.position + *from as u64;
-        *from += 4 + frame.len();
+        *from += size_of::<u32>() + frame.len();
         let damaged = |_| format!("the journal is damaged at byte {position}, or is of another version of Partitura");
         postcard::from_bytes(frame).map(Some).map_err(damaged)
     }
@@ -238,8 +239,9 @@ impl Replay {
     /// # Errors
     /// If the journal ends inside a frame.
     pub fn finish(self) -> Result<World, String> {
-        let is_whole = self.reader.is_between_frames();
-        let cut = || format!("the journal is cut off after byte {}", self.reader.position);
-        self.world.filter(|_| is_whole).ok_or_else(cut)
+        match self.world {
+            Some(world) if self.reader.is_between_frames() => Ok(world),
+            _ => Err(format!("the journal is cut off after byte {}", self.reader.position)),
+        }
     }
 }

@@ -45,7 +45,8 @@ impl Keyframes {
     /// Sets the memory budget, to be spread over the run up to `until_us`. Drops keyframes if they no longer fit.
     pub(super) fn allow(&mut self, max_bytes: usize, until_us: Micros) {
         let has_less = max_bytes < self.max_bytes;
-        (self.max_bytes, self.until_us) = (max_bytes, until_us);
+        self.max_bytes = max_bytes;
+        self.until_us = until_us;
         if has_less {
             self.thin_out();
         }
@@ -72,10 +73,11 @@ impl Keyframes {
 
     /// Adds the newest keyframe, and plans the next one as if the run continued at the same pace.
     pub(super) fn push(&mut self, keyframe: Keyframe) {
-        let pace = self.until_us as f64 / keyframe.at_us().max(1) as f64;
+        // The whole run is expected to have this many times the events so far.
+        let growth = self.until_us as f64 / keyframe.at_us().max(1) as f64;
         // A tenth of the memory is for errors of this estimate.
-        let part = keyframe.bytes as f64 / (self.max_bytes as f64 * 0.9);
-        let spacing = keyframe.events() as f64 * pace.clamp(1.0, 1_000.0) * part;
+        let share_of_budget = keyframe.bytes as f64 / (self.max_bytes as f64 * 0.9);
+        let spacing = keyframe.events() as f64 * growth.clamp(1.0, 1_000.0) * share_of_budget;
         self.next = keyframe.events() + (spacing as u64).max(Self::MIN_SPACING);
         self.all.push(keyframe);
         self.thin_out();

@@ -23,6 +23,7 @@ impl Lag {
         match event.fact {
             Fact::HighWatermarkMoved { partition, to } if partition.topic == topic => {
                 self.change(partition.index, |(high_watermark, _)| {
+                    // Followers report their high watermark, too, and theirs lags behind the leader's.
                     *high_watermark = to.max(*high_watermark);
                 });
                 true

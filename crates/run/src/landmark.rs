@@ -56,7 +56,8 @@ impl Landmarks {
     }
 
     pub(super) fn last(&self, landmark: Landmark) -> Option<Micros> {
-        self.0[landmark as usize][1]
+        let [_, last] = self.0[landmark as usize];
+        last
     }
 
     /// Returns the last time strictly before `now` at which the landmark occurred. `now` must be the run's current

@@ -173,6 +173,10 @@ pub(crate) fn entry_at(
 fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
     let focus = run.focus();
     let named = run.projections().traffic.named.all();
+    if named.is_empty() {
+        return Vec::new();
+    }
+
     let leg = |record: RecordId, stop: Stop, partition: PartitionId, offset: Offset| {
         let named = named.iter().find(|named| named.id == record)?;
         // A record stays in its log while it waits for its turn, or for the delay of its retry topic.
@@ -212,8 +216,8 @@ fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
         }
         legs
     };
+
     match (event.node, event.fact) {
-        _ if named.is_empty() => Vec::new(),
         (
             NodeId::Broker(broker),
             Fact::Appended {

@@ -146,13 +146,14 @@ impl Run {
 
     /// Returns the label of a command on the timeline, such as `crash broker 3`.
     pub fn text_for(&self, command: &Command) -> String {
-        let wording = Labels {
+        let labels = Labels {
             names: self.world.names(),
             topic: self.focus().topic_id(),
         };
-        command_label(command, &wording)
+        command_label(command, &labels)
     }
 
+    /// Updates the projections with the new events. `yours` says whether the user has caused them.
     fn absorb(&mut self, yours: bool) {
         let steps = &self.plan.scenario.steps;
         self.projections
@@ -213,11 +214,20 @@ impl Run {
         let is_at_stop = self.world.run_some(stop, SLICE);
         // Compare `done`, too: the keyframe includes the actions of that moment, which this run may not have executed
         // yet.
-        if let Some(same) = keyframe.filter(|same| is_at_stop && (same.at_us(), same.done) == (stop, self.done)) {
-            self.world.share_memory_with(&same.world);
+        if is_at_stop
+            && let Some(keyframe) = keyframe
+            && (keyframe.at_us(), keyframe.done) == (stop, self.done)
+        {
+            self.world.share_memory_with(&keyframe.world);
         }
         self.absorb(false);
-        is_at_stop && !self.do_next_action(stop) && stop == target
+        if !is_at_stop {
+            return false;
+        }
+
+        // An action can make more inputs due, and another action may follow in the same microsecond.
+        let has_acted = self.do_next_action(stop);
+        !has_acted && stop == target
     }
 
     /// Advances the run to the next event. Returns `false` at the end of the run.
@@ -231,9 +241,11 @@ impl Run {
                 return false;
             }
             let next = self.world.next_event_at();
-            let action = self.next_action();
-            if action.is_some_and(|at| next.is_none_or(|next| next > at)) {
-                self.advance_to(action.unwrap_or_default(), || false);
+            // An action comes after the events of its microsecond.
+            if let Some(action_us) = self.next_action()
+                && next.is_none_or(|next| next > action_us)
+            {
+                self.advance_to(action_us, || false);
             } else if !self.world.step() {
                 return false;
             }
@@ -372,6 +384,7 @@ impl Run {
             return setting.read(current);
         };
         let ScopedSetting { setting: own, of } = setting;
+        // A setting without a name is read from the first topic or group.
         let index = index.unwrap_or(0);
         if own.is_redeployable() && !own.is_live() && own.scope() == Scope::Group {
             // The value shows at once, although the old consumers are still stopping.
@@ -400,20 +413,22 @@ impl Run {
 
     /// The time of the next event or action; `None` at the end of the run.
     pub fn next_at(&self) -> Option<Micros> {
-        let event = self.world.next_event_at();
-        self.next_action()
-            .map_or(event, |action| Some(event.map_or(action, |event| event.min(action))))
+        match (self.world.next_event_at(), self.next_action()) {
+            (Some(event_us), Some(action_us)) => Some(event_us.min(action_us)),
+            (event_us, action_us) => event_us.or(action_us),
+        }
     }
 
+    /// Restarts the run with `plan`, unless that is the same. The keyframes from before the plans diverge are kept.
     fn replace(&mut self, plan: Plan) -> Result<RunChange, String> {
         if self.is_live() {
             return Err(Self::ONLY_ONCE.to_owned());
         }
-        let Some(parts_us) = plan.diverges_at(&self.plan) else {
+        let Some(diverges_us) = plan.diverges_at(&self.plan) else {
             return Ok(RunChange::None);
         };
         self.setup = Rc::new(plan.setup()?);
-        self.travel.forget_from(parts_us);
+        self.travel.forget_from(diverges_us);
         self.plan = plan;
         self.restart();
         Ok(RunChange::Restarted)
@@ -435,9 +450,12 @@ impl Run {
         let Some(action) = self.plan.actions.get(self.done).filter(due).cloned() else {
             return false;
         };
+
+        // The earlier events are absorbed first, so that only those of the action count as the user's.
         self.absorb(false);
         self.execute(&action);
         self.absorb(true);
+
         let control = self
             .plan
             .scenario

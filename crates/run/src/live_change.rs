@@ -45,7 +45,8 @@ impl Run {
 
     /// Returns what changing `setting` does to this run. A comparison asks "what if?", too.
     pub fn change_effect(&self, setting: &Setting, is_compared: bool) -> ChangeEffect {
-        if setting.is_live() || self.is_continuous() && !is_compared {
+        let keeps_past = self.is_continuous() && !is_compared;
+        if setting.is_live() || keeps_past {
             ChangeEffect::of(setting, self.focus())
         } else {
             ChangeEffect::NewRun

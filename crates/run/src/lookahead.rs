@@ -91,7 +91,8 @@ impl Run {
         is_followed: &dyn Fn(&Run, &Leg) -> bool,
         may_go_on: &mut dyn FnMut() -> bool,
     ) {
-        let (now, events) = (self.now(), self.world().trace().count());
+        let now = self.now();
+        let events = self.world().trace().count();
         let ahead = self.lookahead.ahead.take();
         let mut ahead = match ahead {
             Some(ahead) if events < ahead.forked + EVENTS_OF_CLONE && ahead.run.now() >= now => ahead,
@@ -105,6 +106,7 @@ impl Run {
                 }
             }
         };
+        // Milliseconds on the screen times thousandths of real time are microseconds of virtual time.
         let target = now + LEAD_MS * u64::from(pace.permille);
         if target > ahead.run.now() {
             ahead.run.advance_to(target, may_go_on);
@@ -135,6 +137,7 @@ fn add_arrivals(arrivals: &mut Vec<Arrival>, event: &Event, run: &Run, pause_us:
         } = event.fact
         && Some(partition.topic) == run.focus().topic_id()
         && let Some(entry) = entry_at(run.focus(), BrokerId(broker), partition, base_offset)
+        // A batch with headers was forwarded by a consumer, as a retry or a dead letter.
         && entry.batch.headers().is_empty()
     {
         arrivals.extend(entry.records().map(|(_, record)| Arrival {

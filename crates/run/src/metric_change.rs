@@ -39,6 +39,7 @@ impl MetricChange {
             let read = |metric: &&Metric| metric.read(world.focus(&step.selection), None, None);
             metrics.iter().map(read).collect::<Vec<u64>>()
         });
+
         let mut changes: Vec<(f64, Unit, Self)> = Vec::new();
         for (index, metric) in metrics.iter().enumerate() {
             let name = metric.name.to_owned();
@@ -48,13 +49,16 @@ impl MetricChange {
             let is_known =
                 |(.., other): &(f64, Unit, Self)| (other.before, other.after) == (before, after) && after > SMALL;
             if before != after && !changes.iter().any(is_known) {
+                // The change to expect if the metric went on as it did before the clip.
                 let usual = (before as f64 - earlier[index] as f64) * clip_us as f64 / earlier_us.max(1) as f64;
                 let change = Self { name, before, after };
                 changes.push((change.weight(usual), metric.unit, change));
             }
         }
+
         // The table of metrics begins with those that most lessons are about. It decides among equal weights.
         sort_by_key(&mut changes, |(weight, ..)| Reverse((weight * 5.0).round() as u8));
+
         // Times and sizes change together, so one of each unit is enough.
         let mut units = Vec::new();
         changes.retain(|(_, unit, _)| {

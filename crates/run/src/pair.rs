@@ -15,9 +15,9 @@ const STRIDE_US: Micros = 20_000;
 pub fn run(left: &mut Run, right: &mut Run, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
     loop {
         let stop = left.now().saturating_add(STRIDE_US).min(target);
-        let there = left.advance_to(stop, || false);
+        let is_there = left.advance_to(stop, || false);
         right.advance_to(left.now(), || true);
-        if there && stop == target {
+        if is_there && stop == target {
             return true;
         }
         if !may_go_on() {
@@ -30,11 +30,11 @@ pub fn run(left: &mut Run, right: &mut Run, target: Micros, mut may_go_on: impl 
 /// neither run has any events left.
 pub fn step(left: &mut Run, right: &mut Run) -> bool {
     // The run whose next event is earlier goes first. A previous step may have left events that are due now.
-    let is_rights = match (left.next_at(), right.next_at()) {
+    let is_right_first = match (left.next_at(), right.next_at()) {
         (Some(l), Some(r)) => r < l,
         (left, _) => left.is_none(),
     };
-    let (first, second) = if is_rights { (right, left) } else { (left, right) };
+    let (first, second) = if is_right_first { (right, left) } else { (left, right) };
     if !first.step() && !second.step() {
         return false;
     }

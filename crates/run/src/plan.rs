@@ -103,11 +103,13 @@ impl Plan {
             self.settings.push((scoped.clone(), value));
             sort_by_key(&mut self.settings, |(changed, _)| changed.sort_key());
         }
+
         if scoped.setting == Setting::GROUP_PROTOCOL {
             self.leave_other_protocol(scoped);
         } else if [Setting::MORE_TOPICS, Setting::MORE_GROUPS].contains(&scoped.setting) {
             self.forget_removed(&before);
         }
+
         // Switching a feature off also drops the settings that depend on it.
         let still = self.settings_with_effect();
         let is_off = |other: &ScopedSetting| other != scoped && with_effect.contains(other) && !still.contains(other);
@@ -208,9 +210,11 @@ impl Plan {
     /// many actions.
     pub fn hold_script(&mut self, done: usize, now: Micros) -> Result<(), String> {
         if self.changes() == 0 {
+            // Only an earlier `HoldScript` can be left, and no change needs it any more.
             self.actions.clear();
+            return Ok(());
         }
-        if self.changes() == 0 || !self.has_more_script(now) {
+        if !self.has_more_script(now) {
             return Ok(());
         }
         self.insert(done, Action::new(now, Command::HoldScript))

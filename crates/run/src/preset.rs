@@ -319,7 +319,8 @@ pub(crate) fn fault(broker: BrokerId, fault: ProcessFault) -> Command {
 
 impl Plan {
     /// Cuts `broker` off from the other brokers at `at_us`, and crashes it a little later. Without the cut, its
-    /// followers would have a record as soon as the producer has the response. Later actions are dropped, and so is the rest of a lesson's script.
+    /// followers would have a record as soon as the producer has the response. Later actions are dropped, and so is
+    /// the rest of a lesson's script.
     pub(crate) fn crash_at_worst_moment(&mut self, broker: BrokerId, at_us: Micros) -> Result<(), String> {
         self.actions.retain(|action| action.at_us <= at_us);
         if self.has_more_script(at_us) {

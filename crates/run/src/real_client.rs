@@ -17,11 +17,17 @@ pub fn summary(client: &ExternalClientReport) -> String {
     } else if client.sent > 0 {
         parts.push(format!("sent {}", counted(client.sent, "record")));
     }
-    let [stall_ms, unanswered_ms] =
-        [Some(client.longest_stall_ms), client.unanswered_for_ms].map(|wait_ms| wait_ms.filter(|ms| *ms >= NOTABLE_MS));
-    let stall_ms = stall_ms.filter(|_| unanswered_ms < stall_ms);
-    parts.extend(stall_ms.map(|ms| format!("could not write for at most {}", seconds(ms))));
-    parts.extend(unanswered_ms.map(|ms| format!("has got no acknowledgement in the last {}", seconds(ms))));
+
+    let stall_ms = client.longest_stall_ms;
+    let unanswered_ms = client.unanswered_for_ms.filter(|ms| *ms >= NOTABLE_MS);
+    // The longest stall is left out if the current wait is at least as long.
+    if stall_ms >= NOTABLE_MS && unanswered_ms.is_none_or(|ms| ms < stall_ms) {
+        parts.push(format!("could not write for at most {}", seconds(stall_ms)));
+    }
+    if let Some(ms) = unanswered_ms {
+        parts.push(format!("has got no acknowledgement in the last {}", seconds(ms)));
+    }
+
     if client.fetched > 0 {
         parts.push(format!("fetched {}", counted(client.fetched, "record")));
     }

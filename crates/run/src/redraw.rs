@@ -69,16 +69,16 @@ pub fn play_steps(playback: &mut Playback, steps: &[u64], mut play: impl FnMut(&
     let mut has_moved = false;
     // Without a pace to keep, one step does all that a frame has time for.
     let has_pace = playback.speed() != Speed::Max;
-    for &step_us in steps
-        .iter()
-        .skip(if has_pace { 0 } else { steps.len().saturating_sub(1) })
-    {
+    let skipped = if has_pace { 0 } else { steps.len().saturating_sub(1) };
+    for &step_us in &steps[skipped..] {
         has_moved |= play(playback, step_us);
     }
-    match has_moved {
-        false => Motion::Resting,
-        true if playback.is_seeking() => Motion::Seeking,
-        true => Motion::Playing,
+    if !has_moved {
+        Motion::Resting
+    } else if playback.is_seeking() {
+        Motion::Seeking
+    } else {
+        Motion::Playing
     }
 }
 
@@ -99,7 +99,10 @@ impl RedrawSchedule {
             (Resting, Resting) => Vec::new(),
             (Resting | Playing, Playing) => {
                 let is_tick = step_us.is_multiple_of(TICK_US);
-                let mut due = Vec::from_iter(Side::ALL.map(DuePart::Picture).into_iter().filter(|_| is_tick));
+                let mut due = Vec::new();
+                if is_tick {
+                    due.extend(Side::ALL.map(DuePart::Picture));
+                }
                 // The controls take a frame without pictures, unless the machine is so slow that there is none.
                 let patience_us = if is_tick { TICK_US } else { 0 };
                 if waited_us >= CONTROLS_EVERY_US + patience_us {
@@ -109,13 +112,21 @@ impl RedrawSchedule {
                 due
             }
             (Seeking, Seeking) if waited_us < SEEKING_EVERY_US => {
-                let is_due = step_us >= self.progress_us + TICK_US;
-                Vec::from_iter(is_due.then(|| self.progress_us = step_us).map(|()| DuePart::Progress))
+                if step_us < self.progress_us + TICK_US {
+                    return Vec::new();
+                }
+                self.progress_us = step_us;
+                vec![DuePart::Progress]
             }
             (before, _) => {
-                (self.controls_us, self.progress_us) = (step_us, step_us);
+                self.controls_us = step_us;
+                self.progress_us = step_us;
                 // A paused run starts to move only after a change, which has already redrawn the page.
-                Vec::from_iter((before != Resting).then_some(DuePart::All))
+                if before == Resting {
+                    Vec::new()
+                } else {
+                    vec![DuePart::All]
+                }
             }
         }
     }

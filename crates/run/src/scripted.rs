@@ -47,8 +47,10 @@ impl Plan {
         let setup = &mut scenario.setup;
         let mut lacking = 0;
         for (at_us, command) in setup.commands.clone() {
+            if write_action(&command).is_some() {
+                continue;
+            }
             match command.split() {
-                _ if write_action(&command).is_some() => {}
                 (
                     topic,
                     Command::Send {

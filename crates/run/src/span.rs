@@ -25,6 +25,7 @@ pub(super) fn span(now: Micros, planned: Micros) -> Micros {
 /// Converts a position from 0 to 1 on the timeline to a time, rounded to whole milliseconds. The result stays below the
 /// time at which the timeline grows, because otherwise a drag to its end would keep extending it.
 pub(super) fn moment_at(position: f64, span: Micros, planned: Micros) -> Micros {
+    // `span` adds a fiftieth to the current time, so the timeline grows beyond 50/51 of its length.
     let last = (span / 51 * 50).max(planned.saturating_sub(1));
     // The cast saturates: negative values and NaN become 0.
     ((position * span as f64 + 500.0) as Micros).min(last) / 1_000 * 1_000

@@ -85,7 +85,12 @@ impl Run {
                 .is_overridden(&self.setup, 0)
                 .then(|| self.setup.default_name(scope))
         };
-        let of = self.scope_prefix(scope).or_else(first).filter(|_| !setting.is_name());
+        // The setting that names the first topic or group takes no prefix.
+        let of = if setting.is_name() {
+            None
+        } else {
+            self.scope_prefix(scope).or_else(first)
+        };
         ScopedSetting {
             setting,
             of: of.map(str::to_owned),

@@ -17,6 +17,7 @@ pub(super) struct SeekCache {
     scout: Option<Box<Run>>,
     /// No keyframe is missing up to this moment.
     scouted_us: Micros,
+    /// The clone that replays the events which a jump has skipped.
     recall: Option<Box<Run>>,
 }
 
@@ -30,7 +31,8 @@ impl SeekCache {
     /// Frees the keyframes from `at_us` on, and the scout. A replay of earlier events continues.
     pub(super) fn forget_keyframes_from(&mut self, at_us: Micros) {
         self.keyframes.forget_from(at_us);
-        (self.scout, self.scouted_us) = (None, 0);
+        self.scout = None;
+        self.scouted_us = 0;
     }
 }
 
@@ -128,6 +130,7 @@ impl Run {
         }
     }
 
+    /// Handles everything that is due in this microsecond, and returns a keyframe of the result.
     pub(super) fn settled_keyframe(&mut self) -> Keyframe {
         while !self.run_slice(self.now()) {}
         self.keyframe()
@@ -154,7 +157,9 @@ impl Run {
     }
 
     fn resume(&mut self, state: Keyframe) {
-        (self.world, self.done, self.projections) = (state.world, state.done, state.projections);
+        self.world = state.world;
+        self.done = state.done;
+        self.projections = state.projections;
         self.travel.recall = None;
     }
 

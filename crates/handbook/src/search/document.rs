@@ -117,16 +117,17 @@ fn term(name: &str, explanation: &Text, glossary: &Glossary) -> Option<Document>
         .filter(has_capitals)
         .find(|word| word.eq_ignore_ascii_case(name));
     let initials: String = name.split([' ', '-']).filter_map(|word| word.chars().next()).collect();
-    let aliases = glossary
-        .synonyms(name)
-        .chain((initials.len() > 2).then_some(initials.as_str()));
+    let mut aliases: Vec<&str> = glossary.synonyms(name).collect();
+    if initials.len() > 2 {
+        aliases.push(&initials);
+    }
     Some(Document {
         kind: HitKind::Term,
         address: lesson_address(lesson, Some(step)),
         title: title.unwrap_or(name).to_owned(),
         note: String::new(),
         names: name.to_owned(),
-        aliases: aliases.collect::<Vec<_>>().join(", "),
+        aliases: aliases.join(", "),
         text: explanation.to_string(),
     })
 }

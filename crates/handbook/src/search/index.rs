@@ -11,6 +11,8 @@ pub(super) const IN_TITLE: u32 = 40;
 /// The score that a word approaches as it occurs more often in the body text. It is added to the score for a name,
 /// alias or title.
 const IN_TEXT: u32 = 30;
+/// The number of occurrences in the body text that score half of [`IN_TEXT`].
+const OCCURRENCES_FOR_HALF: u32 = 4;
 // The bonus if the query equals a whole name or a whole alias.
 const IS_NAME: u32 = 200;
 const IS_ALIAS: u32 = 150;
@@ -38,6 +40,7 @@ impl SearchIndex {
             index.add_words(&document);
             index.add_names(&document.aliases, IS_ALIAS);
             index.add_names(&document.names, IS_NAME);
+            // This comes last, because the calls above take the number of documents as the index of this one.
             index.documents.push(document);
         }
         index
@@ -56,11 +59,14 @@ impl SearchIndex {
                 let stem = self.stems.entry(word).or_insert_with_key(|word| stem(word));
                 let (best, in_text) = occurrences.entry(stem.clone()).or_default();
                 *best = points.max(*best);
-                *in_text += u32::from(points == 0);
+                let is_body_text = points == 0;
+                if is_body_text {
+                    *in_text += 1;
+                }
             }
         }
         for (stem, (best, in_text)) in occurrences {
-            let points = best + IN_TEXT * in_text / (in_text + 4);
+            let points = best + IN_TEXT * in_text / (in_text + OCCURRENCES_FOR_HALF);
             self.by_stem
                 .entry(stem)
                 .or_default()

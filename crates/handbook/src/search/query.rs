@@ -13,6 +13,8 @@ const MAX_WORDS: usize = 12;
 const LONG_STEM: usize = 7;
 /// The maximum length of an excerpt, in characters.
 const MAX_LETTERS: usize = 170;
+/// The weight, in per cent, of a word that only begins with a word of the query.
+const PREFIX_PERCENT: u32 = 60;
 
 /// The results of a search query.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -53,8 +55,14 @@ impl SearchIndex {
     pub fn find(&self, query: &str) -> SearchResults {
         let typed: Vec<String> = words(query).take(MAX_WORDS).collect();
         let is_name = self.by_name.contains_key(&name_key(&typed));
-        let mend = |word: &String| self.correction(word).filter(|_| !is_name).unwrap_or(word).clone();
-        let meant: Vec<String> = typed.iter().map(mend).collect();
+        let correct = |word: &String| self.correction(word).unwrap_or(word).clone();
+        // A name can be written as one word or as several, so its parts may look like typos.
+        let meant: Vec<String> = if is_name {
+            typed.clone()
+        } else {
+            typed.iter().map(correct).collect()
+        };
+
         let wanted = without_stop_words(meant.clone());
         let scores = self.scores(&meant, &wanted);
         let max_matched = scores.values().map(|score| score.words).max().unwrap_or(0);
@@ -96,14 +104,18 @@ impl SearchIndex {
         let mut scores: BTreeMap<usize, Score> = BTreeMap::new();
         for (document, points) in wanted.iter().flat_map(|word| self.points_for(word)) {
             let score = scores.entry(document).or_default();
-            (score.words, score.points) = (score.words + 1, score.points + points);
+            score.words += 1;
+            score.points += points;
         }
+
+        // A document that has the whole query as a name counts as containing all of its words.
         let named = [all, wanted]
             .into_iter()
             .find_map(|words| self.by_name.get(&name_key(words)));
         for (document, points) in named.into_iter().flatten() {
             let score = scores.entry(*document).or_default();
-            (score.words, score.points) = (wanted.len(), score.points + points);
+            score.words = wanted.len();
+            score.points += points;
         }
         scores
     }
@@ -132,7 +144,7 @@ impl SearchIndex {
         let later = self.stems.range(start.to_owned()..);
         let longer = later.take_while(|(known, _)| known.starts_with(start));
         let own = self.by_stem.get_key_value(&own);
-        let stems = longer.map(|(_, stem)| (stem.as_str(), 60));
+        let stems = longer.map(|(_, stem)| (stem.as_str(), PREFIX_PERCENT));
         stems.chain(own.map(|(stem, _)| (stem.as_str(), 100))).collect()
     }
 

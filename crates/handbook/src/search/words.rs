@@ -21,9 +21,9 @@ pub(super) fn stem(word: &str) -> String {
 
 /// Removes the stop words, unless there are no other words.
 pub(super) fn without_stop_words(mut words: Vec<String>) -> Vec<String> {
-    let is_filler = |word: &String| STOP_WORDS.contains(&word.as_str());
-    if !words.iter().all(is_filler) {
-        words.retain(|word| !is_filler(word));
+    let is_stop_word = |word: &String| STOP_WORDS.contains(&word.as_str());
+    if !words.iter().all(is_stop_word) {
+        words.retain(|word| !is_stop_word(word));
     }
     words
 }

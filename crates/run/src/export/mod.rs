@@ -58,7 +58,7 @@ pub struct Export {
 }
 
 /// The number of inputs handled per piece. That many never cause more events than the trace keeps.
-const AT_A_TIME: u32 = 100;
+const INPUTS_PER_PIECE: u32 = 100;
 const LINE_EVERY_US: Micros = 1_000_000;
 
 impl Export {
@@ -95,21 +95,20 @@ impl Export {
     pub fn piece(&mut self) -> Option<String> {
         let line_us = self.line_us?;
         let mut text = String::new();
-        let action = self
-            .plan
-            .actions
-            .get(self.done)
-            .filter(|action| action.at_us <= line_us);
-        let is_there = self
-            .world
-            .run_some(action.map_or(line_us, |action| action.at_us), AT_A_TIME);
-        if let Some(action) = action.filter(|_| is_there) {
+
+        // Play towards the next action, or towards the next line if that comes first.
+        let next_action = self.plan.actions.get(self.done);
+        let action = next_action.filter(|action| action.at_us <= line_us);
+        let stop_us = action.map_or(line_us, |action| action.at_us);
+        let is_there = self.world.run_some(stop_us, INPUTS_PER_PIECE);
+        if is_there && let Some(action) = action {
             self.world.command(&action.command);
             self.done += 1;
         } else if is_there {
             if self.format == ExportFormat::Metrics {
                 text = self.metrics();
             }
+            // The moment on the page and the end each get a line, even between two whole seconds.
             let goal_us = if line_us < self.shown_us {
                 self.shown_us
             } else {
@@ -117,6 +116,7 @@ impl Export {
             };
             self.line_us = (line_us < goal_us).then(|| (line_us + 1).next_multiple_of(LINE_EVERY_US).min(goal_us));
         }
+
         if self.format == ExportFormat::Trace {
             for event in self.world.trace().since(self.written) {
                 text += &event_json(event, &self.world.names());

@@ -35,7 +35,9 @@ impl HandoutForm {
     /// If the run does not fit in a link. The message is a clause, for use inside a sentence.
     pub fn fragment(&self, mut link: Link) -> Result<String, String> {
         if self.from_start {
-            (link.step, link.at_us, link.control) = (None, None, None);
+            link.step = None;
+            link.at_us = None;
+            link.control = None;
         }
         let had_task = link.origin.as_ref().is_some_and(|origin| origin.task.is_some());
         if had_task || self.trimmed() != Task::default() {
@@ -115,9 +117,13 @@ impl OpenRun {
     pub fn record_in(&self, draft: &mut Draft) -> Result<Option<String>, String> {
         let (file, lacking) = self.plan.to_file()?;
         draft.take_run(&file)?;
+        if lacking == 0 {
+            return Ok(None);
+        }
         let remedy = "Send them with a key, and leave the partition open.";
-        Ok((lacking > 0)
-            .then(|| format!("A file cannot hold {lacking} of the records that you sent by hand. {remedy}")))
+        Ok(Some(format!(
+            "A file cannot hold {lacking} of the records that you sent by hand. {remedy}"
+        )))
     }
 
     /// Creates an editable draft from the lesson's `file` and the changes on the page. The steps are kept if the page
@@ -166,9 +172,12 @@ impl OpenRun {
         if !task.text.is_empty() {
             draft.add_task(&task.text, if form.from_start { 0 } else { self.now_us });
         }
-        let saved = format!("Saved as {}. “Open a file” plays it.", draft.file_name());
-        let only_left = self.is_comparing.then(|| "It has only the left run.".to_owned());
-        let sentences: Vec<String> = [Some(saved), only_left, warning].into_iter().flatten().collect();
+
+        let mut sentences = vec![format!("Saved as {}. “Open a file” plays it.", draft.file_name())];
+        if self.is_comparing {
+            sentences.push("It has only the left run.".to_owned());
+        }
+        sentences.extend(warning);
         Ok((draft, sentences.join(" ")))
     }
 }

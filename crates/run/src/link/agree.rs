@@ -21,21 +21,19 @@ pub(super) fn compatible_settings(
         .iter()
         .map(|chosen| (chosen.setting.clone(), chosen.value.clone()));
     let presets: Settings = base.iter().cloned().chain(named).collect();
-    let is_other = |chosen: &LinkSetting| {
+    let is_change = |chosen: &LinkSetting| {
         if is_set_by_preset(&presets, &chosen.setting) {
             return true;
         }
-        let own = base.iter().find(|(setting, _)| *setting == chosen.setting);
-        own.map_or_else(
-            || {
-                chosen.setting.of.is_some()
-                    || chosen.value != chosen.setting.read(&scenario.setup)
-                    || chosen.setting.is_scripted(&scenario.setup)
-            },
-            |(_, value)| chosen.value != *value,
-        )
+        if let Some((_, value)) = base.iter().find(|(setting, _)| *setting == chosen.setting) {
+            return chosen.value != *value;
+        }
+        // Even the scenario's own value is a change if it overrides an inherited value or the script.
+        chosen.setting.of.is_some()
+            || chosen.value != chosen.setting.read(&scenario.setup)
+            || chosen.setting.is_scripted(&scenario.setup)
     };
-    let mut chosen: Vec<LinkSetting> = chosen.into_iter().filter(is_other).collect();
+    let mut chosen: Vec<LinkSetting> = chosen.into_iter().filter(is_change).collect();
     sort_by_key(&mut chosen, |chosen| chosen.setting.sort_key());
     let all: Settings = chosen
         .iter()
@@ -44,6 +42,8 @@ pub(super) fn compatible_settings(
     if playable(base, &all, scenario, seed).is_ok() {
         return (all, Vec::new());
     }
+
+    // They do not all work together, so add them one by one, and leave out each one that conflicts.
     let mut kept = Settings::new();
     let mut problems = Vec::new();
     for LinkSetting {

@@ -128,7 +128,8 @@ impl Link {
         let lesson = self.lesson();
         let is_own = (self.origin.as_ref()).is_some_and(|origin| origin.file.is_some() || origin.is_changed());
         let is_moment = self.at_us.is_some() && self.step.is_none();
-        let is_in_workbench = is_moment || self.versus.is_some() || self.view_id.is_some() && self.view_key.is_empty();
+        let names_only_view = self.view_id.is_some() && self.view_key.is_empty();
+        let is_in_workbench = is_moment || self.versus.is_some() || names_only_view;
         !is_own && !is_in_workbench && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
     }
 
@@ -190,7 +191,9 @@ impl Link {
 /// Returns the ids by which the actions of both runs of a link name brokers. `value` is the link's `broker.ids`; if it
 /// is empty, the ids of the link's origin apply.
 fn broker_ids(value: &str, link: &Link) -> BrokerIds {
-    if let Some(origin) = link.origin.as_ref().filter(|_| value.is_empty()) {
+    if value.is_empty()
+        && let Some(origin) = &link.origin
+    {
         return origin.scenario.setup.broker_ids.clone();
     }
     let mut setup = Setup::default();

@@ -45,8 +45,13 @@ impl MovedLink {
         let plain = plain_parts(fragment);
         let parts: Vec<(&str, &str)> = plain.split(';').filter_map(|part| part.split_once('=')).collect();
         let last = |wanted: &str| Some(parts.iter().rfind(|(name, _)| *name == wanted)?.1);
-        let id = decoded(last("scenario")?).ok().filter(|_| last("file").is_none())?;
+        // A link with a file plays that file, whichever scenario it names.
+        if last("file").is_some() {
+            return None;
+        }
+        let id = decoded(last("scenario")?).ok()?;
         let old = moved.iter().find(|old| old.id == id)?;
+        // Steps count from 1, so a step that cannot be read becomes 0, and has no successor.
         let successor = old.successor(last("step").map_or(Ok(1), str::parse).unwrap_or(0));
         let (lesson, step) = successor.or_else(|| old.successor(1))?;
 

@@ -38,19 +38,20 @@ impl Link {
         sort_by_key(&mut changed, |setting| setting.sort_key());
         changed.dedup();
         let settings = changed.into_iter().filter_map(|setting| {
+            // The right run may lack the topic or the group that the setting is for.
             setting.index(&right_lists).ok()?;
             let here = chosen(&self.settings, setting);
             let there = chosen(&right.settings, setting);
             // A value chosen for the whole run overrides the script. It therefore differs from the same value in a
             // script that changes it later, and from the same value that is inherited.
-            let lasts = here.is_none()
-                && there.is_some()
+            let is_only_right = here.is_none() && there.is_some();
+            let overrides = is_only_right
                 && (setting.of.is_some()
                     || setting.is_scripted(&right.scenario.setup)
                     || is_set_by_preset(&right.settings, setting));
             let here = here.unwrap_or_else(|| setting.read(&left_lists));
             let there = there.unwrap_or_else(|| setting.read(&right_lists));
-            (lasts || there != here).then(|| (setting.clone(), there))
+            (overrides || there != here).then(|| (setting.clone(), there))
         });
         let versus = Versus {
             seed: right.seed,

@@ -41,6 +41,7 @@ pub(super) fn parts(link: &Link) -> String {
         link,
         link.origin.as_ref().map(|origin| origin.scenario.setup.seed),
     );
+
     if let Some(path) = link.path {
         let _ = write!(text, ";path={}", path.row()[0]);
     }
@@ -71,6 +72,7 @@ pub(super) fn parts(link: &Link) -> String {
             let _ = write!(text, ";room.as={}", link.view_as.name());
         }
     }
+
     actions(&mut text, "", link, &link.actions);
     if let Some(versus) = &link.versus {
         right(&mut text, link, versus);
@@ -87,6 +89,7 @@ pub(super) fn changes(link: &Link, seed: u64) -> String {
     text
 }
 
+/// Writes the settings, and the seed unless it equals `known_seed`.
 fn settings(text: &mut String, link: &Link, known_seed: Option<u64>) {
     if known_seed != Some(link.seed) {
         let _ = write!(text, ";seed={}", link.seed);
@@ -96,6 +99,7 @@ fn settings(text: &mut String, link: &Link, known_seed: Option<u64>) {
     }
 }
 
+/// Writes `actions`. `side` is their prefix: empty for the left run, and `vs.` for the right one.
 fn actions(text: &mut String, side: &str, link: &Link, actions: &[Action]) {
     let chosen = link
         .settings

@@ -73,7 +73,8 @@ impl Feed {
         };
         let mut scenario = header.to_scenario()?;
         // The text of a lesson is about a run without real clients.
-        (scenario.steps, scenario.challenge) = Default::default();
+        scenario.steps.clear();
+        scenario.challenge = None;
         let mut run = Run::open(Plan::new(Rc::new(scenario)))?;
         run.feed = Some(self.clone());
         Ok(Some(run))

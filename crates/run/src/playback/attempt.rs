@@ -33,8 +33,11 @@ impl Playback {
 
     /// The index of the answer that the run plays, whether it is right or wrong.
     pub fn attempt(&self) -> Option<usize> {
+        if self.is_asking() {
+            return None;
+        }
         let scripted = || self.action_question()?.scripted_choice();
-        self.wrong_attempt().or_else(scripted).filter(|_| !self.is_asking())
+        self.wrong_attempt().or_else(scripted)
     }
 
     /// The index of the answer that the reader must still see before the lesson goes on: the right one or, if there is
@@ -43,7 +46,7 @@ impl Playback {
         let ask = self.action_question()?;
         let is_open = |index: &usize| self.guess().is_none_or(|guess| guess.result_of(*index).is_none());
         match ask.scripted_choice() {
-            Some(right) => Some(right).filter(|right| is_open(right) && self.attempt() != Some(*right)),
+            Some(right) => (is_open(&right) && self.attempt() != Some(right)).then_some(right),
             None => (0..ask.choices().len()).find(is_open),
         }
     }
@@ -84,6 +87,8 @@ impl Playback {
                 .collect(),
             ..self.run().plan().unchanged()
         };
+
+        // Each answer is played from the start of the clip, so a keyframe there saves a replay.
         if self.step().is_some_and(|step| step.at_us == self.now()) {
             self.runs.left.keep_this_moment();
         }
@@ -94,7 +99,10 @@ impl Playback {
 
         let step = self.step;
         match self.guess_mut() {
-            Some(guess) => (guess.is_watched, guess.solution) = (true, None),
+            Some(guess) => {
+                guess.is_watched = true;
+                guess.solution = None;
+            }
             None => self.guesses.push(Guess::new(step, given)),
         }
         self.go_to_step(step);

@@ -17,7 +17,9 @@ impl Playback {
     pub fn open_challenge(&mut self, may_play: bool) {
         self.player.set_speed(Speed::Permille(1_000));
         let challenge = self.run().scenario().challenge.as_ref();
-        if let Some(ready_us) = challenge.map(|own| own.healthy_until_us).filter(|_| self.moment() == 0) {
+        if self.moment() == 0
+            && let Some(ready_us) = challenge.map(|challenge| challenge.healthy_until_us)
+        {
             // A person has asked to watch a run with a fault.
             self.go_to(ready_us, may_play || !self.run().plan().actions.is_empty());
         }
@@ -36,11 +38,12 @@ impl Playback {
         let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);
         let is_playing = self.is_playing();
         let is_challenge = plan.scenario.challenge.is_some();
-        match self.continue_with(plan, if is_uneventful { now.min(ready_us) } else { now }, is_playing) {
+        let at_us = if is_uneventful { now.min(ready_us) } else { now };
+        match self.continue_with(plan, at_us, is_playing) {
             IntentOutcome::Done if !is_challenge => {
                 IntentOutcome::Said(format!("This is a new run, replayed from 00:00 with {what}."))
             }
-            answer => answer,
+            outcome => outcome,
         }
     }
 
@@ -61,25 +64,27 @@ impl Playback {
             return IntentOutcome::Refused(problem);
         }
         self.runs.right = None;
+
+        // The edit may have removed the shown topic or group. A challenge always shows its source topic.
         let setup = self.run().setup();
         let shown = self.run().selection();
-        let is_there = shown.topic.as_ref().is_none_or(|name| setup.find_topic(name).is_some())
+        let selection_exists = shown.topic.as_ref().is_none_or(|name| setup.find_topic(name).is_some())
             && shown.group.as_ref().is_none_or(|name| setup.has_group_called(name));
-        let source = self
-            .run()
-            .scenario()
-            .challenge
-            .as_ref()
-            .map(|_| Challenge::source_topic(setup));
-        if !is_there || source.is_some() {
+        let is_challenge = self.run().scenario().challenge.is_some();
+        let source = is_challenge.then(|| Challenge::source_topic(setup));
+        if !selection_exists || is_challenge {
             let topic = source
                 .filter(|topic| *topic != TopicIndex::FIRST)
                 .map(|topic| setup.topics[topic].name.clone());
             self.runs.left.select(&Selection { topic, group: None });
         }
+
         self.restart();
         self.problems.clear();
-        (self.pause_at, self.ahead, self.outlook, self.seen) = (None, None, None, None);
+        self.pause_at = None;
+        self.ahead = None;
+        self.outlook = None;
+        self.seen = None;
         self.go_to(at_us, is_playing);
         self.arrive_soon();
         IntentOutcome::Done

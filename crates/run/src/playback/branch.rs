@@ -64,8 +64,8 @@ impl Playback {
     /// Returns the earliest time at which one of the runs diverges from its counterpart in `branch`, or `None` if none
     /// does.
     pub(super) fn diverges_at(&self, branch: &Branch) -> Option<Micros> {
-        let parts = |(side, run): (_, &Run)| run.plan().diverges_at(branch.plans.get(side)?);
-        self.runs.iter().filter_map(parts).min()
+        let divergence = |(side, run): (_, &Run)| run.plan().diverges_at(branch.plans.get(side)?);
+        self.runs.iter().filter_map(divergence).min()
     }
 
     /// Goes to the end of a branch.
@@ -76,13 +76,13 @@ impl Playback {
         self.play_plans(&plans, seen.until_us)
     }
 
-    /// Updates the branches after the plans have changed: adds the abandoned future `left`, and removes the branch that
+    /// Updates the branches after the plans have changed: adds the abandoned future, and removes the branch that
     /// equals the new plans.
-    pub(super) fn branch_off(&mut self, left: Option<Branch>) {
+    pub(super) fn branch_off(&mut self, abandoned: Option<Branch>) {
         let plans = self.plans();
         let same = self.branches.iter().position(|branch| branch.plans == plans);
         self.seen = same.map(|same| self.branches.remove(same).seen);
-        self.branches.extend(left);
+        self.branches.extend(abandoned);
         if self.branches.len() > MAX {
             self.branches.remove(0);
         }

@@ -36,7 +36,10 @@ impl Playback {
 
     /// The records that the open step highlights, until the reader takes over.
     fn highlighted_records(&self) -> Vec<RecordName> {
-        let Some(step) = self.step().filter(|_| self.is_lesson() && self.control_use().is_none()) else {
+        if !self.is_lesson() || self.control_use().is_some() {
+            return Vec::new();
+        }
+        let Some(step) = self.step() else {
             return Vec::new();
         };
         let targets = step.highlight.iter().map(|pointer| &pointer.target);
@@ -75,7 +78,7 @@ impl Playback {
                 .any(|one| *one.subject == **name && one.sequence == sequence);
             match (view, leg.stop) {
                 (Some(ViewId::Flow), Stop::Log(_) | Stop::Forwarded(_) | Stop::Consumer) => {
-                    is_highlighted || highlighted.is_empty() && leg.text.is_some()
+                    is_highlighted || (highlighted.is_empty() && leg.text.is_some())
                 }
                 (Some(ViewId::Brokers), Stop::Log(_) | Stop::Replica(_)) => is_highlighted,
                 _ => false,

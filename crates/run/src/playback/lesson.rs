@@ -48,15 +48,18 @@ impl Playback {
     /// Returns the symptoms that are intended now, and so are not shown as faults: those of the open step, or only
     /// those of the whole lesson once the user has changed the run.
     pub fn intended(&self) -> IntendedSymptoms {
-        let step = self.step().filter(|_| !self.has_left_lesson());
-        step.map_or(self.run().scenario().intended, |step| step.intended)
+        match self.step() {
+            Some(step) if !self.has_left_lesson() => step.intended,
+            _ => self.run().scenario().intended,
+        }
     }
 
     /// The symptoms that the lesson intends at a past moment. Such an event stays harmless when a later step is open.
     pub fn intended_at(&self, at_us: Micros) -> IntendedSymptoms {
-        match self.has_left_lesson() {
-            true => self.intended(),
-            false => self.run().scenario().intended_at(at_us),
+        if self.has_left_lesson() {
+            self.intended()
+        } else {
+            self.run().scenario().intended_at(at_us)
         }
     }
 
@@ -170,10 +173,11 @@ impl Playback {
 
     /// The open step's current caption; `None` before its first one, or if the step does not play as written.
     pub fn caption(&self) -> Option<&Headline> {
+        if !self.plays_as_written() {
+            return None;
+        }
         let captions = &self.run().projections().captions;
-        captions
-            .at(self.step, self.now(), self.beat_us())
-            .filter(|_| self.plays_as_written())
+        captions.at(self.step, self.now(), self.beat_us())
     }
 
     /// Whether the open step's clip has been played, so that *Play* repeats it.
@@ -193,7 +197,8 @@ impl Playback {
 
     /// What the logs will have to show until the open clip ends, once a lookahead has found that out.
     pub fn clip_load(&self) -> Option<&ClipLoad> {
-        self.forecast.as_ref().filter(|_| self.plays_clip())?.load()
+        let forecast = self.forecast.as_ref()?;
+        if self.plays_clip() { forecast.load() } else { None }
     }
 
     /// Whether the open clip needs a lookahead that has not ended.
@@ -227,8 +232,11 @@ impl Playback {
     }
 
     fn metric_value(&self) -> Option<(&StepMetric, u64)> {
-        let is_told = self.is_lesson() && !self.is_asking() && !self.has_left_lesson();
-        let step = self.step().filter(|_| is_told)?;
+        if !self.is_lesson() || self.is_asking() || self.has_left_lesson() {
+            return None;
+        }
+        let step = self.step()?;
+        // Once the control has been used, its own metric replaces that of the step.
         let of_control = step.control.as_ref().and_then(|control| control.metric.as_ref());
         let (metric, counted) = match of_control.zip(self.control.used.as_ref()) {
             Some((metric, (_, counts))) => (metric, counts.as_ref().and_then(|counts| counts.metric)),
@@ -258,8 +266,11 @@ impl Playback {
 
     /// The open step while its clip plays as it is written, with its skips and its fast parts.
     fn playing_clip(&self) -> Option<&Step> {
-        self.step()
-            .filter(|_| self.pause_at.is_some() && self.control_use().is_none())
+        if self.pause_at.is_some() && self.control_use().is_none() {
+            self.step()
+        } else {
+            None
+        }
     }
 
     /// The predicted result of the last change, as long as it is still in the future.
@@ -321,7 +332,11 @@ impl Playback {
     /// In a lesson, announces that the time up to `to` is skipped.
     pub(super) fn announce_skip(&mut self, to: Micros) {
         let now = self.now();
-        self.later = SkippedWait::new(to.saturating_sub(now)).filter(|_| self.is_lesson() && now > 0);
+        self.later = if self.is_lesson() && now > 0 {
+            SkippedWait::new(to.saturating_sub(now))
+        } else {
+            None
+        };
     }
 
     /// Returns whether a skipped wait is still being announced at `wall_us`, and ends the announcement once it has
@@ -338,8 +353,10 @@ impl Playback {
 
     /// Records the initial counts for the open step's metric and question, if the run is at the start of its clip.
     pub(super) fn begin_clip(&mut self) {
-        let is_as_written = self.control_use().is_none();
-        let Some(step) = self.step().filter(|step| is_as_written && step.at_us == self.now()) else {
+        if self.control_use().is_some() {
+            return;
+        }
+        let Some(step) = self.step().filter(|step| step.at_us == self.now()) else {
             return;
         };
         let world = self.runs.left.world();
@@ -347,6 +364,7 @@ impl Playback {
         let ask = step.ask.clone();
         let has_clip = step.run_us.is_some();
         self.counted = counted;
+
         let Some(ask) = ask else { return };
         let step = self.step;
         let world = self.runs.left.world();
@@ -361,9 +379,11 @@ impl Playback {
 
     /// Ends a clip: computes the solution of the open step's question from the run.
     pub(super) fn end_clip(&mut self) {
+        if self.control_use().is_some() {
+            return;
+        }
         let step = self.step;
-        let as_written = self.step().filter(|_| self.control_use().is_none());
-        let Some(ask) = as_written.and_then(|step| step.ask.clone()) else {
+        let Some(ask) = self.step().and_then(|step| step.ask.clone()) else {
             return;
         };
         let world = self.runs.left.world();
@@ -416,9 +436,9 @@ impl Playback {
     pub(super) fn back_to_lesson(&mut self) -> IntentOutcome {
         let step = self.step;
         self.take_control_back();
-        let answer = self.change(TargetSides::Both, Run::forget, "without your changes");
+        let outcome = self.change(TargetSides::Both, Run::forget, "without your changes");
         self.go_to_step(step);
-        match answer {
+        match outcome {
             IntentOutcome::Refused(problem) => IntentOutcome::Refused(problem),
             _ => IntentOutcome::Done,
         }

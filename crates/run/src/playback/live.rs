@@ -62,9 +62,10 @@ impl Playback {
 
     /// The earliest time that a frame must reach to keep up with the server; 0 if the picture is not following it.
     pub(super) fn present_us(&self) -> Micros {
-        match self.is_at_present() {
-            true => self.run().horizon_us().saturating_sub(MAX_BEHIND_US),
-            false => 0,
+        if self.is_at_present() {
+            self.run().horizon_us().saturating_sub(MAX_BEHIND_US)
+        } else {
+            0
         }
     }
 
@@ -76,6 +77,7 @@ impl Playback {
         if !following.is_at_present || run.now() < self.present_us() || events < following.turns_from {
             return;
         }
+
         let records =
             |topic: Focus| (topic.partition_count() > 0 && topic.framework().is_none()).then(|| topic.writes().sent);
         // Require a margin, so that the picture does not flap between two topics with similar counts.

@@ -258,15 +258,17 @@ impl Playback {
         if self.control_frame(wall_us, &mut may_go_on) {
             return true;
         }
-        let is_telling = self.is_announcing_skip(wall_us);
+
+        let is_announcing = self.is_announcing_skip(wall_us);
         if let Some(seek) = self.seek {
             if let Some(search) = self.search.take() {
                 self.search_on(search, seek.to, &mut may_go_on);
-            } else if self.advance_to(seek.to, may_go_on) && !is_telling {
+            } else if self.advance_to(seek.to, may_go_on) && !is_announcing {
                 self.arrive(seek);
             }
             return true;
         }
+
         self.forecast_clip(&mut may_go_on);
         let now = self.now();
         if self.player.is_playing() {
@@ -274,8 +276,13 @@ impl Playback {
         }
         let speed = self.speed_now();
         let Some(target) = self.player.frame_at(speed, wall_us, now) else {
-            return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);
+            // The run is paused, so the whole frame is free for work in the background.
+            let has_found_result = self.look_ahead(&mut may_go_on);
+            let has_recalled_events = self.prepare(wall_us, &mut may_go_on);
+            return has_found_result || has_recalled_events;
         };
+
+        // Keep up with a server, but stop at a pause, at a change of speed, and where a leg begins or ends.
         let target = target.max(self.present_us());
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
         let target = self.next_speed_change().map_or(target, |change| change.min(target));
@@ -285,6 +292,7 @@ impl Playback {
         };
         let skip = self.next_skip().filter(|skip| skip.start <= target);
         self.advance_to(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
+
         if let Some(skip) = skip.filter(|skip| self.now() >= skip.start) {
             self.skip(&skip);
         } else if self.pause_at.is_some_and(|pause| self.now() >= pause) {
@@ -305,12 +313,15 @@ impl Playback {
         self.touched_us = None;
         self.resume_for(&intent);
         self.runs.iter_mut().for_each(|(_, run)| run.lookahead.forget_future());
-        if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
+        let ends_search = !matches!(intent, Intent::Speed(_) | Intent::On(_));
+        if ends_search && self.search.is_some() {
+            self.search = None;
             self.seek = None;
         }
         if !matches!(intent, Intent::Control(_) | Intent::Speed(_)) {
             self.control.cancel();
         }
+
         if let Mode::Live(_) = self.mode {
             return self.carry_out_live(intent);
         }
@@ -336,9 +347,10 @@ impl Playback {
             Intent::StepEvent => {
                 self.set_playing(false);
                 if self.seek.is_none() && !self.step_event() {
-                    let why = match self.run().is_live() {
-                        true => "The server has told nothing later yet.",
-                        false => "The run has ended: no events are left.",
+                    let why = if self.run().is_live() {
+                        "The server has told nothing later yet."
+                    } else {
+                        "The run has ended: no events are left."
                     };
                     return IntentOutcome::Said(why.to_owned());
                 }
@@ -426,25 +438,34 @@ impl Playback {
     /// Opens a step: goes to its moment, and waits there for an answer or for its button. A clip that the reader has
     /// already started plays again. Does nothing beyond the last step.
     fn go_to_step(&mut self, step: usize) {
-        let Some((at, run)) = self.run().scenario().steps.get(step).map(|s| (s.at_us, s.run_us)) else {
+        let Some(&Step { at_us, run_us, .. }) = self.run().scenario().steps.get(step) else {
             return;
         };
-        let is_replay = step == self.step && self.now() > at;
+        let is_replay = step == self.step && self.now() > at_us;
         // The speed that the person has chosen stays when a clip is played again.
         let speed = is_replay.then(|| self.speed());
-        self.announce_skip(at);
+        self.announce_skip(at_us);
         self.enter_step(step);
-        speed.into_iter().for_each(|speed| self.player.set_speed(speed));
-        let plays = run.is_some() && !self.is_asking() && (is_replay || self.guess().is_some());
-        self.pause_at = run.filter(|_| plays).map(|run| at + run);
-        self.go_to(at, plays);
+        if let Some(speed) = speed {
+            self.player.set_speed(speed);
+        }
+
+        let plays = run_us.is_some() && !self.is_asking() && (is_replay || self.guess().is_some());
+        self.pause_at = if plays {
+            run_us.map(|run_us| at_us + run_us)
+        } else {
+            None
+        };
+        self.go_to(at_us, plays);
     }
 
     /// Opens a step with its speed, its topic and its group.
     fn enter_step(&mut self, step: usize) {
         self.open_step(step);
         if let Some((speed, selection)) = self.step().map(|step| (step.speed, step.selection.clone())) {
-            speed.into_iter().for_each(|speed| self.player.set_speed(speed));
+            if let Some(speed) = speed {
+                self.player.set_speed(speed);
+            }
             self.show(&selection);
         }
     }
@@ -462,6 +483,7 @@ impl Playback {
 
     fn advance_to(&mut self, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
         self.keep_keyframes();
+        // Stop on the way at the use of a control, because its metric and its outcomes count from there.
         if let Some(used_us) = self.uncounted_use().filter(|used_us| *used_us <= target) {
             if !self.runs.left.advance_to(used_us, &mut may_go_on) {
                 return false;

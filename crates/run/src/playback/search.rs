@@ -79,7 +79,9 @@ impl Playback {
         self.player.set_playing(false);
         self.settle();
         let from_us = self.now();
-        (self.seen, self.pause_at, self.later) = (Some(self.seen_so_far()), None, None);
+        self.seen = Some(self.seen_so_far());
+        self.pause_at = None;
+        self.later = None;
         self.search = Some(Search {
             goal,
             description,
@@ -116,6 +118,8 @@ impl Playback {
                 return;
             }
         }
+
+        // Nothing was found, so return to where the search began.
         let until = clock_ms(end);
         self.news = Some(match search.goal {
             Goal::Next(landmark) => format!("There is no {} from here to {until}.", landmark.row()),

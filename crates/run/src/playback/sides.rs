@@ -6,6 +6,7 @@ use crate::{Plan, Run, RunChange, Side, TargetSides};
 use partitura_engine::setup::Setting;
 
 impl Playback {
+    /// Copies the setting `name`, or else the seed, from the run on `side` to the other one.
     pub(super) fn alike(&mut self, name: &'static str, side: Side) -> IntentOutcome {
         let run = self.runs.or_left(side);
         let setting = Setting::find(name);
@@ -21,14 +22,14 @@ impl Playback {
         let name = setting.map_or(SEED, |setting| setting.name);
         self.problems.remove(name);
         let said = format!("with {name} {}", value.trim());
-        let answer = match setting {
+        let outcome = match setting {
             None => self.change(on, |run| run.set_seed(value), &said),
             Some(setting) => self.change(on, |run| run.set(setting, value), &said),
         };
-        if let IntentOutcome::Refused(problem) = &answer {
+        if let IntentOutcome::Refused(problem) = &outcome {
             self.problems.insert(name, problem.clone());
         }
-        answer
+        outcome
     }
 
     /// Applies a change to the runs that `on` selects. If one of them restarts, both do, and seek back to the current
@@ -60,6 +61,7 @@ impl Playback {
             self.problems.clear();
             self.go_to(now, playing);
         }
+
         match refusal {
             Some((_, problem)) if !done => IntentOutcome::Refused(problem),
             Some((side, problem)) => {
@@ -95,7 +97,10 @@ impl Playback {
 
     /// Ends the comparison, and keeps that run.
     pub(super) fn keep(&mut self, side: Side) {
-        if let Some(right) = self.runs.right.take().filter(|_| side == Side::Right) {
+        let right = self.runs.right.take();
+        if side == Side::Right
+            && let Some(right) = right
+        {
             self.runs.left = right;
             // The left run is replaced.
             self.run_number += 1;

@@ -39,14 +39,19 @@ impl Playback {
         if to != self.now() {
             self.reset_lookahead();
         }
-        self.run_number += u64::from(to < self.now());
+        if to < self.now() {
+            self.run_number += 1;
+        }
         self.runs.iter_mut().for_each(|(_, run)| run.jump_to_keyframe(to));
-        // Two runs have their keyframes at different moments.
-        let both = self.runs.iter().map(|(_, run)| run.now()).min();
+
+        // Two runs have their keyframes at different moments, so the later one goes back to the earlier.
+        let earliest = self.runs.iter().map(|(_, run)| run.now()).min();
         for (_, run) in self.runs.iter_mut() {
-            if let Some(both) = both.filter(|both| *both < run.now()) {
-                run.jump_to_keyframe(both);
-                run.advance_to(both, || true);
+            if let Some(earliest) = earliest
+                && earliest < run.now()
+            {
+                run.jump_to_keyframe(earliest);
+                run.advance_to(earliest, || true);
             }
         }
     }
@@ -69,6 +74,7 @@ impl Playback {
         }
     }
 
+    /// Ends a seek that has reached its target.
     pub(super) fn arrive(&mut self, seek: Seek) {
         self.seek = None;
         self.player.set_playing(seek.play);
@@ -121,7 +127,8 @@ impl Playback {
 
     /// Pauses at a moment.
     pub(super) fn jump(&mut self, to: Micros) {
-        (self.pause_at, self.later) = (None, None);
+        self.pause_at = None;
+        self.later = None;
         self.go_to(to, false);
         self.arrive_soon();
     }
@@ -148,9 +155,11 @@ impl Playback {
 
     /// The moment that the run is at, or is going to.
     pub fn moment(&self) -> Micros {
-        self.seek
-            .filter(|_| self.search.is_none())
-            .map_or(self.now(), |seek| seek.to)
+        match self.seek {
+            // The target of a search is only the time at which it gives up.
+            Some(seek) if self.search.is_none() => seek.to,
+            _ => self.now(),
+        }
     }
 
     /// The furthest moment that the person has reached.
@@ -161,19 +170,17 @@ impl Playback {
     /// Returns the timeline data of a side, up to the furthest time reached, or only up to now while a question is
     /// open. `None` if that side has no run.
     pub fn history(&self, side: Side) -> Option<&History> {
-        let is_shown =
-            |seen: &&Rc<SeenTimeline>| seen.until_us > self.now() && seen.selection == *self.run().selection();
-        match self
-            .seen
-            .as_ref()
-            .filter(is_shown)
-            .filter(|_| !(self.is_lesson() && self.is_asking()))
+        if let Some(seen) = &self.seen
+            && seen.until_us > self.now()
+            && seen.selection == *self.run().selection()
+            && !(self.is_lesson() && self.is_asking())
         {
-            Some(seen) => seen.histories.get(side),
-            None => Some(&self.runs.get(side)?.projections().history),
+            return seen.histories.get(side);
         }
+        Some(&self.runs.get(side)?.projections().history)
     }
 
+    /// Returns the timeline up to the furthest time reached: the kept one, unless the run has passed it.
     pub(super) fn seen_so_far(&self) -> Rc<SeenTimeline> {
         let further = self.seen.clone().filter(|seen| seen.until_us >= self.now());
         further.unwrap_or_else(|| {

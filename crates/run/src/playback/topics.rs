@@ -17,7 +17,9 @@ impl Playback {
         if restarted {
             self.restart();
             self.problems.clear();
-            (self.ahead, self.outlook, self.seen) = (None, None, Some(seen));
+            self.ahead = None;
+            self.outlook = None;
+            self.seen = Some(seen);
             self.go_to(now, playing);
         }
     }

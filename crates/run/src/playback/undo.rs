@@ -49,21 +49,22 @@ impl Playback {
         let now = self.now();
         let is_return = matches!(intent, Intent::Return(_));
         let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson | Intent::Answer(_));
-        let answer = self.carry_out(intent);
+        let outcome = self.carry_out(intent);
+
         if self.plans() != before.run.plans {
             // The control no longer explains all changes.
             self.control.used = None;
-            let parts_us = self.diverges_at(&before.run);
-            let is_in_the_past = parts_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
+            let diverges_us = self.diverges_at(&before.run);
+            let is_in_the_past = diverges_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
             self.branch_off((is_return || is_in_the_past).then(|| before.run.clone()));
             if is_reset {
                 self.branches.clear();
             }
         } else if self.guesses.len() == before.guesses.len() {
-            return answer;
+            return outcome;
         }
         self.keep_version(before);
-        answer
+        outcome
     }
 
     /// Pushes a version onto the undo stack, and clears the redo stack.
@@ -102,12 +103,14 @@ impl Playback {
             return IntentOutcome::Said(format!("There is nothing to {verb}."));
         };
         let said = format!("{done}: {}.", version.change);
-        let left = Version {
+        let current = Version {
             is_of_control: version.is_of_control,
             ..self.version(version.change)
         };
-        self.versions[other as usize].push(left);
-        (self.guesses, self.branches) = (version.guesses, version.branches);
+        self.versions[other as usize].push(current);
+
+        self.guesses = version.guesses;
+        self.branches = version.branches;
         self.open_step(version.step);
         self.counted = version.counted;
         self.load(&version.run.plans);
@@ -141,7 +144,10 @@ impl Playback {
         });
         self.restart();
         self.problems.clear();
-        (self.pause_at, self.later, self.ahead, self.outlook) = (None, None, None, None);
+        self.pause_at = None;
+        self.later = None;
+        self.ahead = None;
+        self.outlook = None;
     }
 
     pub(super) fn plans(&self) -> Sides<Plan> {

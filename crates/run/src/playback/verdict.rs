@@ -58,7 +58,7 @@ impl Playback {
     /// Pauses at the end of the clip, with the verdict.
     pub(super) fn finish_clip(&mut self) {
         let is_as_written = !self.is_asking() && self.control_use().is_none();
-        if let Some(until_us) = self.step().filter(|_| is_as_written).map(Step::until_us) {
+        if is_as_written && let Some(until_us) = self.step().map(Step::until_us) {
             self.count_clip_until(until_us);
             self.jump(until_us);
         }

@@ -48,7 +48,10 @@ impl Fetches {
                 let member = owners.find(|member| is_its(member) && is_shared(member))?;
                 // The first commit does not show where the group has begun.
                 let from = self.count_to(offset, member, partition, &members)?;
-                (from < offset).then_some((member, from..offset))?
+                if offset <= from {
+                    return None;
+                }
+                (member, from..offset)
             }
             _ => return None,
         };

@@ -26,7 +26,8 @@ impl KeylessRecords {
     /// Notes a record that is sent. A record that is sent again, as to a retry topic, changes nothing.
     #[inline]
     pub(super) fn add(&mut self, id @ (subject, sequence): RecordId, has_key: bool) {
-        if self.contains(id) != has_key {
+        let is_switch = self.contains(id) == has_key;
+        if !is_switch {
             return;
         }
         let switches = grown(&mut self.switches, subject.index());
@@ -34,6 +35,7 @@ impl KeylessRecords {
             switches.push(sequence);
         }
         if switches.len() > MAX_SWITCHES {
+            // Switches go in pairs, so that an odd count still means keyless.
             switches.drain(..2);
         }
     }

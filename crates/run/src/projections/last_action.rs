@@ -265,9 +265,11 @@ impl Run {
 
     /// Whether a command only sets a value that the shown topic or group has already.
     fn has_value_of(&self, command: &Command) -> bool {
+        if !self.is_for_shown(command) {
+            return false;
+        }
         let focus = self.focus();
         match command.split().1 {
-            _ if !self.is_for_shown(command) => false,
             // This also ends a burst, which the setting does not show.
             Command::Rate(per_second) => *per_second == focus.rate() && focus.topic().workload.rate.bursts.is_empty(),
             // Restarting a removed consumer changes the count without the setting.

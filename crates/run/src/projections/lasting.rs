@@ -8,6 +8,14 @@ use partitura_engine::trace::{Event, Fact, MarkKind};
 /// After this time without an event of the same kind, the next event starts a new condition.
 const QUIET_US: Micros = 5_000_000;
 
+/// A kind of lasting condition, and its index in [`LastingConditions::until`].
+enum ConditionKind {
+    Throttled,
+    SendBlocked,
+    SourceDropped,
+    SourceQueued,
+}
+
 /// Tracks which lasting conditions, such as throttling, are in progress.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct LastingConditions {
@@ -20,7 +28,7 @@ pub(crate) struct LastingConditions {
 impl LastingConditions {
     /// Returns the kind and the label of a timeline mark if the event starts a new condition.
     pub(crate) fn begins(&mut self, event: &Event) -> Option<(MarkKind, String)> {
-        let (kind, lasts_us, mark) = match event.fact {
+        let (condition, lasts_us, mark) = match event.fact {
             Fact::BatchAcknowledged { .. } => {
                 if !self.known.contains(&event.node) {
                     self.known.push(event.node);
@@ -29,18 +37,24 @@ impl LastingConditions {
             }
             Fact::Throttled { client, throttle_ms } => {
                 let label = format!("quota slows {}", node(client));
-                (0, Micros::from(throttle_ms) * 1_000, (MarkKind::Symptom, label))
+                let throttle_us = Micros::from(throttle_ms) * 1_000;
+                (ConditionKind::Throttled, throttle_us, (MarkKind::Symptom, label))
             }
-            Fact::SendBlocked if self.known.contains(&event.node) => (
-                1,
-                0,
-                (MarkKind::Symptom, format!("send() of {} blocks", node(event.node))),
-            ),
-            Fact::SourceDropped { .. } => (2, 0, (MarkKind::Symptom, "records dropped at the source".to_owned())),
-            Fact::SourceQueued { .. } => (3, 0, (MarkKind::Retry, "records wait at the source".to_owned())),
+            Fact::SendBlocked if self.known.contains(&event.node) => {
+                let label = format!("send() of {} blocks", node(event.node));
+                (ConditionKind::SendBlocked, 0, (MarkKind::Symptom, label))
+            }
+            Fact::SourceDropped { .. } => {
+                let label = "records dropped at the source".to_owned();
+                (ConditionKind::SourceDropped, 0, (MarkKind::Symptom, label))
+            }
+            Fact::SourceQueued { .. } => {
+                let label = "records wait at the source".to_owned();
+                (ConditionKind::SourceQueued, 0, (MarkKind::Retry, label))
+            }
             _ => return None,
         };
-        let before = self.until[kind].replace(event.at + lasts_us + QUIET_US);
+        let before = self.until[condition as usize].replace(event.at + lasts_us + QUIET_US);
         before.is_none_or(|until| event.at > until).then_some(mark)
     }
 }

@@ -54,7 +54,10 @@ pub fn mark_of(event: &Event, labels: &Labels, yours: bool) -> Option<Mark> {
         Fact::Commanded(CommandFact::HoldScript | CommandFact::For { .. }) => return None,
         Fact::Commanded(command) => of_command(command, yours, labels),
         fact => {
-            let (kind, label) = fact.mark().filter(|_| concerns_topic(&fact, labels.topic))?;
+            let (kind, label) = fact.mark()?;
+            if !concerns_topic(&fact, labels.topic) {
+                return None;
+            }
             let label = fill(label, labels, &mut |name| match name {
                 "node" => Some(FieldValue::Node(event.node)),
                 _ => fact.field(name),

@@ -140,10 +140,11 @@ impl Projections {
     /// steps, and `lesson_records` lists the records that the lesson points at.
     pub fn absorb(&mut self, focus: Focus, yours: bool, steps: &[Step], lesson_records: &[RecordName]) {
         let topic = focus.topic_id();
-        let wording = Labels {
+        let labels = Labels {
             names: focus.world().names(),
             topic,
         };
+
         // The shown topic can change when a topic is created or re-created during the run, so reset its projections.
         if self.topic.is_some() && topic != self.topic {
             *self = Self {
@@ -162,15 +163,19 @@ impl Projections {
             };
         }
         self.topic = topic;
+
         // The shown group can change during the run, too.
         if self.group != focus.group().consumer.group {
             self.group = focus.group().consumer.group.clone();
-            (self.reading, self.retries) = Default::default();
+            self.reading = ProcessedRecords::default();
+            self.retries = FailedRecords::default();
             self.last_action = None;
             self.lag.forget_commits();
             self.traffic.forget_group();
         }
+
         let group = focus.group_key(&self.group);
+        // The last event that may have lost records. The ledger reads the logs, so it is asked once, at the end.
         let mut may_lose = None;
         self.traffic.prepare(focus, lesson_records);
         self.system.trails.expect(lesson_records, focus.dictionary());
@@ -181,6 +186,7 @@ impl Projections {
             .map_or(Micros::MAX, |event| event.at);
         let is_near = |(_, step): &(usize, &Step)| from_us <= step.until_us() && step.at_us <= focus.world().now();
         let clips: Vec<(usize, &Step)> = steps.iter().enumerate().filter(is_near).collect();
+
         for event in focus.trace().since(self.absorbed) {
             if focus.setup().serves_clients && !self.absorb_real(event, focus) {
                 continue;
@@ -192,6 +198,7 @@ impl Projections {
             if !is_message {
                 self.absorb_of_all(event, focus.world());
             }
+
             let is_in_clip = |(_, step): &&(usize, &Step)| (step.at_us..=step.until_us()).contains(&event.at);
             if is_message && clips.is_empty() {
                 continue;
@@ -206,6 +213,7 @@ impl Projections {
             if !is_concerned {
                 continue;
             }
+
             let headline = Headline::from_event(event, focus, topic);
             if headline
                 .as_ref()
@@ -214,7 +222,7 @@ impl Projections {
                 self.headline = headline;
             }
             self.absorb_of_shown(event, focus, group);
-            self.note_marks(event, &wording, yours);
+            self.note_marks(event, &labels, yours);
             match event.fact {
                 Fact::LeaderElected { partition, .. } | Fact::LeaderLost { partition, .. }
                     if Some(partition.topic) == topic =>
@@ -235,10 +243,11 @@ impl Projections {
                         offset: base_offset,
                     });
                 }
-                Fact::BrokerUnfenced { broker } => self.back(event, broker, wording.names.brokers),
+                Fact::BrokerUnfenced { broker } => self.note_return(event, broker, labels.names.brokers),
                 _ => {}
             }
         }
+
         self.system.absorb_west(focus.world());
         if let Some(event) = may_lose {
             self.count_lost(focus, &event);
@@ -297,8 +306,8 @@ impl Projections {
     }
 
     #[inline(never)]
-    fn note_marks(&mut self, event: &Event, wording: &Labels, yours: bool) {
-        if let Some(mark) = mark_of(event, wording, yours) {
+    fn note_marks(&mut self, event: &Event, labels: &Labels, yours: bool) {
+        if let Some(mark) = mark_of(event, labels, yours) {
             self.history.mark(mark);
         }
         if let Some((kind, label)) = self.lasting.begins(event) {
@@ -332,14 +341,17 @@ impl Projections {
     fn note_election(&mut self, partition: u16, event: &Event) {
         let from = match self.elections.insert(partition, *event).map(|last| last.fact) {
             Some(Fact::LeaderElected { leader, .. }) => Some(leader),
+            // After a time without a leader, the old leader is still the one from before that.
             _ => self.leader_change(partition).map(|change| change.from),
         };
-        let change = from.map(|from| (partition, LeaderChange { from, at_us: event.at }));
-        self.leader_changes.extend(change);
+        if let Some(from) = from {
+            self.leader_changes
+                .insert(partition, LeaderChange { from, at_us: event.at });
+        }
     }
 
     /// Adds a timeline marker when a fenced broker returns. The first unfencing at the start of a run gets none.
-    fn back(&mut self, event: &Event, broker: BrokerId, ids: &BrokerIds) {
+    fn note_return(&mut self, event: &Event, broker: BrokerId, ids: &BrokerIds) {
         if let Some(index) = self.fenced.iter().position(|fenced| *fenced == broker) {
             self.fenced.swap_remove(index);
             self.mark(event, MarkKind::Stable, format!("broker {} is back", ids.of(broker)));

@@ -86,7 +86,10 @@ impl ProcessedRecords {
         let after = (*highest > sequence).then_some(*highest);
         *highest = sequence.max(*highest);
         self.processed += 1;
-        self.late += u64::from(after.is_some());
+        if after.is_some() {
+            self.late += 1;
+        }
+
         let record = ReadRecord {
             event: event.id,
             at_us: event.at,

@@ -67,6 +67,7 @@ impl Reason {
         Self(why.map_or("unknown reason", epoch_text), None, "")
     }
 
+    /// Returns the reason if `event` is the trigger of a rebalance. `why` is that of the epoch bump that it caused.
     fn from(event: &Event, why: Option<EpochWhy>, trace: &Trace) -> Option<Self> {
         let of = |what| Some(Self("", Some(event.node), what));
         match event.fact {

@@ -100,12 +100,18 @@ impl ServiceRequests {
                 newest.for_each(|request| request.is_unsent = true);
             }
             Fact::SchemaRegistered { schema, .. } => {
-                let new = Schema::ALL.into_iter().find(|own| own.name() == schema);
-                let new = new.filter(|new| !self.versions.contains(new));
-                self.versions.extend(new);
-                (self.is_refused, self.judged_us) = (false, Some(event.at));
+                if let Some(registered) = Schema::ALL.into_iter().find(|own| own.name() == schema)
+                    && !self.versions.contains(&registered)
+                {
+                    self.versions.push(registered);
+                }
+                self.is_refused = false;
+                self.judged_us = Some(event.at);
             }
-            Fact::SchemaRefused { .. } => (self.is_refused, self.judged_us) = (true, Some(event.at)),
+            Fact::SchemaRefused { .. } => {
+                self.is_refused = true;
+                self.judged_us = Some(event.at);
+            }
             Fact::Commanded(CommandFact::Deploy(_)) => self.is_refused = false,
             Fact::SchemaRequested { id } => self.asked = Some((event.at, id)),
             _ => {}

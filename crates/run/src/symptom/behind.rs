@@ -36,7 +36,9 @@ impl Run {
             .iter()
             .filter_map(|broker| broker.heat_permille)
             .max();
-        hottest.filter(|heat| *heat >= BROKER_LIMIT_PERMILLE)?;
+        if hottest? < BROKER_LIMIT_PERMILLE {
+            return None;
+        }
         let mut of_topics = self.world().topics().filter_map(Bottleneck::from_focus);
         of_topics.find(|found| found.cause == BottleneckCause::Brokers)
     }

@@ -76,10 +76,11 @@ fn group_stuck(observed: &Observed) -> Option<Symptom> {
         "consumer" => RECONCILE_US,
         _ => REBALANCE_US + observed.focus.setup().broker.groups.initial_rebalance_delay_us,
     };
-    (last.until_us.is_none() && lasts_us >= usual_us).then(|| {
-        let sentence = format!("the group has been rebalancing for {} s", lasts_us / 1_000_000);
-        Symptom::new(SymptomKind::GroupStuck, Severity::Fault, &sentence).in_group()
-    })
+    if last.until_us.is_some() || lasts_us < usual_us {
+        return None;
+    }
+    let sentence = format!("the group has been rebalancing for {} s", lasts_us / 1_000_000);
+    Some(Symptom::new(SymptomKind::GroupStuck, Severity::Fault, &sentence).in_group())
 }
 
 fn no_coordinator(observed: &Observed) -> Option<Symptom> {
@@ -88,10 +89,12 @@ fn no_coordinator(observed: &Observed) -> Option<Symptom> {
     let is_frozen = |broker: &BrokerView| Some(broker.id) == view.group.coordinator && has_failed(broker);
     // Unless a broker has failed, a missing coordinator only means that the group is moving to another broker.
     let is_gone = view.group.coordinator.is_none() && view.brokers.iter().any(has_failed);
-    (view.group.rebalances > 0 && (is_gone || view.brokers.iter().any(is_frozen))).then(|| {
-        let sentence = "the group has no coordinator, and cannot commit";
-        Symptom::new(SymptomKind::NoCoordinator, Severity::Warning, sentence).in_group()
-    })
+    let is_unavailable = is_gone || view.brokers.iter().any(is_frozen);
+    if view.group.rebalances == 0 || !is_unavailable {
+        return None;
+    }
+    let sentence = "the group has no coordinator, and cannot commit";
+    Some(Symptom::new(SymptomKind::NoCoordinator, Severity::Warning, sentence).in_group())
 }
 
 /// Whether a KIP-848 group is starting with the run. Its first member gets all partitions, and passes most of them on.
@@ -115,26 +118,31 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
             *freed_us = (span.end != SpanEnd::Open && !is_passed_on).then_some(span.until_us);
         }
     }
+
     let free = (0..)
         .zip(freed_us)
         .filter_map(|(index, at)| Some((index, view.now_us.saturating_sub(at?))));
     let free = free.filter(|(index, us)| *us >= HANDOVER_US && !is_still_read(view, *index));
     let (partitions, lasted): (Vec<u16>, Vec<Micros>) = free.unzip();
     let longest_us = lasted.into_iter().max()?;
+
     let records = unprocessed(observed, &partitions);
     let runs = |consumer: &ConsumerView| *consumer.group == *view.group.id && consumer.process == ProcessState::Running;
+    let has_running_consumer = view.consumers.iter().any(runs);
     // A group with no running consumers and no unprocessed records is not a problem.
-    if records == 0 && !view.consumers.iter().any(runs) {
+    if records == 0 && !has_running_consumer {
         return None;
     }
+
     let severity = if longest_us >= REBALANCE_US {
         Severity::Fault
     } else {
         Severity::Warning
     };
-    let mut sentence = match view.consumers.iter().any(runs) {
-        true => partitions_with(&partitions, "has no consumer", "have no consumer"),
-        false => "No consumer is running".to_owned(),
+    let mut sentence = if has_running_consumer {
+        partitions_with(&partitions, "has no consumer", "have no consumer")
+    } else {
+        "No consumer is running".to_owned()
     };
     if records > 0 {
         sentence += &format!(": {}", records_wait(records));
@@ -163,11 +171,13 @@ fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
     for (partition, of_group) in view.partitions.iter().zip(&view.group.partitions) {
         let index = partition.index;
         let records = partition.unprocessed;
+        // The trend may remain after a truncation or a reset has taken the backlog away.
+        if records == 0 {
+            continue;
+        }
         let owner = of_group.owner.map(NodeId::Consumer);
         let trend = watch.lag_trend(topic.partition_at(index), observed.focus.group);
         let (kind, severity, verb) = match trend {
-            // A truncation or a reset has taken the backlog away.
-            _ if records == 0 => continue,
             Some(LagTrend::Grows) if records < MIN_GROWING_LAG => continue,
             None => continue,
             Some(LagTrend::Grows) => (SymptomKind::LagGrows, Severity::Fault, "falls behind"),

@@ -232,9 +232,11 @@ impl Symptoms {
             .iter()
             .filter(|other| (other.kind, other.severity) == (symptom.kind, symptom.severity));
         let count = alike.clone().count();
+        if count < 2 {
+            return symptom.sentence.clone();
+        }
         let records = records_wait(alike.map(|other| other.size).sum());
         match symptom.kind {
-            _ if count < 2 => symptom.sentence.clone(),
             SymptomKind::RecordsWait => format!("{records} in the producers"),
             SymptomKind::PartitionBlocked => format!("Failing records block {count} partitions"),
             SymptomKind::ConsumerDown => format!("{count} consumers do not read their partitions"),

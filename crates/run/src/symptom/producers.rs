@@ -43,15 +43,17 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     let mut unwritable = Vec::new();
     let mut slow = Vec::new();
     let mut slowest_us = 0;
+
     for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
-        let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.focus);
-        let is_out = partition.unavailable_since_us.is_some_and(is_out);
+        let outlasts_handover =
+            |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.focus);
+        let is_out = partition.unavailable_since_us.is_some_and(outlasts_handover);
         let lanes = watch.unacknowledged(topic.partition_at(partition.index));
         let is_stuck = |lane: &&Unacknowledged| lane.is_stuck(view.now_us, usual_us, is_out);
-        let mut is_astray = false;
+        let mut writes_to_old_leader = false;
         if lanes.iter().any(|lane| is_stuck(&lane)) {
             let awaited = awaited(observed, partition);
-            is_astray = is_deposed(observed, partition, awaited) && !has_working_producer(lanes, usual_us);
+            writes_to_old_leader = is_deposed(observed, partition, awaited) && !has_working_producer(lanes, usual_us);
             let stuck = stuck.or_default(awaited);
             for lane in lanes.iter().filter(is_stuck) {
                 *waiting += lane.records();
@@ -63,16 +65,18 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
             slow.push(partition.index);
             slowest_us = took_us.max(slowest_us);
         }
+
         // A leader that has not heard of its successor still acknowledges writes.
         let has_acks = |since_us: Micros| {
             let recently_us = (since_us + usual_us).max(view.now_us.saturating_sub(RECENT_ACK_US));
             lanes.iter().any(|lane| lane.acknowledged_us() > recently_us)
         };
         let is_out = is_out && !partition.unavailable_since_us.is_some_and(has_acks);
-        if (is_out || is_astray) && !partition.offline {
+        if (is_out || writes_to_old_leader) && !partition.offline {
             unwritable.push(partition.index);
         }
     }
+
     list.extend(
         stuck
             .into_iter()
@@ -172,6 +176,7 @@ fn of_send(observed: &Observed, list: &mut Vec<Symptom>) {
             failed += records;
         }
     }
+
     if !blocked.is_empty() {
         let sentence = match blocked[..] {
             [only] => format!("{} is blocked in send()", observed.name(only)),
@@ -185,6 +190,7 @@ fn of_send(observed: &Observed, list: &mut Vec<Symptom>) {
         let symptom = Symptom::new(SymptomKind::SendsFail, Severity::Fault, &sentence);
         list.push(symptom.at_nodes(failing).with_size(failed));
     }
+
     let producers = view.producers.iter().map(|producer| producer.node);
     let clients = producers.chain(view.consumers.iter().map(|consumer| consumer.node));
     let throttled: Vec<NodeId> = clients.filter(|node| watch.is_throttled(*node, view.now_us)).collect();

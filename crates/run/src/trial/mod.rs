@@ -45,14 +45,14 @@ impl Trial {
         let mut world = World::new(&plan.scripted()?.setup);
         let mut readings = Vec::new();
         for &moment in moments_us {
-            let mut stops = WriteOutages::new(world.now());
+            let mut outages = WriteOutages::new(world.now());
             // The time before the first reading is preparation, so its outages do not count.
             while !readings.is_empty() && world.now() + SAMPLE_US < moment {
                 world.run_until(world.now() + SAMPLE_US);
-                stops.note(&world.first().view());
+                outages.note(&world.first().view());
             }
             world.run_until(moment);
-            readings.push(Reading::from_world(&world, stops));
+            readings.push(Reading::from_world(&world, outages));
         }
         Ok(readings)
     }

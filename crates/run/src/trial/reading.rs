@@ -43,11 +43,11 @@ pub enum WriteAvailability {
 }
 
 impl Reading {
-    pub(super) fn from_world(world: &World, mut stops: WriteOutages) -> Self {
+    pub(super) fn from_world(world: &World, mut outages: WriteOutages) -> Self {
         let focus = world.first();
         let ids = &world.setup().broker_ids;
         let view = focus.view();
-        stops.note(&view);
+        outages.note(&view);
         let runs = |broker: &BrokerId| world.is_running((*broker).into());
         let numbers = |brokers: &[BrokerId]| brokers.iter().map(|broker| ids.of(*broker)).collect();
         let partition = |(partition, sampled_us): (&PartitionView, Micros)| {
@@ -55,7 +55,7 @@ impl Reading {
             // Sampling misses short outages and the end of a long one. The engine's record is exact, but holds only the
             // longest outage.
             let longest = focus.longest_outage(partition.index);
-            let longest = longest.filter(|outage| outage.from_us >= stops.from_us);
+            let longest = longest.filter(|outage| outage.from_us >= outages.from_us);
             PartitionReading {
                 leader: leader.map(|leader| ids.of(leader)),
                 isr: numbers(&partition.isr),
@@ -75,7 +75,7 @@ impl Reading {
             partitions: view
                 .partitions
                 .iter()
-                .zip(stops.longest_us.iter().copied())
+                .zip(outages.longest_us.iter().copied())
                 .map(partition)
                 .collect(),
         }

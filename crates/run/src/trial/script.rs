@@ -90,8 +90,10 @@ impl Script {
 }
 
 fn scenario() -> Result<Rc<Scenario>, String> {
-    let taken_in = || Scenario::load_built_in(EMPTY, SCENARIO_FILE).then(|| Scenario::built_in(EMPTY))?;
-    let scenario = Scenario::built_in(EMPTY).or_else(taken_in);
+    let mut scenario = Scenario::built_in(EMPTY);
+    if scenario.is_none() && Scenario::load_built_in(EMPTY, SCENARIO_FILE) {
+        scenario = Scenario::built_in(EMPTY);
+    }
     scenario
         .map(Rc::new)
         .ok_or_else(|| format!("the scenario {EMPTY} is damaged"))

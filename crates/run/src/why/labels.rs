@@ -33,6 +33,7 @@ pub fn node(node: NodeId) -> String {
 /// The names of the nodes in a set. A large set gets a summary.
 fn nodes(set: NodeSet, labels: &Labels) -> String {
     let name = |of: NodeId| match of.number() {
+        // The number 0 stands for all nodes of a kind, as in `the brokers`.
         0 => format!("the {}", node(of).replace(" 0", "s")),
         _ => labels.node(of),
     };

@@ -144,12 +144,18 @@ fn shortened(mut links: Vec<ChainLink>) -> Vec<ChainLink> {
     let mut from_us = 0;
     for link in &middle {
         match link {
-            ChainLink::Cause(cause) => (events, from_us) = (events + 1, cause.at_us),
+            ChainLink::Cause(cause) => {
+                events += 1;
+                from_us = cause.at_us;
+            }
             ChainLink::Fold {
                 events: more,
                 from_us: at,
                 ..
-            } => (events, from_us) = (events + more, *at),
+            } => {
+                events += more;
+                from_us = *at;
+            }
         }
     }
     let fold = ChainLink::Fold {

@@ -21,7 +21,11 @@ impl PermissionStatus {
     pub fn new(acl: Acl, world: &World) -> Self {
         let user = world.authorizer().of_user(acl.user());
         let is_held = user.has(&acl);
-        let deny = user.deciding(&acl).find(|acl| acl.is_deny && !is_held).cloned();
+        let deny = if is_held {
+            None
+        } else {
+            user.deciding(&acl).find(|acl| acl.is_deny).cloned()
+        };
         Self { acl, deny, is_held }
     }
 
@@ -34,7 +38,6 @@ impl PermissionStatus {
         }
         let wanted = &denied.acl;
         let helps = |acl: &Acl| match wanted.operation {
-            _ if acl.principal != wanted.principal => false,
             AclOperation::IdempotentWrite => {
                 (acl.operation, acl.resource_type) == (AclOperation::Write, ResourceType::Topic)
             }
@@ -43,8 +46,9 @@ impl PermissionStatus {
                     && (operation == acl.operation || operation == AclOperation::Describe)
             }
         };
-        let required = world.setup().required_acls().into_iter().filter(helps);
+        let required = world.setup().required_acls().into_iter();
         let missing_first = required
+            .filter(|acl| acl.principal == wanted.principal && helps(acl))
             .map(|acl| Self::new(acl, world))
             .min_by_key(|permission| permission.is_held);
         missing_first.unwrap_or(denied)
@@ -61,16 +65,19 @@ impl PermissionStatus {
             Fact::NotAuthorized { permission, .. } => Some((event.node, permission)),
             _ => None,
         };
+
         // A client remembers a refusal, and fails later records without a new request.
         let has_failed = matches!(first.fact, Fact::RecordsFailed { error, .. } if error.is_auth_error());
         if has_failed && chain.iter().find_map(refused).is_none() {
             let is_own = |event: &&Event| refused(event).is_some_and(|(client, _)| client == first.node);
             *chain = vec![first, *trace.before(first.id).rev().find(is_own)?];
         }
+
         let (_, denied) = chain.iter().find_map(refused)?;
         let of_broker = chain.iter().position(|event| matches!(event.fact, Fact::Denied { .. }));
         let index = of_broker.or_else(|| chain.iter().position(|event| refused(event).is_some()))?;
         let needed = Self::for_denied(denied, world);
+
         let change = trace.before(chain[index].id).rev().find_map(|event| match event.fact {
             Fact::AclChanged {
                 permission,

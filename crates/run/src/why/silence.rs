@@ -15,12 +15,14 @@ pub fn chain(trace: &Trace, event: &Event) -> Vec<Event> {
     }
     for index in 0..chain.len() {
         let heard_last = chain.get(index + 1);
-        let broke = silent(&chain[index], heard_last)
+        let fault = silent(&chain[index], heard_last)
             .into_iter()
             .find_map(|node| what_broke(trace, &chain[index], node));
-        if let Some(broke) = broke.filter(|broke| !chain.iter().any(|link| link.id == broke.id)) {
+        if let Some(fault) = fault
+            && !chain.iter().any(|link| link.id == fault.id)
+        {
             chain.truncate(index + 1);
-            chain.extend(trace.chain(broke.id));
+            chain.extend(trace.chain(fault.id));
             break;
         }
     }

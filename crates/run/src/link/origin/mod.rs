@@ -83,6 +83,7 @@ impl Link {
         if let Some(before) = &self.origin {
             origin.clone_from(before);
         }
+
         let mut given = self.clone();
         let only_right = self
             .versus
@@ -92,10 +93,12 @@ impl Link {
             // A script would apply to both runs, but the right run lacks some of these actions.
             given.actions.clear();
         }
+
         let changes = write::changes(&given, origin.scenario.setup.seed);
         if !changes.is_empty() {
             origin.scenario = Rc::new(given.plan(origin.scenario).scripted()?);
             if origin.is_changed() {
+                // A title ends a set of changes, so a reader applies the earlier ones before these.
                 origin.given.push_str(";title=");
             }
             origin.given.push_str(&changes);
@@ -106,9 +109,11 @@ impl Link {
                 right.actions = actions;
             }
         }
+
         if !task.title.is_empty() {
             let scenario = Rc::make_mut(&mut origin.scenario);
-            (scenario.title, scenario.question) = (task.title.clone(), None);
+            scenario.title = task.title.clone();
+            scenario.question = None;
         }
         origin.task = Some(task);
         self.origin = Some(Rc::new(origin));

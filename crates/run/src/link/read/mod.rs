@@ -28,6 +28,7 @@ use tiny_sort::stable::sort_by_key;
 const MAX_PROBLEMS: usize = 50;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
+/// Names of parts that are not settings. They are suggested for a misspelt name, too.
 const NAMES: [&str; 14] = [
     "file",
     "title",
@@ -200,6 +201,7 @@ impl LinkReader {
         }
     }
 
+    /// Reads the parts that follow the version. `first` is the number of the first one, for messages.
     fn parts(&mut self, parts: &str, first: usize) {
         let parts = parts.split(';').zip(first..);
         let parts: Vec<Part> = parts.map(|(text, number)| Part { number, text }).collect();
@@ -326,7 +328,10 @@ impl LinkReader {
         let (settings, problems) =
             agree::compatible_settings(&Vec::new(), std::mem::take(&mut self.chosen), &scenario, self.link.seed);
         self.link.settings = settings;
-        problems.into_iter().for_each(|problem| self.report(problem));
+        for problem in problems {
+            self.report(problem);
+        }
+
         let plan = self.link.plan(scenario);
         let setup = plan.setup().expect("invariant link-can-be-played: its settings agree");
         let wanted = std::mem::take(&mut self.wanted);
@@ -363,7 +368,10 @@ impl LinkReader {
     fn finish_right(&mut self, right: Right, scenario: Rc<Scenario>) {
         let seed = right.seed.unwrap_or(self.link.seed);
         let (settings, problems) = agree::compatible_settings(&self.link.settings, right.chosen, &scenario, seed);
-        problems.into_iter().for_each(|problem| self.report(problem));
+        for problem in problems {
+            self.report(problem);
+        }
+
         self.link.versus = Some(Versus {
             seed,
             settings,
@@ -385,6 +393,7 @@ impl LinkReader {
                 false
             }
         });
+
         let mut actions = versus::merge_actions(&common, &more);
         if actions.len() > Plan::MAX_ACTIONS {
             let max = Plan::MAX_ACTIONS;

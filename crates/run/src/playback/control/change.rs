@@ -27,6 +27,7 @@ impl Playback {
         let now = self.now();
         let changes = run.changes_for(control, input)?;
         let is_full = run.plan().actions.len() >= MAX_ACTIONS;
+        // With a start, the use replays the unchanged lesson up to that time. Without one, it adds to the current run.
         let start_us = control.from_us.or(is_full.then(|| now.min(step.until_us())));
         let used = ControlUse {
             at_us: start_us.unwrap_or(now),
@@ -35,8 +36,12 @@ impl Playback {
                 ControlInput::Press | ControlInput::Send(_) => None,
             },
         };
+
         let commands: Option<Vec<Command>> = changes.iter().map(|change| run.live_command(change)).collect();
-        if let Some(commands) = commands.filter(|_| start_us.is_none()) {
+        if start_us.is_none()
+            && let Some(commands) = commands
+        {
+            // All are checked first, so that a refusal leaves the run unchanged.
             commands.iter().try_for_each(|command| run.check(command))?;
             for command in commands {
                 self.runs
@@ -48,10 +53,18 @@ impl Playback {
             return Ok(());
         }
 
-        let mut plan = start_us.map_or_else(|| run.plan().clone(), |_| Plan::new(scenario.clone()));
+        let mut plan = if start_us.is_some() {
+            Plan::new(scenario.clone())
+        } else {
+            run.plan().clone()
+        };
         plan.actions.retain(|action| action.at_us <= used.at_us);
         // A clip that is replayed keeps its own scripted commands.
-        let hold_us = control.from_us.map_or(used.at_us, |_| step.until_us());
+        let hold_us = if control.from_us.is_some() {
+            step.until_us()
+        } else {
+            used.at_us
+        };
         if plan.has_more_script(hold_us) {
             plan.actions.push(Action::new(hold_us, Command::HoldScript));
         }
@@ -59,6 +72,7 @@ impl Playback {
             run.add_change(&mut plan, change, used.at_us)?;
         }
         sort_by_key(&mut plan.actions, |action| action.at_us);
+
         let mut replay = self.open_beside(plan)?;
         replay.open_step(self.step);
         replay.keep_keyframes(self.span(), 1);

@@ -47,7 +47,10 @@ impl ControlState {
 
     /// Drops the inputs that have not changed the run yet.
     pub(super) fn cancel(&mut self) {
-        (self.waiting, self.replay, self.changed_us, self.is_unstamped) = (None, None, None, false);
+        self.waiting = None;
+        self.replay = None;
+        self.changed_us = None;
+        self.is_unstamped = false;
     }
 }
 
@@ -57,7 +60,10 @@ impl Playback {
     pub fn control(&self) -> Option<&Control> {
         let is_early = self.is_asking() || self.awaits_result() || self.awaited_button().is_some();
         let is_barred = is_early || self.is_trying_answers() || self.has_left_lesson() || self.is_comparing();
-        self.step()?.control.as_ref().filter(|_| !is_barred)
+        if is_barred {
+            return None;
+        }
+        self.step()?.control.as_ref()
     }
 
     /// The last use of the control, while its changes are in the run. The text of the step may be false then.
@@ -73,7 +79,10 @@ impl Playback {
 
     /// The record with the learner's own key, once a leader has stored it. Its value is its key.
     pub fn own_record(&self) -> Option<&NamedRecord> {
-        let used = self.control_use().filter(|_| self.has_sent_own_key())?;
+        if !self.has_sent_own_key() {
+            return None;
+        }
+        let used = self.control_use()?;
         let run = self.run();
         let texts = self.run().world().dictionary();
         let has_key_as_value =
@@ -115,8 +124,10 @@ impl Playback {
     #[must_use]
     pub fn with_control(mut self, used: Option<ControlUse>) -> Self {
         let control = self.step().and_then(|step| step.control.as_ref());
-        let fits = |(used, control): &(ControlUse, &Control)| used.value.is_none_or(|at| at < control.values().len());
-        if let Some((used, control)) = used.zip(control).filter(fits) {
+        if let Some(control) = control
+            && let Some(used) = used
+            && used.value.is_none_or(|index| index < control.values().len())
+        {
             let speed = control.speed;
             self.player.set_speed(speed);
             self.pass_question();
@@ -133,19 +144,25 @@ impl Playback {
             self.control.waiting = Some(input);
             return IntentOutcome::Done;
         }
+
         self.control.waiting = None;
         let continues_drag = is_value(&input) && self.control.has_changed_within(ControlState::GESTURE_US);
-        let before = self.control_version().filter(|_| !continues_drag);
+        // A whole drag is undone at once, so only its first value keeps a version.
+        let before = if continues_drag { None } else { self.control_version() };
         if let Err(problem) = self.apply_control(&input) {
             return IntentOutcome::Refused(problem);
         }
-        before.into_iter().for_each(|before| self.keep_version(before));
-        (self.control.changed_us, self.control.is_unstamped) = (Some(self.control.wall_us), true);
+        if let Some(before) = before {
+            self.keep_version(before);
+        }
+        self.control.changed_us = Some(self.control.wall_us);
+        self.control.is_unstamped = true;
         IntentOutcome::Done
     }
 
     fn must_wait(&self, input: &ControlInput) -> bool {
-        self.seek.is_some() || is_value(input) && self.control.has_changed_within(ControlState::SPACING_US)
+        let is_too_soon = is_value(input) && self.control.has_changed_within(ControlState::SPACING_US);
+        self.seek.is_some() || is_too_soon
     }
 
     /// Handles the control's deferred input and background replay for one frame. Returns whether the replay has used up
@@ -171,7 +188,8 @@ impl Playback {
         let has_arrived = |(run, used): &mut (Box<Run>, ControlUse)| run.advance_to(used.at_us, may_go_on);
         if let Some((run, used)) = self.control.replay.take_if(has_arrived) {
             self.runs.left = *run;
-            (self.run_number, self.jumps) = (self.run_number + 1, self.jumps + 1);
+            self.run_number += 1;
+            self.jumps += 1;
             self.watch_use(used);
         }
     }
@@ -180,7 +198,10 @@ impl Playback {
     fn watch_use(&mut self, used: ControlUse) {
         self.control.used = Some((used, None));
         self.count_control();
-        (self.seen, self.later, self.ahead, self.outlook) = (None, None, None, None);
+        self.seen = None;
+        self.later = None;
+        self.ahead = None;
+        self.outlook = None;
         if let Some(speed) = self.control().map(|control| control.speed) {
             self.player.set_speed(speed);
         }
@@ -217,7 +238,8 @@ impl Playback {
             let forgotten = self.runs.left.forget();
             forgotten.expect("invariant plan-was-played-before");
             self.restart();
-            (self.seen, self.pause_at) = (None, None);
+            self.seen = None;
+            self.pause_at = None;
         }
     }
 }

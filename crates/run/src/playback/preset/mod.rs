@@ -29,9 +29,10 @@ impl Playback {
                 self.pause_at = None;
                 self.set_playing(true);
                 // The headline of the stage says what has happened.
-                match self.mode.is_stage() {
-                    true => IntentOutcome::Done,
-                    false => IntentOutcome::Said(actions.notice),
+                if self.mode.is_stage() {
+                    IntentOutcome::Done
+                } else {
+                    IntentOutcome::Said(actions.notice)
                 }
             }
             other => other,
@@ -43,12 +44,14 @@ impl Playback {
         let mut plan = self.run().plan().unchanged();
         plan.set(Setting::RATE, COMPARED_RATE)?;
         plan.set(Setting::START_PRODUCERS_MS, COMPARED_START_MS)?;
+        // Only a run can tell which broker leads the partition by then.
         let mut healthy = Run::open(plan.clone())?;
         healthy.advance_to(READY_US, || true);
         let leader = first_leader(healthy.focus()).ok_or("P0 has no leader.")?;
         plan.crash_at_worst_moment(leader, READY_US)?;
 
-        let [mut left, mut right] = [plan.clone(), plan];
+        let mut left = plan.clone();
+        let mut right = plan;
         left.set(Setting::ACKS, "1")?;
         right.set(Setting::ACKS, "all")?;
         self.watch_crash(

@@ -51,7 +51,9 @@ pub struct TransactionHistory {
 impl TransactionHistory {
     pub(super) fn absorb(&mut self, event: &Event) {
         let at_us = event.at;
-        self.has_failed &= !matches!(event.fact, Fact::CallReturned { .. });
+        if matches!(event.fact, Fact::CallReturned { .. }) {
+            self.has_failed = false;
+        }
         let open = self.spans.back_mut().filter(|span| span.end.is_none());
         let outcome = match event.fact {
             Fact::ProducerIdAssigned { producer_id, .. } => {

@@ -129,8 +129,9 @@ impl FailedRecords {
             Fact::AttemptFailed { .. } => self.note_failure(event, reader),
             Fact::RecordStoredOn { to, .. } => self.count_write(to),
             Fact::RecordSentOn { partition, offset, .. } => {
-                let stood = self.moves_past(partition, offset, event, reader);
-                self.leaving.extend(stood.map(|stood| (partition, stood)));
+                if let Some(record) = self.moves_past(partition, offset, event, reader) {
+                    self.leaving.insert(partition, record);
+                }
             }
             Fact::ForwardFailed {
                 partition,
@@ -195,8 +196,8 @@ impl FailedRecords {
         let same = self
             .blocking
             .iter()
-            .filter(|s| (s.partition, s.offset) == (partition, offset));
-        let since_us = same.map(|stands| stands.since_us).min().unwrap_or(event.at);
+            .filter(|record| (record.partition, record.offset) == (partition, offset));
+        let since_us = same.map(|record| record.since_us).min().unwrap_or(event.at);
         // A single thread has one failing record in a partition. Each worker can have its own.
         let is_replaced = |other: &BlockingRecord| {
             other.is_in(partition, event.node) && (!reader.has_workers() || other.offset == offset)
@@ -239,7 +240,7 @@ impl FailedRecords {
 
         // Workers finish later records while an earlier one still fails.
         let is_passed =
-            |record: &BlockingRecord| record.offset == offset || record.offset < offset && !reader.has_workers();
+            |record: &BlockingRecord| record.offset == offset || (record.offset < offset && !reader.has_workers());
         let index = self
             .blocking
             .iter()

@@ -59,6 +59,7 @@ impl RecordFlow {
                 .back()
                 .is_some_and(|(last_us, _)| last_us >> bits == at_us >> bits)
             {
+                // The longer slots contain this one, so they have their first record, too.
                 break;
             }
             if samples.len() == Self::KEPT {

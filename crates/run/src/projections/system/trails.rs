@@ -65,7 +65,8 @@ impl Trails {
 
     /// Stops following the current record, and follows the next record of `topic` instead.
     pub(crate) fn follow_next(&mut self, topic: &str) {
-        (self.followed, self.awaited) = (None, Some(topic.to_owned()));
+        self.followed = None;
+        self.awaited = Some(topic.to_owned());
     }
 
     /// Starts a trail for each record that the lesson highlights. A record whose key is not in the dictionary yet gets

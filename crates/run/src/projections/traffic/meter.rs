@@ -42,7 +42,7 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
             // Exclude the pause from the new rate.
             self.since_us += at_us - self.last_us;
             self.forget(at_us)
-        } else if span > Self::LONG_US || span > Self::SHORT_US && self.records > Self::ENOUGH {
+        } else if span > Self::LONG_US || (span > Self::SHORT_US && self.records > Self::ENOUGH) {
             self.shorten(0.5, at_us)
         } else {
             1.0

@@ -54,7 +54,8 @@ impl Traffic {
 
     /// Forgets what the consumers did, because another group is shown from now on.
     pub(super) fn forget_group(&mut self) {
-        (self.work, self.processed) = Default::default();
+        self.work = ConsumerActivity::default();
+        self.processed = Samples::default();
     }
 
     /// Prepares for the next events, and must be called before they are absorbed. `highlighted` lists the records that
@@ -85,7 +86,9 @@ impl Traffic {
                 self.sent.add(sample);
                 self.named.sent(&sample, focus);
                 // No broker knows whether a real client is still waiting for a response.
-                *grown(&mut self.unacknowledged, partition.index.into()) += u64::from(!event.node.is_external());
+                if !event.node.is_external() {
+                    *grown(&mut self.unacknowledged, partition.index.into()) += 1;
+                }
             }
             Fact::BatchAcknowledged { partition, records, .. }
             | Fact::RecordsFailed { partition, records, .. }
@@ -112,10 +115,12 @@ impl Traffic {
                 self.is_service_down = false;
                 let is_again = is_shown(partition) && self.work.pass(partition.index, offset);
                 record.outcome = HandlingOutcome::new(is_again, is_late);
-                let handler = match tier() {
-                    _ if is_shown(partition) => Handler::Node(event.node),
-                    Some(tier) => Handler::Tier(tier),
-                    None => return,
+                let handler = if is_shown(partition) {
+                    Handler::Node(event.node)
+                } else if let Some(tier) = tier() {
+                    Handler::Tier(tier)
+                } else {
+                    return;
                 };
                 self.handled(event, handler, record);
             }

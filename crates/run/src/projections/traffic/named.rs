@@ -81,13 +81,14 @@ impl NamedRecords {
         };
         for (index, record) in entry.batch.records().iter().enumerate() {
             let id = (record.subject, record.sequence);
-            let value = record.value.filter(|_| !record.is_tombstone());
+            let value = if record.is_tombstone() { None } else { record.value };
             if value.is_some() && self.find(id).is_none() {
                 let key = RouteKey::new(record.subject, record.key);
                 self.add(id, key, entry.batch.sent_us(index), partition.index);
             }
             if let Some(named) = self.find(id) {
-                (named.partition, named.offset) = (partition.index, Some(entry.offset_at(index)));
+                named.partition = partition.index;
+                named.offset = Some(entry.offset_at(index));
                 named.text = value.map(|value| focus.dictionary().value_text(value).into());
             }
         }
@@ -97,7 +98,8 @@ impl NamedRecords {
     pub(super) fn handled(&mut self, handler: Handler, record: &HandledRecord) {
         let turn = self.turns + 1;
         if let Some(named) = self.find(record.id).filter(|named| named.handled.is_none()) {
-            (named.handled, named.turn) = (Some((handler, *record)), turn);
+            named.handled = Some((handler, *record));
+            named.turn = turn;
             self.turns = turn;
         }
     }

@@ -161,7 +161,8 @@ impl ConsumerActivity {
     pub(super) fn pass(&mut self, partition: u16, offset: Offset) -> bool {
         let work = grown(&mut self.partitions, partition.into());
         let reached = work.reached;
-        (work.position, work.reached) = (Some(offset + 1), reached.max(offset + 1));
+        work.position = Some(offset + 1);
+        work.reached = reached.max(offset + 1);
         let is_overtaken = self.has_workers && self.pass_out_of_order(partition, offset, reached);
         offset < reached && !is_overtaken
     }
@@ -169,10 +170,13 @@ impl ConsumerActivity {
     /// Records the unfinished offsets that `offset` overtakes. Returns whether `offset` had itself been overtaken.
     fn pass_out_of_order(&mut self, partition: u16, offset: Offset, reached: Offset) -> bool {
         let has_it = |(own, offsets): &(u16, Range<Offset>)| *own == partition && offsets.contains(&offset);
-        let index = (offset < reached)
-            .then(|| self.overtaken.iter().rposition(has_it))
-            .flatten();
+        let index = if offset < reached {
+            self.overtaken.iter().rposition(has_it)
+        } else {
+            None
+        };
         let around = index.and_then(|index| self.overtaken.remove(index));
+        // An overtaken offset splits its range in two. Any other one leaves a gap between `reached` and itself.
         let left = match &around {
             Some((_, offsets)) => [offsets.start..offset, offset + 1..offsets.end],
             None => [reached..offset, 0..0],
@@ -192,16 +196,18 @@ impl ConsumerActivity {
         }
     }
 
+    /// Records that a consumer's position was set to `offset`, and counts the records that it jumps over.
     pub(super) fn move_to(&mut self, partition: u16, offset: Offset) {
         let work = grown(&mut self.partitions, partition.into());
-        match work.position {
+        if offset == 0 {
             // The group reads the partition again from the start.
-            _ if offset == 0 => work.skipped = 0,
-            Some(position) if position.max(work.reached) < offset => {
-                work.last_skipped = Some(position.max(work.reached));
-                work.skipped += offset - position.max(work.reached);
+            work.skipped = 0;
+        } else if let Some(position) = work.position {
+            let first_unread = position.max(work.reached);
+            if first_unread < offset {
+                work.last_skipped = Some(first_unread);
+                work.skipped += offset - first_unread;
             }
-            _ => {}
         }
         work.position = Some(offset);
     }
@@ -214,12 +220,15 @@ impl ConsumerActivity {
             work.last.pop_front();
         }
         work.last.push_back(record);
-        if let Some(index) = subject_index.filter(|_| record.outcome != HandlingOutcome::Skipped) {
+        if record.outcome != HandlingOutcome::Skipped
+            && let Some(index) = subject_index
+        {
             *grown(&mut work.counts, index) += 1;
         }
     }
 }
 
+/// Returns the list of `handler` in [`ConsumerActivity::handlers`], and its index in that list.
 fn slot_of(handler: Handler) -> (usize, usize) {
     match handler {
         Handler::Node(NodeId::ShareConsumer(number)) => (1, number.into()),

@@ -31,8 +31,10 @@ pub(crate) enum LagTrend {
 pub(super) struct BacklogChange {
     /// The records that have arrived in the last two seconds.
     arrived: u64,
-    /// The change in the number of unprocessed records over the last two seconds, and since the last sample.
-    grown: (i64, i64),
+    /// The change in the number of unprocessed records over the last two seconds.
+    grown: i64,
+    /// The same change since the last sample.
+    grown_lately: i64,
 }
 
 /// The unprocessed records of one group in one partition, over the last seconds.
@@ -110,8 +112,8 @@ impl Backlog {
         let (_, last_records) = samples[1];
         let (old_end, old_records) = samples[SAMPLES - 1];
         change.arrived += high_watermark - old_end;
-        change.grown.0 += records.cast_signed() - old_records.cast_signed();
-        change.grown.1 += records.cast_signed() - last_records.cast_signed();
+        change.grown += records.cast_signed() - old_records.cast_signed();
+        change.grown_lately += records.cast_signed() - last_records.cast_signed();
     }
 
     /// Updates the trend after a sample. `change` is the total over all backlogs of the same consumer.
@@ -122,6 +124,7 @@ impl Backlog {
         if records > last_records {
             self.own_rose_us = now_us;
         }
+
         // Hysteresis: a trend ends at half the threshold at which it begins.
         let (min_records, recent_end) = match self.trend {
             None => (MIN_RECORDS, last_end),
@@ -129,30 +132,38 @@ impl Backlog {
         };
         let per_s = (high_watermark - old_end) * 1_000_000 / (Self::SAMPLE_US * (SAMPLES as u64 - 1));
         if records < min_records.max(application.usual_batch_backlog(per_s)) || self.position >= recent_end {
-            (self.kept_up_us, self.is_starting, self.trend) = (now_us, false, None);
+            self.kept_up_us = now_us;
+            self.is_starting = false;
+            self.trend = None;
             return;
         }
+
         // Records arrive unevenly, so a smaller change is only noise.
         let noise = (change.arrived / 25).max(1).cast_signed();
-        let (grown, lately) = change.grown;
         // A partition that gets no records, or whose turn it is for a long time, does not fall behind with the others.
-        let rises = grown > noise && now_us < self.own_rose_us + HOLD_US;
-        let falls = grown < -noise;
+        let rises = change.grown > noise && now_us < self.own_rose_us + HOLD_US;
+        let falls = change.grown < -noise;
         if rises {
             self.rose_us = now_us;
         }
-        let trend = match self.trend() {
-            _ if rises && lately >= 0 => LagTrend::Grows,
-            _ if falls => LagTrend::Drains,
-            Some(LagTrend::Grows) if now_us < self.rose_us + HOLD_US => LagTrend::Grows,
-            Some(LagTrend::Drains) if grown < 0 => LagTrend::Drains,
-            _ => LagTrend::Stays,
+        let trend = if rises && change.grown_lately >= 0 {
+            LagTrend::Grows
+        } else if falls {
+            LagTrend::Drains
+        } else {
+            match self.trend() {
+                Some(LagTrend::Grows) if now_us < self.rose_us + HOLD_US => LagTrend::Grows,
+                Some(LagTrend::Drains) if change.grown < 0 => LagTrend::Drains,
+                _ => LagTrend::Stays,
+            }
         };
+
         let may_change = match self.trend {
             Some((before, since_us)) => trend != before && now_us >= since_us + HOLD_US,
             None => {
                 let is_large = self.position < old_end && !self.is_starting;
-                now_us >= self.kept_up_us + LASTS_US + self.usual_us && (trend == LagTrend::Grows || is_large)
+                let has_lasted = now_us >= self.kept_up_us + LASTS_US + self.usual_us;
+                has_lasted && (trend == LagTrend::Grows || is_large)
             }
         };
         if may_change {

@@ -314,10 +314,15 @@ fn usual_read_us(world: &World, group: GroupIndex) -> Micros {
     } else {
         0
     };
-    let topics = world.setup().topics.iter();
-    let commit_us = topics.map(|topic| topic.producer.transaction_interval_us).max();
-    fetch_us
-        + commit_us
-            .filter(|_| consumer.isolation == IsolationLevel::ReadCommitted)
+    // With `read_committed`, a record can be read only once its transaction has ended.
+    let commit_us = if consumer.isolation == IsolationLevel::ReadCommitted {
+        let topics = world.setup().topics.iter();
+        topics
+            .map(|topic| topic.producer.transaction_interval_us)
+            .max()
             .unwrap_or(0)
+    } else {
+        0
+    };
+    fetch_us + commit_us
 }

@@ -22,8 +22,14 @@ pub(crate) struct Sends {
 impl Sends {
     pub(super) fn absorb(&mut self, event: &Event) {
         let records = match event.fact {
-            Fact::RecordSent { .. } => return self.has_sent = true,
-            Fact::SendBlocked if self.has_sent => return self.blocked_us = Some(event.at),
+            Fact::RecordSent { .. } => {
+                self.has_sent = true;
+                return;
+            }
+            Fact::SendBlocked if self.has_sent => {
+                self.blocked_us = Some(event.at);
+                return;
+            }
             Fact::RecordsFailed { records, .. } => records.into(),
             Fact::SendTimedOut
             | Fact::SourceDropped { .. }

@@ -34,8 +34,10 @@ pub(crate) struct Unacknowledged {
     was_stuck: bool,
     /// The number of slow acknowledgements in a row.
     slow_acks: u8,
-    /// The time and the latency of the last acknowledgement.
-    last_ack_us: (Micros, Micros),
+    /// The time of the last acknowledgement.
+    last_ack_us: Micros,
+    /// The latency of the last acknowledgement.
+    last_latency_us: Micros,
 }
 
 impl Unacknowledged {
@@ -46,7 +48,8 @@ impl Unacknowledged {
             records: 0,
             was_stuck: false,
             slow_acks: 0,
-            last_ack_us: (0, 0),
+            last_ack_us: 0,
+            last_latency_us: 0,
         }
     }
 
@@ -70,20 +73,27 @@ impl Unacknowledged {
     /// latency.
     pub(super) fn acknowledge(&mut self, records: u32, now_us: Micros, usual_us: Micros) {
         let took_us = self.age_us(now_us);
-        let exceeds = |limit_us: Micros, did: bool| took_us > usual_us + if did { limit_us / 2 } else { limit_us };
+        let exceeds = |limit_us: Micros, did_before: bool| {
+            let margin_us = if did_before { limit_us / 2 } else { limit_us };
+            took_us > usual_us + margin_us
+        };
         self.was_stuck = exceeds(STUCK_US, self.was_stuck);
         let is_slow = exceeds(SLOW_US, self.slow_acks > 0);
         // A buffer that drains after an outage is acknowledged all at once, and must not count as a series of slow
         // writes.
-        let is_another = self.slow_acks == 0 || now_us >= self.last_ack_us.0 + BUCKET_US;
-        self.slow_acks = if is_slow {
-            self.slow_acks.saturating_add(is_another.into())
-        } else {
-            0
-        };
-        self.last_ack_us = (now_us, took_us);
+        let is_another = self.slow_acks == 0 || now_us >= self.last_ack_us + BUCKET_US;
+        if !is_slow {
+            self.slow_acks = 0;
+        } else if is_another {
+            self.slow_acks = self.slow_acks.saturating_add(1);
+        }
+        self.last_ack_us = now_us;
+        self.last_latency_us = took_us;
+
         self.remove(records);
-        self.was_stuck &= self.records > 0;
+        if self.records == 0 {
+            self.was_stuck = false;
+        }
     }
 
     /// Removes the given number of records, oldest first.
@@ -124,12 +134,12 @@ impl Unacknowledged {
 
     /// The time of the last acknowledgement, or 0 before the first.
     pub(crate) fn acknowledged_us(&self) -> Micros {
-        self.last_ack_us.0
+        self.last_ack_us
     }
 
     /// Returns the latency of the last write if it was recent and at least three writes in a row were slow.
     pub(crate) fn slow_us(&self, now_us: Micros) -> Option<Micros> {
-        let (at_us, took_us) = self.last_ack_us;
-        (self.slow_acks >= 3 && now_us < at_us + REMEMBERED_US).then_some(took_us)
+        let is_recent = now_us < self.last_ack_us + REMEMBERED_US;
+        (self.slow_acks >= 3 && is_recent).then_some(self.last_latency_us)
     }
 }

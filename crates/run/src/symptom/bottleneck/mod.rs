@@ -95,19 +95,22 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
     let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
     let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
     let waiting = unreplicated.max(unsent);
-    (waiting >= MIN_RECORDS.max(arriving / 2)).then(|| {
-        let id = view.broker_ids.of(broker.id);
-        let sentence = match heat {
-            1_100.. => format!(
-                "broker {id} gets {} % of what it can store",
-                two_digits_rounded((heat / 10).into())
-            ),
-            _ => format!("broker {id} is at its limit, and {}", records_wait(waiting)),
-        };
-        Finding::new(BottleneckCause::Brokers, sentence)
-    })
+    if waiting < MIN_RECORDS.max(arriving / 2) {
+        return None;
+    }
+
+    let id = view.broker_ids.of(broker.id);
+    let sentence = match heat {
+        1_100.. => format!(
+            "broker {id} gets {} % of what it can store",
+            two_digits_rounded((heat / 10).into())
+        ),
+        _ => format!("broker {id} is at its limit, and {}", records_wait(waiting)),
+    };
+    Some(Finding::new(BottleneckCause::Brokers, sentence))
 }
 
+/// Returns the cause of the largest backlog among the partitions, or `None` if none has one.
 fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     // Up to a quarter of a second's worth of records are merely in flight.
     let piles_up = |row: &&PartitionView| row.unprocessed >= MIN_RECORDS.max((row.in_per_s / 4).into());
@@ -120,6 +123,7 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
             format!("P{index} has no leader"),
         ));
     }
+
     let members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
     let members: Vec<&ConsumerView> = members.collect();
     let owners = members
@@ -133,6 +137,7 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
             format!("no consumer reads P{index}"),
         ));
     };
+
     let reader = LaggingConsumer {
         focus,
         view,
@@ -208,7 +213,10 @@ impl LaggingConsumer<'_> {
 
     /// Returns the cause if more records arrive than the lock of the group's database admits.
     fn lock(&self) -> Option<Finding> {
-        let lock_us = Some(self.focus.sink_lock_us()).filter(|us| *us > 0)?;
+        let lock_us = self.focus.sink_lock_us();
+        if lock_us == 0 {
+            return None;
+        }
         let admitted = 1e6 * f64::from(self.focus.group().application.batch_size) / lock_us as f64;
         let arriving: f64 = self.view.partitions.iter().map(|row| f64::from(row.in_per_s)).sum();
         let [arrive, admits] = [arriving, admitted].map(two_digits_rounded);
@@ -262,9 +270,10 @@ impl LaggingConsumer<'_> {
             return Finding::new(BottleneckCause::CatchingUp, sentence);
         }
         let sentence = format!("P{index} gets {arriving} a second, and its consumer finishes {done}");
-        match self.retries_in_place() {
-            true => Finding::new(BottleneckCause::Retries, sentence + " between its retries"),
-            false => Finding::new(BottleneckCause::Slow, sentence),
+        if self.retries_in_place() {
+            Finding::new(BottleneckCause::Retries, sentence + " between its retries")
+        } else {
+            Finding::new(BottleneckCause::Slow, sentence)
         }
     }
 }

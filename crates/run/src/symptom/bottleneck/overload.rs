@@ -46,6 +46,7 @@ impl ConsumerLoad<'_> {
         if self.of_consumer <= of_one_key {
             return None;
         }
+
         if let Some((key, rate)) = self.hottest_key().filter(|(_, rate)| *rate > of_one_key) {
             let key = shortened(self.focus.dictionary().key_text(key), 24);
             let rate = per_second(rate);
@@ -61,9 +62,11 @@ impl ConsumerLoad<'_> {
                 }),
             });
         }
+
         if self.of_partition > self.of_one_partition() {
             return Some(Finding::new(BottleneckCause::TooFewPartitions, self.about_partition()));
         }
+
         if self.of_consumer <= whole {
             return None;
         }
@@ -85,11 +88,11 @@ impl ConsumerLoad<'_> {
     pub fn shortage(&self) -> Option<String> {
         let partitions = self.partitions();
         let load = self.group_load();
-        let is_usual = self.of_consumer <= 1.25 * self.total_capacity() * load;
+        let is_near_average = self.of_consumer <= 1.25 * self.total_capacity() * load;
         if self.consumers > partitions && self.of_group > self.of_one_partition() * partitions as f64 {
             Some(self.about_partition())
         } else {
-            (load > 1.5 || load > 1.0 && is_usual).then(|| self.about_group())
+            (load > 1.5 || (load > 1.0 && is_near_average)).then(|| self.about_group())
         }
     }
 
@@ -149,6 +152,7 @@ impl ConsumerLoad<'_> {
     /// over the whole run would hide a key that has just become hot.
     fn hottest_key(&self) -> Option<(KeyId, f64)> {
         let end = self.focus.leader_of(self.partition)?.log().end();
+        // The sample covers the last two seconds, or more if they have few records.
         let records = (2 * self.of_partition as u64).max(SAMPLES / 4).min(end);
         let offsets = (end - records..end).step_by((records / SAMPLES).max(1) as usize);
         let mut counts = ShortMap::<KeyId, u32>::new();

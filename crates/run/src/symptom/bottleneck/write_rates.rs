@@ -42,6 +42,7 @@ fn per_second(log: &Log, now: Micros) -> u32 {
         let entry = log.entries_from(offset).find(|entry| !entry.batch.records().is_empty());
         entry.is_none_or(|entry| entry.batch.sent_us(0) + WINDOW_US > now)
     };
+    // A binary search finds the first offset that was sent within the window.
     let mut first = log.start();
     let mut last = log.end();
     while first < last {
