@@ -36,6 +36,8 @@ impl ArrowKey {
     /// Returns the index of the rectangle in `candidates` that gets the focus when the key is pressed on `from`. `None`
     /// if there is none in that direction.
     pub fn next(self, from: Rect, candidates: impl Iterator<Item = Rect>) -> Option<usize> {
+        /// How much more a pixel to the side costs than one in the direction of the key.
+        const ASIDE_COST: f64 = 3.0;
         let cost = |(index, candidate): (usize, Rect)| {
             let dx = candidate.centre().x - from.centre().x;
             let dy = candidate.centre().y - from.centre().y;
@@ -45,13 +47,18 @@ impl ArrowKey {
                 Self::Left | Self::Home => (-dx, dy),
                 Self::Right | Self::End => (dx, dy),
             };
-            let is_to_the_end = matches!(self, Self::Home | Self::End);
-            (ahead > 1.0).then(|| (if is_to_the_end { -ahead } else { ahead } + 3.0 * aside.abs(), index))
+            // Home and End look for the farthest element, and the arrows for the nearest.
+            let ahead_cost = if matches!(self, Self::Home | Self::End) {
+                -ahead
+            } else {
+                ahead
+            };
+            (ahead > 1.0).then_some((ahead_cost + ASIDE_COST * aside.abs(), index))
         };
         let nearest = candidates
             .enumerate()
             .filter_map(cost)
-            .min_by(|a, b| a.0.total_cmp(&b.0));
+            .min_by(|(a, _), (b, _)| a.total_cmp(b));
         nearest.map(|(_, index)| index)
     }
 }

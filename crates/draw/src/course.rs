@@ -24,20 +24,23 @@ impl Course {
         };
 
         let mut courses = Vec::new();
-        let mut at = first;
-        for (index, three) in points.windows(3).enumerate() {
-            let [before, corner, after] = [three[0], three[1], three[2]];
+        let mut line_start = first;
+        for (index, window) in points.windows(3).enumerate() {
+            let [before, corner, after] = [window[0], window[1], window[2]];
             // A line between two corners is shared by both turns.
-            let share = if index + 3 == points.len() { 1.0 } else { 0.5 };
-            let radius = radius.min(at.distance(corner)).min(share * corner.distance(after));
-            let near = |other: Point| between(corner, other, radius / corner.distance(other).max(1e-9));
+            let is_last_corner = index + 3 == points.len();
+            let share = if is_last_corner { 1.0 } else { 0.5 };
+            let radius = radius
+                .min(line_start.distance(corner))
+                .min(share * corner.distance(after));
+            let towards = |other: Point| between(corner, other, radius / corner.distance(other).max(1e-9));
             courses.extend([
-                Self::Arc(at, near(before), 0.0),
-                Self::Turn(near(before), corner, near(after)),
+                Self::Arc(line_start, towards(before), 0.0),
+                Self::Turn(towards(before), corner, towards(after)),
             ]);
-            at = near(after);
+            line_start = towards(after);
         }
-        courses.push(Self::Arc(at, last, 0.0));
+        courses.push(Self::Arc(line_start, last, 0.0));
         courses
     }
 
@@ -49,6 +52,7 @@ impl Course {
             Self::Vertical(from, to) => turned(on_curve(turned(from), turned(to), share)),
             Self::Arc(from, to, rise) => {
                 let point = between(from, to, share);
+                // A parabola that is 0 at both ends, and `rise` in the middle.
                 Point::new(point.x, point.y - 4.0 * rise * share * (1.0 - share))
             }
             Self::Turn(from, corner, to) => between(between(from, corner, share), between(corner, to, share), share),
@@ -79,6 +83,7 @@ impl Course {
         self.continue_path(path.move_to(start.x, start.y));
     }
 
+    /// Appends the curve to a path that is at its start already.
     fn continue_path(self, path: &mut PathData) {
         let to = self.at(1.0);
         let from = self.at(0.0);
@@ -87,6 +92,7 @@ impl Course {
             Self::Horizontal(..) => path.cubic_to([middle.x, from.y, middle.x, to.y, to.x, to.y]),
             Self::Vertical(..) => path.cubic_to([from.x, middle.y, to.x, middle.y, to.x, to.y]),
             Self::Arc(.., 0.0) => path.line_to(to.x, to.y),
+            // A quadratic curve gets only halfway to its control point.
             Self::Arc(.., rise) => path.quadratic_to([middle.x, middle.y - 2.0 * rise, to.x, to.y]),
             Self::Turn(_, corner, _) => path.quadratic_to([corner.x, corner.y, to.x, to.y]),
         };

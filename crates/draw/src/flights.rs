@@ -34,13 +34,14 @@ pub enum TileMotion {
 struct Flight {
     tile: Tile,
     /// The points of the route, without the tile's destination.
-    way: Vec<Point>,
+    waypoints: Vec<Point>,
     /// The distance from the start of the route; `None` once the tile has arrived.
     distance: Option<f64>,
     /// The speed, in pixels per millisecond.
     speed: f64,
     /// Whether the drawing no longer has the tile. It finishes its route, and is then removed.
     is_leaving: bool,
+    /// Whether the tile has set off in this drawing, so that an animation starts it at the origin of its route.
     is_new: bool,
 }
 
@@ -54,7 +55,7 @@ impl Flights {
     /// Moves on to the next drawing, which is `width` pixels wide, and has these `tiles`.
     pub fn follow(&mut self, width: f64, tiles: &[Tile], motion: TileMotion) {
         let mut before = take(&mut self.all);
-        let travels = matches!(motion, TileMotion::Travel(ms) if ms > 0.0);
+        let is_run_moving = matches!(motion, TileMotion::Travel(ms) if ms > 0.0);
         match motion {
             TileMotion::Travel(ms) => before.iter_mut().for_each(|flight| flight.advance(ms)),
             TileMotion::Finish => before.iter_mut().for_each(Flight::finish),
@@ -65,15 +66,15 @@ impl Flights {
             let position = before.iter().position(|flight| flight.tile.id == tile.id);
             let flight = match position.map(|position| before.swap_remove(position)) {
                 before if let Some(schedule) = travel.schedule => Flight::scheduled(before, tile, travel, schedule),
-                Some(flight) => flight.continued(tile, travel, width, travels),
+                Some(flight) => flight.continued(tile, travel, width, is_run_moving),
                 None => {
                     let mut flight = Flight::new(tile, travel, width);
                     flight.advance(travel.age_ms);
-                    if !travels {
+                    if !is_run_moving {
                         flight.finish();
                     }
                     // A long way would be too fast for the one step that the picture has to come to rest.
-                    flight.is_new &= travels || flight.route().length() <= MAX_INSTANT_SHARE * width;
+                    flight.is_new &= is_run_moving || flight.route().length() <= MAX_INSTANT_SHARE * width;
                     flight.is_new &= motion != TileMotion::Appear && travel.age_ms < SHORTEST_MS;
                     flight
                 }
@@ -81,6 +82,7 @@ impl Flights {
             self.all.push(flight);
         }
 
+        // A tile that the drawing no longer has flies on to its end. One with a schedule has no speed, and vanishes.
         before.retain(|flight| flight.distance.is_some() && flight.speed > 0.0);
         before.iter_mut().for_each(|flight| flight.is_leaving = true);
         self.all.append(&mut before);
@@ -100,7 +102,8 @@ impl Flights {
     /// Draws the tiles where they are now, in a picture of that `size`. Returns what lies behind a step's labels, and then the
     /// names and followed records in front of them.
     pub fn shapes(&self, size: (f64, f64)) -> [Vec<Shape>; 2] {
-        let (mut records, mut names) = (Vec::new(), Vec::new());
+        let mut records = Vec::new();
+        let mut names = Vec::new();
         for flight in self.all.iter().filter(|flight| flight.is_visible()) {
             let route = Rc::new(flight.route());
             let transit = Transit {
@@ -112,11 +115,9 @@ impl Flights {
             // A record gets its offset, and can be read, only once it has arrived.
             if flight.distance.is_some() {
                 tile.offset = None;
-                tile.look = if tile.look == RecordLook::Read {
-                    RecordLook::Plain
-                } else {
-                    tile.look
-                };
+                if tile.look == RecordLook::Read {
+                    tile.look = RecordLook::Plain;
+                }
             }
             // A followed record passes in front of the labels.
             let is_followed = tile.travel.as_ref().is_some_and(|travel| travel.schedule.is_some());
@@ -145,7 +146,7 @@ impl Flight {
     fn new(tile: &Tile, travel: &Travel, width: f64) -> Self {
         let mut flight = Self {
             tile: tile.clone(),
-            way: travel.route.clone(),
+            waypoints: travel.route.clone(),
             distance: None,
             speed: 0.0,
             is_leaving: false,
@@ -158,65 +159,69 @@ impl Flight {
     /// Puts a tile where its schedule says. Its earlier legs stay a part of its way, so that it is one movement.
     fn scheduled(before: Option<Self>, tile: &Tile, travel: &Travel, schedule: Schedule) -> Self {
         let is_new = before.is_none();
-        let mut way = Vec::new();
+        let mut waypoints = Vec::new();
         if let Some(before) = before {
-            let last = before.tile.travel.unwrap_or_default();
-            way = before.way;
-            if last.schedule.is_some_and(|last| last.leg == schedule.leg) {
-                way.truncate(way.len().saturating_sub(last.route.len()));
+            let last_travel = before.tile.travel.unwrap_or_default();
+            waypoints = before.waypoints;
+            if last_travel.schedule.is_some_and(|last| last.leg == schedule.leg) {
+                // The same leg is added again below, with the points that it has in this drawing.
+                waypoints.truncate(waypoints.len().saturating_sub(last_travel.route.len()));
             } else {
-                way.push(before.tile.rect.centre());
+                waypoints.push(before.tile.rect.centre());
             }
         }
-        let start = Route::new(way.iter().copied()).length();
-        way.extend(&travel.route);
+        let leg_start = Route::new(waypoints.iter().copied()).length();
+        waypoints.extend(&travel.route);
 
         let mut flight = Self {
             tile: tile.clone(),
-            way,
+            waypoints,
             distance: None,
             speed: 0.0,
             is_leaving: false,
             is_new,
         };
         let length = flight.route().length();
-        flight.distance = (schedule.progress < 1.0).then_some(start + schedule.progress * (length - start));
+        flight.distance = (schedule.progress < 1.0).then_some(leg_start + schedule.progress * (length - leg_start));
         flight.is_new &= flight.distance.is_some();
         flight
     }
 
     /// Takes over the tile of a new drawing. If its route has grown, it flies on along the new points.
-    fn continued(mut self, tile: &Tile, travel: &Travel, width: f64, travels: bool) -> Self {
+    fn continued(mut self, tile: &Tile, travel: &Travel, width: f64, is_run_moving: bool) -> Self {
         let distance = self.distance.unwrap_or_else(|| self.route().length());
-        let last = std::mem::replace(&mut self.tile, tile.clone());
-        (self.is_leaving, self.is_new) = (false, false);
+        let last_tile = std::mem::replace(&mut self.tile, tile.clone());
+        self.is_leaving = false;
+        self.is_new = false;
 
-        let passed = last.travel.as_ref().map_or(0, Travel::passed);
+        let passed = last_tile.travel.as_ref().map_or(0, Travel::passed);
         if travel.passed() <= passed {
             // The layout may have changed since the tile set off.
-            let ahead = self.way.iter_mut().rev().zip(travel.route.iter().rev());
-            ahead.for_each(|(point, now)| *point = *now);
+            let from_end = self.waypoints.iter_mut().rev().zip(travel.route.iter().rev());
+            from_end.for_each(|(point, updated)| *point = *updated);
             return self;
         }
-        self.way.push(last.rect.centre());
-        self.way.extend(&travel.route[passed..]);
+
+        // The old destination becomes a point on the way.
+        self.waypoints.push(last_tile.rect.centre());
+        self.waypoints.extend(&travel.route[passed..]);
         self.set_off(distance, width);
-        if !travels {
+        if !is_run_moving {
             self.finish();
         }
         self
     }
 
     fn route(&self) -> Route {
-        Route::new(self.way.iter().copied().chain([self.tile.rect.centre()]))
+        Route::new(self.waypoints.iter().copied().chain([self.tile.rect.centre()]))
     }
 
     /// Starts a flight from `distance` to the end of the route.
     fn set_off(&mut self, distance: f64, width: f64) {
-        let rest = self.route().length() - distance;
-        self.distance = (rest > 0.0).then_some(distance);
-        self.speed = rest / (CROSSING_MS * rest / width).clamp(SHORTEST_MS, LONGEST_MS);
-        self.speed = self.speed.min(width / FASTEST_CROSSING_MS);
+        let remaining = self.route().length() - distance;
+        self.distance = (remaining > 0.0).then_some(distance);
+        let duration_ms = (CROSSING_MS * remaining / width).clamp(SHORTEST_MS, LONGEST_MS);
+        self.speed = (remaining / duration_ms).min(width / FASTEST_CROSSING_MS);
     }
 
     fn advance(&mut self, ms: f64) {

@@ -102,6 +102,7 @@ pub fn between(from: Point, to: Point, share: f64) -> Point {
 /// Returns the point at `share`, from 0 to 1, on the curve that [`PathData::add_curve`](crate::PathData::add_curve)
 /// draws between `from` and `to`.
 pub fn on_curve(from: Point, to: Point, share: f64) -> Point {
+    // The cubic Bézier polynomial, with both control points halfway between the ends in x.
     let t = share;
     let along = t * (1.5 - 1.5 * t + t * t);
     let across = t * t * (3.0 - 2.0 * t);

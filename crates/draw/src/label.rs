@@ -157,11 +157,11 @@ impl Label {
 
     /// Shortens a name to fit into `width` pixels, and keeps the part that distinguishes it from `others`.
     pub fn fit_among(mut self, width: f64, others: &[&str]) -> Self {
-        let space = (width / self.size / self.em()).floor().max(0.0);
-        if space < 1.0 {
+        let max_chars = (width / self.size / self.em()).floor().max(0.0);
+        if max_chars < 1.0 {
             self.text.clear();
-        } else if self.text.chars().count() as f64 > space {
-            self.text = shortened_among(&self.text, others, space as usize);
+        } else if self.text.chars().count() as f64 > max_chars {
+            self.text = shortened_among(&self.text, others, max_chars as usize);
         }
         self
     }

@@ -129,6 +129,7 @@ impl PathData {
             return self.line_to(to.x, to.y);
         }
 
+        // On the unit circle, half a chord is the sine of half its angle. A chord beyond the diameter scales the radii.
         let sign = if sweep == Sweep::Clockwise { 1.0 } else { -1.0 };
         let half_angle = half_chord.min(1.0).asin();
         let scale = half_chord.max(1.0);
@@ -139,6 +140,7 @@ impl PathData {
             start: dy.atan2(dx) - sign * (PI / 2.0 + half_angle),
             sweep: 2.0 * sign * half_angle,
         };
+        // Move the ellipse so that the arc begins where the path is.
         let start = arc.at(0.0);
         arc.centre = Point::new(from.x - start.x, from.y - start.y);
         self.add(Segment::Arc(arc))
@@ -155,7 +157,9 @@ impl PathData {
         let mut write = |command: char, numbers: &[f64]| {
             text.push(command);
             for (index, number) in numbers.iter().enumerate() {
-                text.extend((index > 0).then_some(' '));
+                if index > 0 {
+                    text.push(' ');
+                }
                 write_length(&mut text, *number);
             }
         };
@@ -175,6 +179,7 @@ impl PathData {
                 Segment::Box(rect, r) => {
                     let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
                     write('M', &[rect.x + r, rect.y]);
+                    // Clockwise from the top: the command and length of a side, and the relative curve of its corner.
                     let sides = [
                         ('h', w, [r, 0.0, r, r]),
                         ('v', h, [0.0, r, -r, r]),
@@ -240,8 +245,9 @@ impl PathData {
     pub fn rounded(points: &[Point], radius: f64) -> Self {
         let mut path = Self::default();
         for (index, point) in points.iter().enumerate() {
-            let (Some(before), Some(after)) = (index.checked_sub(1).map(|index| points[index]), points.get(index + 1))
-            else {
+            let before = index.checked_sub(1).map(|index| points[index]);
+            // The two ends of the line are not corners.
+            let (Some(before), Some(after)) = (before, points.get(index + 1)) else {
                 path.add(if index == 0 {
                     Segment::Move(*point)
                 } else {
@@ -249,9 +255,10 @@ impl PathData {
                 });
                 continue;
             };
-            let near = |other: Point| between(*point, other, (radius / point.distance(other).max(1e-6)).min(0.5));
-            let from = near(before);
-            let to = near(*after);
+            // A turn takes at most half of a line, which leaves the other half to the next corner.
+            let towards = |other: Point| between(*point, other, (radius / point.distance(other).max(1e-6)).min(0.5));
+            let from = towards(before);
+            let to = towards(*after);
             path.line_to(from.x, from.y)
                 .quadratic_to([point.x, point.y, to.x, to.y]);
         }

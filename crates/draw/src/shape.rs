@@ -115,8 +115,10 @@ impl Shape {
     /// shape is kept or dropped whole.
     fn clipped(mut self, clip: Rect) -> Option<Self> {
         let cut = |rect: &mut Rect| {
-            let (left, right) = (rect.x.max(clip.x), rect.right().min(clip.right()));
-            (rect.x, rect.w) = (left, right - left);
+            let left = rect.x.max(clip.x);
+            let right = rect.right().min(clip.right());
+            rect.x = left;
+            rect.w = right - left;
             left < right
         };
         let is_inside = |point: Point| (clip.x..=clip.right()).contains(&point.x);

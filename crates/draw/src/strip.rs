@@ -35,7 +35,8 @@ impl Pitch {
     /// Returns the measures of a strip that is `width` wide and not zoomed out, with cells of about `cell_width`.
     pub fn of_cells(width: f64, cell_width: f64) -> Self {
         const MIN_SLOTS: f64 = 3.0;
-        let width = (width - (MORE_SHARE * cell_width).clamp(MORE_WIDTH.start, MORE_WIDTH.end)).max(1.0);
+        let more_sign_width = (MORE_SHARE * cell_width).clamp(MORE_WIDTH.start, MORE_WIDTH.end);
+        let width = (width - more_sign_width).max(1.0);
         let cell = width / (width / cell_width).floor().max(MIN_SLOTS);
         // The last slot stays free for the next record.
         Self {
@@ -72,9 +73,11 @@ impl Strip {
     pub fn new(rect: Rect, pitch: Pitch, offsets: Range<u64>) -> Self {
         let records = offsets.end.saturating_sub(offsets.start);
         let has_more = !pitch.fits(records);
-        let (left, length) = match has_more {
-            true => (rect.right() - pitch.cell - pitch.room, pitch.room),
-            false => (rect.x, records as f64 * pitch.record),
+        // A long log fills the room and ends at the free slot on the right. A short one starts at the left.
+        let (left, length) = if has_more {
+            (rect.right() - pitch.cell - pitch.room, pitch.room)
+        } else {
+            (rect.x, records as f64 * pitch.record)
         };
         Self {
             rect,
@@ -172,14 +175,17 @@ impl Strip {
     /// Returns the offset and the bounds of each cell or stripe up to `end`. A stripe shows the first of its records. Its
     /// borders lie at the same offsets however the strip scrolls.
     pub fn records(&self, end: u64) -> impl Iterator<Item = (u64, Rect)> {
-        let (drawn, step) = (self.drawn(end), self.records_per_stripe());
-        let stripes = drawn.start / step..if drawn.is_empty() { 0 } else { drawn.end.div_ceil(step) };
-        stripes.map(move |stripe| {
-            let (first, last) = (
-                (stripe * step).max(self.offsets.start),
-                ((stripe + 1) * step).min(drawn.end),
-            );
-            (first, self.between(self.x(first), self.x(last)))
+        let drawn = self.drawn(end);
+        let per_stripe = self.records_per_stripe();
+        let end_stripe = if drawn.is_empty() {
+            0
+        } else {
+            drawn.end.div_ceil(per_stripe)
+        };
+        (drawn.start / per_stripe..end_stripe).map(move |stripe| {
+            let from = (stripe * per_stripe).max(self.offsets.start);
+            let to = ((stripe + 1) * per_stripe).min(drawn.end);
+            (from, self.between(self.x(from), self.x(to)))
         })
     }
 

@@ -9,8 +9,17 @@ pub(crate) const TAG_PADDING: f64 = 7.0;
 /// What it costs to cover an avoided and a spared area, as a distance from the target in pixels.
 const AVOIDED_COST: f64 = 60.0;
 const SPARED_COST: f64 = 110.0;
+/// What it costs to lie below the target instead of above it, left of it, or on it.
+const BELOW_COST: f64 = 5.0;
+const BESIDE_COST: f64 = 20.0;
+const OVERLAP_COST: f64 = 200.0;
+/// What each step to the side costs.
+const SIDEWAYS_COST: f64 = 9.0;
 /// How much better a position must be for a label to leave the one that it has.
 const MOVE_COST: f64 = 100.0;
+
+/// The vertical distance between two positions that are tried, in pixels.
+const ROW_STEP: f64 = 7.0;
 
 /// The text of each label, with the position of its frame relative to the centre of its target.
 pub type TagPositions = Vec<(String, Point)>;
@@ -89,14 +98,19 @@ impl TagLayout {
         let frame = if schedule.is_some_and(|schedule| !schedule.has_ended) {
             let above = Point::new(-width / 2.0, -near.h / 2.0 - self.height());
             let before = self.before.iter().find(|(other, _)| *other == label.text);
-            let is_above = before.is_none_or(|(_, at)| at.y < 0.0);
-            let at = if is_above {
+            let is_above = before.is_none_or(|(_, offset)| offset.y < 0.0);
+            let offset = if is_above {
                 above
             } else {
                 Point::new(above.x, near.h / 2.0)
             };
-            self.placed.push((label.text.clone(), at));
-            Rect::new(near.centre().x + at.x, near.centre().y + at.y, width, self.height())
+            self.placed.push((label.text.clone(), offset));
+            Rect::new(
+                near.centre().x + offset.x,
+                near.centre().y + offset.y,
+                width,
+                self.height(),
+            )
         } else {
             self.find(&label.text, near, width, true)
         };
@@ -125,41 +139,44 @@ impl TagLayout {
         let nearest = |rect: Rect, to: Point| (to.x.max(rect.x).min(rect.right()), to.y.max(rect.y).min(rect.bottom()));
         let end = nearest(near, frame.centre());
         let line = PathData::lines(&[nearest(frame.inset(self.height() / 2.0), Point::new(end.0, end.1)), end]);
+        let mut shapes = Vec::new();
         let is_apart = !frame.overlaps(&near.inset(-3.0));
-        is_apart
-            .then(|| Ink::Focus.stroke(1.5).path(line))
-            .into_iter()
-            .chain(label)
-            .collect()
+        if is_apart {
+            shapes.push(Ink::Focus.stroke(1.5).path(line));
+        }
+        shapes.extend(label);
+        shapes
     }
 
     /// Finds and reserves the free position for a frame that is closest to the top edge of `near`, or else to its
-    /// bottom edge. If none is free, the frame covers other text.
+    /// bottom edge. If none is free, the frame covers other text. `has_stem` says that a line leads to `near`.
     fn find(&mut self, text: &str, near: Rect, width: f64, has_stem: bool) -> Rect {
         let bounds = self.bounds;
         let candidate = |rows: i32, sideways: i32, is_below: bool| {
-            let away = 7.0 * f64::from(rows.abs());
+            let distance = ROW_STEP * f64::from(rows.abs());
             let y = if is_below {
-                near.bottom() + 7.0 * f64::from(rows)
+                near.bottom() + ROW_STEP * f64::from(rows)
             } else {
-                near.y - self.height() - 7.0 * f64::from(rows)
+                near.y - self.height() - ROW_STEP * f64::from(rows)
             };
             let x = near.centre().x - width / 2.0 + f64::from(sideways) * (width / 4.0).max(12.0);
             // Distance costs twice as much for a label that has no line to its target.
-            let cost = away * if has_stem { 1.0 } else { 2.0 }
-                + 9.0 * f64::from(sideways.abs())
-                + if is_below { 5.0 } else { 0.0 }
-                + if rows < 0 { 200.0 } else { 0.0 };
+            let cost = distance * if has_stem { 1.0 } else { 2.0 }
+                + SIDEWAYS_COST * f64::from(sideways.abs())
+                + if is_below { BELOW_COST } else { 0.0 }
+                + if rows < 0 { OVERLAP_COST } else { 0.0 };
             (
                 cost,
                 Rect::new(x.min(bounds.w - width - 2.0).max(2.0), y, width, self.height()),
             )
         };
+
         // A label without a line may overlap its target, in case the target fills the bounds.
-        let all = (if has_stem { 0 } else { -6 }..16).flat_map(|rows| {
+        let first_row = if has_stem { 0 } else { -6 };
+        let grid = (first_row..16).flat_map(|rows| {
             (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| candidate(rows, sideways, is_below)))
         });
-        let mut candidates: Vec<(f64, Rect)> = all
+        let mut candidates: Vec<(f64, Rect)> = grid
             .filter(|(_, frame)| frame.y >= bounds.y && frame.bottom() <= bounds.bottom())
             .collect();
         let beside = Rect::new(
@@ -168,33 +185,42 @@ impl TagLayout {
             width,
             self.height(),
         );
-        candidates.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
+        if has_stem && beside.x >= 0.0 {
+            candidates.push((BESIDE_COST, beside));
+        }
+
+        // The position from the last layout gets a bonus, so that a label does not hop about.
         let centre = near.centre();
         let before = self.before.iter().filter(|(other, _)| other == text);
-        let before = before.map(|(_, at)| Rect::new(centre.x + at.x, centre.y + at.y, width, self.height()));
+        let before =
+            before.map(|(_, offset)| Rect::new(centre.x + offset.x, centre.y + offset.y, width, self.height()));
         candidates.extend(
             before
                 .filter(|frame| bounds.contains(frame))
                 .map(|frame| (-MOVE_COST, frame)),
         );
-        sort_by(&mut candidates, |a, b| a.0.total_cmp(&b.0));
-        let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
+        sort_by(&mut candidates, |(a, _), (b, _)| a.total_cmp(b));
+
+        let is_clear_of =
+            |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
         // Covering an area has a fixed cost, because a position far from the target is even less clear.
         let cost = |(cost, frame): &(f64, Rect)| {
             let covered = [(&self.avoided, AVOIDED_COST), (&self.spared, SPARED_COST)].into_iter();
             cost + covered
-                .filter(|(areas, _)| !is_off(areas, frame))
+                .filter(|(areas, _)| !is_clear_of(areas, frame))
                 .map(|(_, cost)| cost)
                 .sum::<f64>()
         };
         let best = |candidates: &[(f64, Rect)]| {
-            let free = candidates.iter().filter(|(_, frame)| is_off(&self.taken, frame));
+            let free = candidates.iter().filter(|(_, frame)| is_clear_of(&self.taken, frame));
             free.min_by(|a, b| cost(a).total_cmp(&cost(b))).map(|(_, frame)| *frame)
         };
+        let (_, right_above) = candidate(0, 0, false);
         let frame = best(&candidates)
             .or_else(|| best(&self.anywhere(near, width)))
             .or(candidates.first().map(|(_, frame)| *frame))
-            .unwrap_or(candidate(0, 0, false).1);
+            .unwrap_or(right_above);
+
         self.taken.push(frame);
         self.placed
             .push((text.to_owned(), Point::new(frame.x - centre.x, frame.y - centre.y)));

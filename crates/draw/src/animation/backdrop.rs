@@ -18,6 +18,7 @@ pub struct Backdrop {
     shapes: Vec<Rc<Shape>>,
     /// Their ids, sorted.
     ids: Vec<u64>,
+    /// The display time at which shapes were last allowed to join.
     grown_us: u64,
 }
 
@@ -38,28 +39,30 @@ impl Backdrop {
             self.grown_us = at_us;
         }
 
-        let (mut backdrop, mut foreground) = (Vec::new(), Vec::new());
-        let mut covered: Vec<Rect> = Vec::new();
-        for one in frame {
-            let Some(bounds) = one.clip.or_else(|| bounds(&one.shape)) else {
+        let mut backdrop = Vec::new();
+        let mut foreground = Vec::new();
+        let mut foreground_bounds: Vec<Rect> = Vec::new();
+        for item in frame {
+            let Some(bounds) = item.clip.or_else(|| bounds(&item.shape)) else {
                 continue;
             };
-            let is_candidate = one.is_still && (may_grow || self.ids.binary_search(&one.id).is_ok());
-            if is_candidate && !covered.iter().any(|other| other.overlaps(&bounds)) {
-                backdrop.push(one);
+            // The backdrop is painted first, so it cannot take a shape that lies in front of one of the foreground.
+            let is_candidate = item.is_still && (may_grow || self.ids.binary_search(&item.id).is_ok());
+            if is_candidate && !foreground_bounds.iter().any(|other| other.overlaps(&bounds)) {
+                backdrop.push(item);
             } else {
-                foreground.push(one);
+                foreground.push(item);
                 // The cells of a strip all have its clip.
-                covered.pop_if(|last| *last == bounds);
-                covered.push(bounds);
+                foreground_bounds.pop_if(|last| *last == bounds);
+                foreground_bounds.push(bounds);
             }
         }
 
-        let is_kept = |(one, kept): (&&FrameShape, &Rc<Shape>)| Rc::ptr_eq(&one.shape, kept);
+        let is_kept = |(item, kept): (&&FrameShape, &Rc<Shape>)| Rc::ptr_eq(&item.shape, kept);
         let is_same = backdrop.len() == self.shapes.len() && backdrop.iter().zip(&self.shapes).all(is_kept);
         if !is_same {
-            self.shapes = backdrop.iter().map(|one| one.shape.clone()).collect();
-            self.ids = backdrop.iter().map(|one| one.id).collect();
+            self.shapes = backdrop.iter().map(|item| item.shape.clone()).collect();
+            self.ids = backdrop.iter().map(|item| item.id).collect();
             sort_by_key(&mut self.ids, |id| *id);
         }
         Repaint {

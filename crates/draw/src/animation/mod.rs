@@ -83,16 +83,23 @@ impl Animation {
     /// as the same. The first drawing appears at once.
     pub fn add(&mut self, at_us: u64, width: f64, layers: &[Layer], transition: Transition) {
         let at_us = at_us.max(self.times_us.last().copied().unwrap_or(0));
+
+        // An old drawing has no weight left once the next one has fully blended in.
         let is_replaced = |next_us: &u64| next_us + Self::BLEND_US + MAX_EARLY_US <= at_us;
-        let replaced = self
+        let replaced_count = self
             .times_us
             .iter()
             .skip(1)
             .take_while(|next_us| is_replaced(next_us))
             .count();
         // A drawing that is replaced in the same instant is never seen.
-        let unseen = usize::from(self.times_us.last() == Some(&at_us));
-        let kept = replaced..self.times_us.len() - unseen;
+        let is_last_unseen = self.times_us.last() == Some(&at_us);
+        let kept_end = if is_last_unseen {
+            self.times_us.len() - 1
+        } else {
+            self.times_us.len()
+        };
+        let kept = replaced_count..kept_end;
         self.times_us = self.times_us[kept.clone()].to_vec();
         self.tracks.retain_mut(|track| track.keep(kept.clone()));
         self.strips.retain_mut(|strip| strip.keep(kept.clone()));
@@ -101,7 +108,7 @@ impl Animation {
         self.times_us.push(at_us);
         self.tracks.iter_mut().for_each(|track| track.note_change(at_us));
         self.strips.iter_mut().for_each(|strip| strip.note_change(at_us));
-        if has_changed || unseen > 0 {
+        if has_changed || is_last_unseen {
             self.changed_us = at_us;
         }
     }
@@ -128,10 +135,15 @@ impl Animation {
 
     /// Returns the share of each drawing in the frame at `at_us`. Their sum is 1.
     fn weights(&self, at_us: u64) -> Vec<f64> {
-        let progress = |index: usize| match self.times_us.get(index) {
-            _ if index == 0 => 1.0,
-            Some(since_us) => smoothstep(at_us.saturating_sub(*since_us) as f64 / Self::BLEND_US as f64),
-            None => 0.0,
+        // How far a drawing has replaced those before it. The oldest has nothing to replace.
+        let progress = |index: usize| {
+            if index == 0 {
+                return 1.0;
+            }
+            match self.times_us.get(index) {
+                Some(since_us) => smoothstep(at_us.saturating_sub(*since_us) as f64 / Self::BLEND_US as f64),
+                None => 0.0,
+            }
         };
         let drawings = 0..self.times_us.len();
         drawings.map(|index| progress(index) - progress(index + 1)).collect()

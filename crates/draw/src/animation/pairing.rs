@@ -8,6 +8,7 @@ use super::track::{StripTrack, Track, Version};
 use super::{Animation, Transition};
 use crate::{Ink, Layer, Outline, Placement, Point, Scale, Shape, Transit, id_of};
 use std::mem::take;
+use std::ops::Range;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
@@ -16,6 +17,8 @@ const SAME_PLACE: f64 = 0.5;
 /// The longest scroll between two drawings, as a share of the strip's width or in cells, whichever is more.
 const MAX_SCROLL_SHARE: f64 = 0.3;
 const MAX_SCROLL_CELLS: f64 = 3.0;
+/// The zooms between two drawings that are not a jump, as the ratio of the new pitch to the old.
+const SMOOTH_ZOOM: Range<f64> = 0.5..2.0;
 
 /// Where a shape lies among the layers and groups.
 #[derive(Clone, Copy, Default)]
@@ -82,13 +85,13 @@ impl<'a> Pairing<'a> {
                 self.extend(old[next_old].take(), None);
                 next_old += 1;
             }
-            // The partner may have changed its place in the order, and takes those along.
+            // The partner may have moved in the order. It takes along the vanished shapes right behind it.
             if let Some(partner) = partner {
-                let first = is_continued[..partner]
+                let first_vanished = is_continued[..partner]
                     .iter()
-                    .rposition(|is| *is)
+                    .rposition(|continues| *continues)
                     .map_or(0, |index| index + 1);
-                (first..partner).for_each(|index| self.extend(old[index].take(), None));
+                (first_vanished..partner).for_each(|index| self.extend(old[index].take(), None));
             }
             self.extend(partner.and_then(|index| old[index].take()), Some(new));
             while old.get(next_old).is_some_and(Option::is_none) {
@@ -105,6 +108,7 @@ impl<'a> Pairing<'a> {
         let Some(mut track) = old.or(new) else { return };
         track.versions.resize(self.animation.times_us.len(), None);
         let before = track.versions.last().cloned().flatten();
+        // An unchanged shape shares its `Rc` with the drawing before, which is how a track knows that it is still.
         if before == version {
             version = before;
         } else {
@@ -119,6 +123,7 @@ impl<'a> Pairing<'a> {
         self.animation.count
     }
 
+    /// Adds `shapes` to the new tracks, and descends into their groups.
     fn collect<'d>(&mut self, shapes: &'d [Shape], outer: Context<'d>) {
         for shape in shapes {
             let Shape::Group(group) = shape else {
@@ -136,13 +141,15 @@ impl<'a> Pairing<'a> {
                 Placement::Band => context.is_band = true,
                 Placement::Strip(scale) => {
                     let id = self.add_strip(context.path, *scale);
-                    (context.path, context.strip) = (combined(context.path, id), Some(id));
+                    context.path = combined(context.path, id);
+                    context.strip = Some(id);
                 }
             }
             self.collect(&group.shapes, context);
         }
     }
 
+    /// Adds a track for a shape that is not a group, unless it paints nothing.
     fn collect_one(&mut self, mut shape: Shape, context: Context) {
         let mut numbers = Vec::new();
         for_each_number(&mut shape, &mut |_, number| numbers.push(*number));
@@ -155,6 +162,7 @@ impl<'a> Pairing<'a> {
             return;
         }
 
+        // A band is never blended, and gains boxes as its log grows. So only its colour identifies it.
         let structure = if context.is_band {
             id_of(shape.inks()[0].map(Ink::token))
         } else {
@@ -184,14 +192,18 @@ impl<'a> Pairing<'a> {
                 return false;
             };
             // A zoom moves the old records a long way, so it is the newest one that counts.
-            let end = (scale.clip.right() - scale.origin) / scale.pitch;
-            let scrolled = (end - (before.clip.right() - before.origin) / before.pitch) * scale.pitch
-                - (scale.clip.w - before.clip.w).max(0.0);
-            let limit = (MAX_SCROLL_SHARE * scale.clip.w).max(MAX_SCROLL_CELLS * scale.pitch) + 1.0;
-            strip.class == class && scrolled.abs() <= limit && (0.5..2.0).contains(&(scale.pitch / before.pitch))
+            let end_offset = (scale.clip.right() - scale.origin) / scale.pitch;
+            let end_offset_before = (before.clip.right() - before.origin) / before.pitch;
+            // A short log grows to the right instead of scrolling.
+            let growth = (scale.clip.w - before.clip.w).max(0.0);
+            let scrolled = (end_offset - end_offset_before) * scale.pitch - growth;
+            let max_scroll = (MAX_SCROLL_SHARE * scale.clip.w).max(MAX_SCROLL_CELLS * scale.pitch) + 1.0;
+            strip.class == class && scrolled.abs() <= max_scroll && SMOOTH_ZOOM.contains(&(scale.pitch / before.pitch))
         };
-        let mut strips = self.animation.strips.iter_mut();
-        if let Some(strip) = strips.find(continues).filter(|_| self.transition == Transition::Step) {
+        if self.transition == Transition::Step
+            && let Some(strip) = self.animation.strips.iter_mut().find(continues)
+        {
+            // The last entry is the placeholder for this drawing.
             self.has_changed |= strip.scales[strip.scales.len() - 2] != Some(scale);
             strip.scales.pop();
             strip.scales.push(Some(scale));
@@ -217,9 +229,10 @@ impl<'a> Pairing<'a> {
             return partners;
         }
 
-        let mut all = Vec::from_iter(old.iter().chain(&self.new).map(|track| track.class).zip(0..));
-        sort_by_key(&mut all, |(class, _)| *class);
-        for class in all.chunk_by(|a, b| a.0 == b.0) {
+        // Only tracks of one class can pair. The old ones are numbered first, and the stable sort keeps them first.
+        let mut by_class = Vec::from_iter(old.iter().chain(&self.new).map(|track| track.class).zip(0..));
+        sort_by_key(&mut by_class, |(class, _)| *class);
+        for class in by_class.chunk_by(|a, b| a.0 == b.0) {
             let (earlier, later) = class.split_at(class.partition_point(|(_, index)| *index < old.len()));
             let mut earlier = Vec::from_iter(
                 earlier
@@ -238,6 +251,7 @@ impl<'a> Pairing<'a> {
                     found.is_none()
                 });
             };
+            // The surest pairs come first: the same place and colours, then the same place, then the same text.
             pair_if(&|old, new| old.distance(new) < SAME_PLACE && old.version.shape.inks() == new.version.shape.inks());
             pair_if(&|old, new| old.distance(new) < SAME_PLACE);
             pair_if(
@@ -247,25 +261,23 @@ impl<'a> Pairing<'a> {
             earlier.retain(|old| old.is_drawn || old.is_in_strip);
             // If none has come or gone, the order tells more than the distance, because a whole layout can shift.
             let is_in_order = earlier.len() == later.len();
-            while let Some((old, new)) = if is_in_order {
-                Some((0, 0)).filter(|_| !later.is_empty())
-            } else {
-                nearest(&earlier, &later)
-            } {
-                let (old, new) = (earlier.remove(old), later.remove(new));
+            while let Some((old_position, new_position)) = next_pair(&earlier, &later, is_in_order) {
+                let old = earlier.remove(old_position);
+                let new = later.remove(new_position);
                 partners[new.index] = self.can_move(&old, &new).then_some(old.index);
             }
         }
         partners
     }
 
+    /// Whether `old` may glide to `new`. Otherwise the two cross-fade.
     fn can_move(&self, old: &Candidate, new: &Candidate) -> bool {
         let max_move = Animation::MAX_MOVE_SHARE * self.width;
         if let (Some(from), Some(to)) = (&old.version.transit, &new.version.transit) {
             // A thing that travels its route again has not come back along it.
             let is_onward = (0.5 * from.distance..from.distance + max_move).contains(&to.distance);
             let stays = from.has_arrived() && to.has_arrived() && old.distance(new) <= max_move;
-            return old.is_drawn && (stays || is_onward && self.transition == Transition::Step);
+            return old.is_drawn && (stays || (is_onward && self.transition == Transition::Step));
         }
         // A shape that is fading out can only come back where it was.
         let max_move = if old.is_drawn { max_move } else { SAME_PLACE };
@@ -294,14 +306,17 @@ impl<'t> Candidate<'t> {
     }
 
     fn distance(&self, other: &Self) -> f64 {
-        let at = |one: &Self| Point::new(one.version.numbers[0], one.version.numbers[1]);
-        at(self).distance(at(other))
+        let position = |candidate: &Self| Point::new(candidate.version.numbers[0], candidate.version.numbers[1]);
+        position(self).distance(position(other))
     }
 }
 
-/// Returns the positions of the two shapes that are nearest to each other.
-fn nearest(earlier: &[Candidate], later: &[Candidate]) -> Option<(usize, usize)> {
-    let pairs = (0..earlier.len()).flat_map(|old| (0..later.len()).map(move |new| (old, new)));
+/// Returns the positions of the two shapes to pair next: the first ones if `is_in_order`, and otherwise the nearest.
+fn next_pair(earlier: &[Candidate], later: &[Candidate], is_in_order: bool) -> Option<(usize, usize)> {
+    let mut pairs = (0..earlier.len()).flat_map(|old| (0..later.len()).map(move |new| (old, new)));
+    if is_in_order {
+        return pairs.next();
+    }
     let distance = |&(old, new): &(usize, usize)| earlier[old].distance(&later[new]);
     pairs.min_by(|a, b| distance(a).total_cmp(&distance(b)))
 }

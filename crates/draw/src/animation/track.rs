@@ -75,20 +75,21 @@ impl StripTrack {
         let mean = |number: fn(&Scale) -> f64| {
             let drawn = self.scales.iter().zip(weights);
             let drawn = drawn.filter_map(|(scale, weight)| Some((number(scale.as_ref()?), *weight)));
-            let (sum, total) = drawn.fold((0.0, 0.0), |(sum, total), (value, weight)| {
-                (sum + value * weight, total + weight)
-            });
-            sum / total
+            let (weighted_sum, total_weight) = drawn
+                .fold((0.0, 0.0), |(weighted_sum, total_weight), (value, weight)| {
+                    (weighted_sum + value * weight, total_weight + weight)
+                });
+            weighted_sum / total_weight
         };
         Scale {
             clip: Rect::new(
-                mean(|one| one.clip.x),
-                mean(|one| one.clip.y),
-                mean(|one| one.clip.w),
-                mean(|one| one.clip.h),
+                mean(|scale| scale.clip.x),
+                mean(|scale| scale.clip.y),
+                mean(|scale| scale.clip.w),
+                mean(|scale| scale.clip.h),
             ),
-            origin: mean(|one| one.origin),
-            pitch: mean(|one| one.pitch),
+            origin: mean(|scale| scale.origin),
+            pitch: mean(|scale| scale.pitch),
         }
     }
 }
@@ -163,25 +164,24 @@ impl Track {
         }
 
         let share = |(index, &weight): (usize, &f64)| {
-            Some(Share {
-                version: self.versions[index].as_ref().filter(|_| weight > 0.0)?,
-                weight,
-                scale: strip.and_then(|(strip, _)| strip.scales[index].as_ref()),
-            })
+            let version = self.versions[index].as_ref()?;
+            let scale = strip.and_then(|(strip, _)| strip.scales[index].as_ref());
+            (weight > 0.0).then_some(Share { version, weight, scale })
         };
         let mut shares = Vec::from_iter(weights.iter().enumerate().filter_map(share));
         let presence: f64 = shares.iter().map(|share| share.weight).sum();
         if self.is_band {
+            // The versions of a band differ in their number of boxes, so only the newest is used.
             shares.drain(..shares.len().saturating_sub(1));
         }
         let total: f64 = shares.iter().map(|share| share.weight).sum();
         shares.iter_mut().for_each(|share| share.weight /= total);
 
-        // A number shows one of its values: the one that half of the weight has reached.
-        let mut earlier = 0.0;
+        // Texts and colours cannot be averaged. They come from the version at which half of the weight is reached.
+        let mut weight_so_far = 0.0;
         let main = shares.iter().find(|share| {
-            earlier += share.weight;
-            earlier >= 0.5
+            weight_so_far += share.weight;
+            weight_so_far >= 0.5
         })?;
         let opacity = opacity(&main.version.shape, presence);
         if opacity <= 0.0 {
@@ -194,6 +194,7 @@ impl Track {
         let is_same = |share: &Share| Rc::ptr_eq(share.version, main.version) && share.scale == main.scale;
         let is_in_scale = main.scale.zip(scale).is_none_or(|(own, scale)| own.is_like(&scale));
         if !shares.iter().all(is_same) || !is_in_scale || shift != Point::default() {
+            // Each number is the weighted mean of its versions, converted to the frame's scale, plus the shift.
             let mut index = 0;
             for_each_number(Rc::make_mut(&mut shape), &mut |dimension, number| {
                 *number = match dimension {
@@ -202,21 +203,23 @@ impl Track {
                     _ => 0.0,
                 };
                 for share in &shares {
-                    let own = share.version.numbers[index];
+                    let value = share.version.numbers[index];
                     let scales = share.scale.zip(scale.as_ref());
-                    *number += share.weight * scales.map_or(own, |(from, to)| rescaled(own, dimension, from, to));
+                    *number += share.weight * scales.map_or(value, |(from, to)| rescaled(value, dimension, from, to));
                 }
                 index += 1;
             });
         }
 
-        let others = || shares.iter().filter(|share| share.version.shape.inks() != shape.inks());
-        let other = others().max_by(|a, b| a.weight.total_cmp(&b.weight));
+        let in_other_inks = || shares.iter().filter(|share| share.version.shape.inks() != shape.inks());
+        let heaviest = in_other_inks().max_by(|a, b| a.weight.total_cmp(&b.weight));
+        let other_weight = || in_other_inks().map(|share| share.weight).sum::<f64>();
+        let other_inks = heaviest.map(|other| (other.version.shape.clone(), other_weight()));
         Some(FrameShape {
             id: self.id,
             group: self.group,
             strip: self.strip,
-            other_inks: other.map(|other| (other.version.shape.clone(), others().map(|share| share.weight).sum())),
+            other_inks,
             shape,
             opacity,
             clip: scale.map(|scale| scale.clip),
@@ -234,27 +237,31 @@ impl Track {
 
         // The drawings that lack the shape count, too, so that it starts and stops as smoothly as all else.
         let has_started = first.is_departing || first.distance < NEAR_END * first.route.length();
-        let mut assumed = (
-            if has_started { 0.0 } else { first.distance },
-            !has_started && first.has_arrived(),
-        );
-        let (mut distance, mut under_way) = (0.0, 0.0);
+        let mut assumed_distance = if has_started { 0.0 } else { first.distance };
+        let mut assumed_arrival = !has_started && first.has_arrived();
+        let mut mean_distance = 0.0;
+        let mut weight_under_way = 0.0;
         for (version, weight) in self.versions.iter().zip(weights) {
             let transit = version.as_ref().and_then(|version| version.transit.as_ref());
-            let (own, has_arrived) = transit.map_or(assumed, |transit| (transit.distance, transit.has_arrived()));
-            distance += weight * own;
-            under_way += if has_arrived { 0.0 } else { *weight };
-            if let Some(length) = transit.map(|transit| transit.route.length()) {
-                assumed = (if own > (1.0 - NEAR_END) * length { length } else { own }, has_arrived);
+            let distance = transit.map_or(assumed_distance, |transit| transit.distance);
+            let has_arrived = transit.map_or(assumed_arrival, Transit::has_arrived);
+            mean_distance += weight * distance;
+            weight_under_way += if has_arrived { 0.0 } else { *weight };
+            if let Some(transit) = transit {
+                let length = transit.route.length();
+                let is_near_end = distance > (1.0 - NEAR_END) * length;
+                assumed_distance = if is_near_end { length } else { distance };
+                assumed_arrival = has_arrived;
             }
         }
 
         // A shape that has arrived moves with the layout, and not along its route.
-        let strength = (SHIFT_GAIN * under_way).min(1.0);
+        let strength = (SHIFT_GAIN * weight_under_way).min(1.0);
         let mut shift = Point::default();
         for share in shares {
             if let Some(transit) = &share.version.transit {
-                let (from, to) = (transit.route.at(transit.distance), transit.route.at(distance));
+                let from = transit.route.at(transit.distance);
+                let to = transit.route.at(mean_distance);
                 shift.x += strength * share.weight * (to.x - from.x);
                 shift.y += strength * share.weight * (to.y - from.y);
             }

@@ -71,6 +71,7 @@ impl ConsumerSymbol {
         shapes
     }
 
+    /// Draws the ring, with an arc for the time left of a timeout, or else for the utilisation.
     fn ring(&self, centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
         let width = (0.26 * radius).max(2.0);
         let arc = |width: f64, share: f64| ink.stroke(width).path(PathData::arc(centre, radius, share));
@@ -78,59 +79,64 @@ impl ConsumerSymbol {
             ConsumerStatus::Works => Ink::Panel.fill().edged(Ink::Line, width),
             _ => Ink::Paper.fill().edged(ink, 1.0).dashed(),
         };
-        let full = match (self.timeout, self.busy) {
-            (Some(left), _) => Some(arc(width, left)),
-            _ if self.status != ConsumerStatus::Works => None,
-            (None, Some(busy)) => (busy >= 0.005).then(|| arc(width, busy)),
-            (None, None) => Some(arc(1.5, 1.0)),
+        let filled = if let Some(left) = self.timeout {
+            Some(arc(width, left))
+        } else if self.status == ConsumerStatus::Works {
+            match self.busy {
+                // The round end of an empty arc would be a dot.
+                Some(busy) => (busy >= 0.005).then(|| arc(width, busy)),
+                None => Some(arc(1.5, 1.0)),
+            }
+        } else {
+            None
         };
-        [track.circle(centre, radius)].into_iter().chain(full).collect()
+        [track.circle(centre, radius)].into_iter().chain(filled).collect()
     }
 
+    /// Draws what is inside the ring: a cross, a stop or pause sign, or a person. It also draws the consumer's number.
     fn inside(&self, centre: Point, radius: f64) -> Vec<Shape> {
         let ink = self.ink();
-        let symbol = 0.36 * radius;
-        let own = if self.status == ConsumerStatus::Spare {
-            Ink::Faint
-        } else {
-            Ink::Text
-        };
+        let sign_radius = 0.36 * radius;
+        let is_spare = self.status == ConsumerStatus::Spare;
+        let number_ink = if is_spare { Ink::Faint } else { Ink::Text };
+        let person_ink = if is_spare { Ink::Faint } else { Ink::Soft };
+        let has_space_for_both = radius >= MIN_RADIUS_FOR_PERSON;
         let number = |at: Point, size: f64| Some(text_at(at.x, at.y, size, self.number?.to_string()).strong().middle());
+
         let mut shapes = match self.status {
             ConsumerStatus::Crashed => vec![
                 ink.stroke((0.2 * radius).max(1.5))
-                    .path(PathData::cross(centre, symbol)),
+                    .path(PathData::cross(centre, sign_radius)),
             ],
-            ConsumerStatus::Closed => vec![ink.fill().rect(around(centre, 1.8 * symbol, 1.8 * symbol), 1.0)],
+            ConsumerStatus::Closed => vec![
+                ink.fill()
+                    .rect(around(centre, 1.8 * sign_radius, 1.8 * sign_radius), 1.0),
+            ],
             ConsumerStatus::Waits | ConsumerStatus::Hangs => {
                 let bar = |side: f64| {
                     around(
-                        Point::new(centre.x + side * 0.6 * symbol, centre.y),
-                        0.65 * symbol,
-                        2.2 * symbol,
+                        Point::new(centre.x + side * 0.6 * sign_radius, centre.y),
+                        0.65 * sign_radius,
+                        2.2 * sign_radius,
                     )
                 };
                 vec![ink.fill().rect(bar(-1.0), 1.0), ink.fill().rect(bar(1.0), 1.0)]
             }
-            _ if let Some(number) = number(centre, 10.0).filter(|_| radius < MIN_RADIUS_FOR_PERSON) => {
-                vec![own.text(number)]
-            }
-            _ => person(
-                centre,
-                0.56 * radius,
-                if self.status == ConsumerStatus::Spare {
-                    own
+            ConsumerStatus::Works | ConsumerStatus::Spare => {
+                if !has_space_for_both && let Some(number) = number(centre, 10.0) {
+                    vec![number_ink.text(number)]
                 } else {
-                    Ink::Soft
-                },
-            )
-            .to_vec(),
+                    person(centre, 0.56 * radius, person_ink).to_vec()
+                }
+            }
         };
+
+        // In a large ring, the number is a tag at the lower right.
         let corner = Point::new(centre.x + 0.8 * radius, centre.y + 0.72 * radius);
-        if let Some(number) = number(corner, 10.0).filter(|_| radius >= MIN_RADIUS_FOR_PERSON) {
+        if has_space_for_both && let Some(number) = number(corner, 10.0) {
             let tag = around(corner, (number.width() + 3.0).max(13.0), 13.0);
             shapes.extend([
-                own.fill().edged(Ink::Panel, 1.0).rect(tag, 6.5),
+                number_ink.fill().edged(Ink::Panel, 1.0).rect(tag, 6.5),
                 Ink::Paper.text(number),
             ]);
         }
@@ -138,6 +144,7 @@ impl ConsumerSymbol {
     }
 }
 
+/// Draws a head and shoulders that reach about `radius` from `centre`.
 pub(super) fn person(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let bottom = centre.y + 0.9 * radius;
     let half = 0.85 * radius;

@@ -38,23 +38,37 @@ impl ConsumerCard {
         self.is_upright(rect) && rect.h >= THREE_LINES_EMS * self.font && self.notes().next().is_some()
     }
 
+    /// Returns the variants of the note, or the role if there is no note.
     fn notes(&self) -> impl Iterator<Item = &String> {
-        self.notes
-            .iter()
-            .chain(self.role.as_ref().filter(|_| self.notes.is_empty()))
+        let role = if self.notes.is_empty() {
+            self.role.as_ref()
+        } else {
+            None
+        };
+        self.notes.iter().chain(role)
     }
 
     /// Returns the centre and the radius of the symbol on a card that fills `rect`.
     pub fn dial(&self, rect: Rect) -> (Point, f64) {
-        let lines_below = u8::from(self.is_upright(rect)) + u8::from(self.has_three_lines(rect));
-        let height = rect.h - f64::from(lines_below) * (self.font + 1.0);
+        let lines_below = if self.has_three_lines(rect) {
+            2.0
+        } else if self.is_upright(rect) {
+            1.0
+        } else {
+            0.0
+        };
+        let height = rect.h - lines_below * (self.font + 1.0);
         let margin = (0.16 * height).clamp(2.0, 9.0) + 1.0;
         let radius = (height / 2.0 - margin)
             .min((0.13 * rect.w).max(10.0))
             .clamp(3.0, MAX_RADIUS);
-        let x = match self.has_three_lines(rect) || self.is_upright(rect) && self.notes.is_empty() {
-            true => rect.w / 2.0,
-            false => (radius + margin.min(0.06 * rect.w) + 1.0).min(rect.w / 2.0),
+
+        // The symbol moves to the left if a text may stand beside it.
+        let is_centred = self.has_three_lines(rect) || (self.is_upright(rect) && self.notes.is_empty());
+        let x = if is_centred {
+            rect.w / 2.0
+        } else {
+            (radius + margin.min(0.06 * rect.w) + 1.0).min(rect.w / 2.0)
         };
         (Point::new(rect.x + x, rect.y + height / 2.0), radius)
     }
@@ -83,6 +97,7 @@ impl ConsumerCard {
         shapes
     }
 
+    /// Lays out the name and the note, each in its longest variant that fits. One that does not fit at all is `None`.
     fn labels(&self, rect: Rect) -> [Option<Label>; 2] {
         let (dial, radius) = self.dial(rect);
         let left = dial.x + 1.13 * radius + (0.04 * rect.w).max(2.0);
@@ -117,9 +132,11 @@ impl ConsumerCard {
             if self.has_three_lines(rect) {
                 let name = name(y, rect.w).map(|name| centred_at(name, y - self.font - 2.0));
                 return [name, note(y, rect.w).map(centred)];
-            } else if self.notes.is_empty() {
+            }
+            if self.notes.is_empty() {
                 return [name(y, rect.w).map(centred), None];
             }
+            // The note stands beside the symbol and the name below it. They swap if the note only fits below.
             return match (note(dial.y, width), note(y, rect.w)) {
                 (None, Some(below)) => [name(dial.y, width), Some(centred(below))],
                 (beside, _) => [beside, name(y, rect.w).map(centred)],
@@ -137,11 +154,17 @@ impl ConsumerCard {
         let digits = self.symbol.number.map_or(0, |number| number.to_string().len());
         // The number gives way to a figure, because `1` close to `19 %` reads as `119 %`.
         let is_figure = |note: &String| note.starts_with(|first: char| first.is_ascii_digit());
-        let (reserved, gap) = match self.notes.iter().any(is_figure) {
-            true => (0.0, self.font),
-            false => (0.8 * self.font * digits as f64, 1.0),
+        let (number_width, gap) = if self.notes.iter().any(is_figure) {
+            (0.0, self.font)
+        } else {
+            (0.8 * self.font * digits as f64, 1.0)
         };
-        let note = note(y, width - reserved).filter(|_| !self.notes.is_empty());
+        // A role only ever gets a line of its own.
+        let note = if self.notes.is_empty() {
+            None
+        } else {
+            note(y, width - number_width)
+        };
         let name = name(y, width - note.as_ref().map_or(0.0, |note| note.width() + gap));
         let at_right = |label: Label| label.end().at(left + width, y + 0.36 * self.font);
         [name, note.map(at_right)]

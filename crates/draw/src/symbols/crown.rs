@@ -37,6 +37,7 @@ pub fn crown_outline(centre: Point, width: f64) -> PathData {
     tilted(centre, width, 0.0)
 }
 
+/// Returns the crown's outline, rotated around its centre. The points are in units of its width.
 fn tilted(centre: Point, width: f64, radians: f64) -> PathData {
     const POINTS: [(f64, f64); 7] = [
         (-0.38, 0.28),

@@ -22,7 +22,8 @@ pub fn open_lane(rect: Rect, slot: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     const ONWARD_OPACITY: f64 = 0.55;
     const MIN_HEIGHT_FOR_EDGE: f64 = 9.0;
     let corner = (0.2 * rect.h).min(9.0);
-    let (left, right) = (rect.x - MARGIN, slot.right() + MARGIN);
+    let left = rect.x - MARGIN;
+    let right = slot.right() + MARGIN;
     let corners = [
         (right, rect.y),
         (left, rect.y),

@@ -6,7 +6,7 @@ use crate::{Ink, Point, Shape, around};
 pub fn machines(centre: Point, size: f64, count: u8, ink: Ink) -> Vec<Shape> {
     let pitch = size / f64::from(count.max(2));
     let pen = (0.05 * size).clamp(1.2, 2.5);
-    let one = |index: u8| {
+    let server = |index: u8| {
         let y = centre.y + (f64::from(index) - f64::from(count - 1) / 2.0) * pitch;
         let rect = around(Point::new(centre.x, y), size, 0.8 * pitch);
         [
@@ -14,5 +14,5 @@ pub fn machines(centre: Point, size: f64, count: u8, ink: Ink) -> Vec<Shape> {
             ink.fill().circle(Point::new(rect.x + 0.2 * size, y), 0.14 * pitch),
         ]
     };
-    (0..count).flat_map(one).collect()
+    (0..count).flat_map(server).collect()
 }

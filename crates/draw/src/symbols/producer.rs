@@ -18,10 +18,12 @@ pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
 /// Draws a paper plane for each of `count` producers, but at most 12, and no more than stay distinguishable within
 /// `bounds`.
 pub fn producers(bounds: Rect, count: usize) -> Vec<Shape> {
-    let count = (count as u64)
-        .min(12)
-        .min((bounds.w * bounds.h / 220.0).max(1.0) as u64);
+    const MAX_PLANES: u64 = 12;
+    /// The least area for a plane, in square pixels.
+    const MIN_AREA: f64 = 220.0;
+    let fitting = (bounds.w * bounds.h / MIN_AREA).max(1.0) as u64;
+    let count = (count as u64).min(MAX_PLANES).min(fitting);
     let stack = Stack::fitting(bounds, count, 56.0).centred(count);
-    let one = |index| producer(stack.slot(index).centre(), 0.45 * stack.slot(index).w, Ink::Soft);
-    (0..count).flat_map(one).collect()
+    let plane = |index| producer(stack.slot(index).centre(), 0.45 * stack.slot(index).w, Ink::Soft);
+    (0..count).flat_map(plane).collect()
 }

@@ -16,6 +16,8 @@ pub struct Workers {
 impl Workers {
     /// The maximum height of a row of workers, in pixels.
     pub const PITCH: f64 = 52.0;
+    /// The row height, in pixels, below which the workers may take several columns.
+    const MIN_SINGLE_COLUMN_PITCH: f64 = 15.0;
     /// The minimum row height, in pixels, at which a worker's person icon is drawn beside its record.
     const MIN_PERSON: f64 = 11.0;
 
@@ -29,7 +31,11 @@ impl Workers {
                 .min(Self::PITCH)
         };
         let largest = (1..=count).rev().max_by(|a, b| pitch(*a).total_cmp(&pitch(*b)));
-        let columns = largest.filter(|_| pitch(1) < 15.0).unwrap_or(1);
+        let columns = if pitch(1) < Self::MIN_SINGLE_COLUMN_PITCH {
+            largest.unwrap_or(1)
+        } else {
+            1
+        };
         Self {
             bounds,
             count,
@@ -52,19 +58,31 @@ impl Workers {
     /// edge of their consumer's ring.
     pub fn shapes(&self, from: Point, is_busy: impl Fn(usize) -> bool) -> Vec<Shape> {
         let mut shapes = Vec::new();
-        let mut lines = [PathData::default(), PathData::default()];
-        for worker in (0..self.count).filter(|_| self.pitch >= Self::MIN_PERSON) {
-            let centre = self.slot(worker).centre();
-            let at = Point::new(centre.x - 0.9 * self.pitch, centre.y);
-            let radius = 0.32 * self.pitch;
-            shapes.extend(person(at, radius, if is_busy(worker) { Ink::Ok } else { Ink::Faint }));
-            if self.columns == 1 {
-                lines[usize::from(is_busy(worker))].add_curve(from, Point::new(at.x - radius - 2.0, at.y));
+        let mut idle_lines = PathData::default();
+        let mut busy_lines = PathData::default();
+        if self.pitch >= Self::MIN_PERSON {
+            for worker in 0..self.count {
+                let slot_centre = self.slot(worker).centre();
+                let centre = Point::new(slot_centre.x - 0.9 * self.pitch, slot_centre.y);
+                let radius = 0.32 * self.pitch;
+                shapes.extend(person(
+                    centre,
+                    radius,
+                    if is_busy(worker) { Ink::Ok } else { Ink::Faint },
+                ));
+                if self.columns == 1 {
+                    let lines = if is_busy(worker) {
+                        &mut busy_lines
+                    } else {
+                        &mut idle_lines
+                    };
+                    lines.add_curve(from, Point::new(centre.x - radius - 2.0, centre.y));
+                }
             }
         }
-        let lines = [Ink::Line, Ink::Ok]
+
+        let lines = [(Ink::Line, idle_lines), (Ink::Ok, busy_lines)]
             .into_iter()
-            .zip(lines)
             .filter(|(_, path)| !path.is_empty());
         shapes.extend(lines.map(|(ink, path)| ink.stroke(1.2).path(path)));
         let idle = (0..self.count).filter(|worker| !is_busy(*worker));

@@ -8,6 +8,9 @@ use crate::{Ink, PathData, Placement, Point, Rect, Shape, text_at};
 const QUIET: f64 = 0.6;
 /// The opacity of records that have been consumed, in a band without tiles.
 pub const READ_OPACITY: f64 = 0.3;
+/// The height of a tile, in pixels, below which it has no badge, so that its fill must show its state.
+const MIN_BADGE_HEIGHT: f64 = 13.0;
+
 /// The width of a letter on a tile, for a font size of 1.
 pub(super) fn em(letter: char) -> f64 {
     match letter {
@@ -38,20 +41,21 @@ impl Tile {
         let y = self.rect.centre().y;
         let line = |text: String, size: f64, y: f64| {
             // Shrink the margin before the letters get too small.
-            let within = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
-            let size = size.min(within(7.0).max(self.min_font)).min(within(1.0));
+            let fitting_size = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
+            let size = size.min(fitting_size(7.0).max(self.min_font)).min(fitting_size(1.0));
             (size >= self.min_font && !text.is_empty() && h >= size + 2.0).then_some(Line { text, size, y })
         };
         let letters = self.mark.letters.clone();
+        // The font grows with the tile, and more slowly once it has reached 14 pixels.
         let size = (0.46 * h).clamp(self.min_font, (0.3 * h).clamp(14.0, 22.0).max(self.min_font));
         match self.offset_text() {
             None => [line(letters, size, y), None],
             Some(offset) if letters.is_empty() || !self.has_two_lines() => [None, line(offset, size, y)],
             Some(offset) => {
-                let apart = (0.22 * h).min(0.7 * size).max(0.5 * self.min_font);
+                let half_gap = (0.22 * h).min(0.7 * size).max(0.5 * self.min_font);
                 [
-                    line(letters, size.min(0.42 * h).max(self.min_font), y - apart),
-                    line(offset, (0.78 * size).max(self.min_font), y + apart),
+                    line(letters, size.min(0.42 * h).max(self.min_font), y - half_gap),
+                    line(offset, (0.78 * size).max(self.min_font), y + half_gap),
                 ]
             }
         }
@@ -63,6 +67,8 @@ impl Tile {
         let centre = self.rect.centre();
         let key = Ink::Key(self.mark.colour);
         let corner = outline::corner(rect);
+        let is_small = rect.h < MIN_BADGE_HEIGHT;
+
         // A tile that only lies in its layer covers nothing, and so needs no backing.
         let is_plain = matches!(
             self.look,
@@ -85,17 +91,18 @@ impl Tile {
                     .edged(Ink::Text, 1.5)
                     .rect(rect.inset(-2.5), corner + 2.0),
             );
-        } else if rect.h >= 13.0 && (self.travel.is_some() || !is_plain) {
+        } else if !is_small && (self.travel.is_some() || !is_plain) {
             shapes.push(Ink::Paper.fill().rect(rect.inset(-1.0), corner + 1.0));
         }
-        let (paint, letters) = match self.look {
+
+        let (paint, text_ink) = match self.look {
             RecordLook::Typed => (Ink::Paper.fill().edged(Ink::Focus, 2.0), Ink::Focus),
             // A hollow tile would read as a record that was dropped.
-            RecordLook::Again if rect.h < 13.0 => (Ink::Warn.fill(), Ink::Paper),
+            RecordLook::Again if is_small => (Ink::Warn.fill(), Ink::Paper),
             RecordLook::Again => (key.fill().edged(Ink::Warn, 2.0), Ink::OnKey),
             RecordLook::Skipped => (Ink::Paper.fill().edged(Ink::Bad, 1.5), Ink::Soft),
-            RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
-            RecordLook::Dead if rect.h < 13.0 => (Ink::Bad.fill(), Ink::Paper),
+            RecordLook::Failed if is_small => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
+            RecordLook::Dead if is_small => (Ink::Bad.fill(), Ink::Paper),
             RecordLook::Uncommitted | RecordLook::Tombstone => (Ink::Paper.fill().edged(key, 1.5), Ink::Text),
             RecordLook::Read => (Ink::Read(self.mark.colour).fill(), Ink::Soft),
             RecordLook::Void => (key.fill().faded(0.3), Ink::Soft),
@@ -104,6 +111,7 @@ impl Tile {
             _ => (key.fill(), Ink::OnKey),
         };
         shapes.push(paint.record(rect));
+
         let slash = || PathData::lines(&[(rect.x + 2.0, rect.bottom() - 2.0), (rect.right() - 2.0, rect.y + 2.0)]);
         match self.look {
             RecordLook::Void => shapes.push(Ink::Soft.stroke(1.5).path(slash())),
@@ -111,7 +119,7 @@ impl Tile {
             RecordLook::Lost => {
                 let reach = 0.27 * rect.w.min(rect.h);
                 shapes.push(
-                    letters
+                    text_ink
                         .stroke((0.4 * reach).clamp(1.0, 2.5))
                         .path(PathData::cross(centre, reach)),
                 );
@@ -120,9 +128,9 @@ impl Tile {
             _ => {}
         }
         for Line { text, size, y } in self.lines().into_iter().flatten() {
-            shapes.push(letters.text(text_at(centre.x, y, size, text).strong().middle()));
+            shapes.push(text_ink.text(text_at(centre.x, y, size, text).strong().middle()));
         }
-        if rect.h >= 13.0 {
+        if !is_small {
             self.badge(&mut shapes);
         }
         shapes
@@ -131,33 +139,40 @@ impl Tile {
     /// Draws an icon for the record's state at the tile's corner, because colour alone is not clear enough.
     fn badge(&self, shapes: &mut Vec<Shape>) {
         let radius = if self.rect.h < 22.0 { 5.0 } else { 7.0 };
-        let at = Point::new(self.rect.right() - 2.0, self.rect.y);
-        let disc = |ink: Ink| ink.fill().edged(Ink::Paper, 1.0).circle(at, radius);
+        let centre = Point::new(self.rect.right() - 2.0, self.rect.y);
+        let disc = |ink: Ink| ink.fill().edged(Ink::Paper, 1.0).circle(centre, radius);
         let symbol = |path| Ink::Paper.stroke(1.6).path(path);
         match self.look {
             RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped => {
-                shapes.extend([disc(Ink::Bad), symbol(PathData::cross(at, 0.38 * radius))]);
+                shapes.extend([disc(Ink::Bad), symbol(PathData::cross(centre, 0.38 * radius))]);
             }
             RecordLook::Late => {
-                let mut mark = PathData::lines(&[(at.x, at.y - 0.5 * radius), (at.x, at.y + 0.05 * radius)]);
-                mark.add_lines(&[(at.x, at.y + 0.5 * radius), (at.x, at.y + 0.52 * radius)]);
+                // An exclamation mark.
+                let mut mark = PathData::lines(&[
+                    (centre.x, centre.y - 0.5 * radius),
+                    (centre.x, centre.y + 0.05 * radius),
+                ]);
+                mark.add_lines(&[
+                    (centre.x, centre.y + 0.5 * radius),
+                    (centre.x, centre.y + 0.52 * radius),
+                ]);
                 shapes.extend([disc(Ink::Warn), symbol(mark)]);
             }
             RecordLook::Again => {
-                let mut again = PathData::arc(at, 0.5 * radius, 0.78);
+                let mut again = PathData::arc(centre, 0.5 * radius, 0.78);
                 again.add_arrow(
-                    Point::new(at.x - 0.5 * radius, at.y + 9.0),
-                    Point::new(at.x - 0.5 * radius, at.y - 1.0),
+                    Point::new(centre.x - 0.5 * radius, centre.y + 9.0),
+                    Point::new(centre.x - 0.5 * radius, centre.y - 1.0),
                     1.5,
                 );
                 shapes.extend([disc(Ink::Text), Ink::Paper.stroke(1.2).path(again)]);
             }
             RecordLook::Acquired(member) => {
                 let radius = 0.7 * self.min_font;
-                let at = Point::new(at.x + 2.0 - radius, at.y - 0.4 * radius);
-                let number = text_at(at.x, at.y, self.min_font, member.to_string());
+                let centre = Point::new(centre.x + 2.0 - radius, centre.y - 0.4 * radius);
+                let number = text_at(centre.x, centre.y, self.min_font, member.to_string());
                 shapes.extend([
-                    Ink::Focus.fill().circle(at, radius),
+                    Ink::Focus.fill().circle(centre, radius),
                     Ink::Paper.text(number.strong().middle()),
                 ]);
             }
@@ -170,17 +185,29 @@ impl Tile {
         let Some((frame, text)) = &self.callout else {
             return Vec::new();
         };
-        let own = self.rect.centre();
-        let at = frame.centre();
-        let edge = match (at.y - own.y).abs() < 4.0 {
-            true => (self.rect.x - 2.0, own.y),
-            false => (own.x, own.y + (self.rect.h / 2.0 + 2.0).copysign(at.y - own.y)),
+        let tile_centre = self.rect.centre();
+        let frame_centre = frame.centre();
+        // The line starts at the side of the tile that faces the callout. One at the same height is on the left.
+        let is_beside = (frame_centre.y - tile_centre.y).abs() < 4.0;
+        let edge = if is_beside {
+            (self.rect.x - 2.0, tile_centre.y)
+        } else {
+            (
+                tile_centre.x,
+                tile_centre.y + (self.rect.h / 2.0 + 2.0).copysign(frame_centre.y - tile_centre.y),
+            )
         };
-        let x = own.x.min(frame.right() - 6.0).max(frame.x + 6.0);
+        let x = tile_centre.x.min(frame.right() - 6.0).max(frame.x + 6.0);
         vec![
-            Ink::Text.stroke(1.5).path(PathData::lines(&[edge, (x, at.y)])),
+            Ink::Text
+                .stroke(1.5)
+                .path(PathData::lines(&[edge, (x, frame_centre.y)])),
             Ink::Text.fill().rect(*frame, 6.0),
-            Ink::Paper.text(text_at(at.x, at.y, frame.h - TAG_PADDING, text).strong().middle()),
+            Ink::Paper.text(
+                text_at(frame_centre.x, frame_centre.y, frame.h - TAG_PADDING, text)
+                    .strong()
+                    .middle(),
+            ),
         ]
     }
 

@@ -74,6 +74,7 @@ impl Animator {
             Some(_) if request.style.is_at_rest => TileMotion::Finish,
             Some(ms) => TileMotion::Travel(ms),
         };
+        // The view state has found a gap in virtual time, although the playback has reported no jump.
         if motion == TileMotion::Appear && transition == Transition::Step {
             transition = Transition::Jump;
         }
@@ -82,6 +83,7 @@ impl Animator {
         let mut layers = drawing.with_tiles(self.memory.flights.shapes(drawing.size));
         // An expert reads a paused run closely, and the end of a clip must show exactly what is true.
         let is_held = request.style.has_large_text && !request.style.is_at_rest && !is_cut;
+        // A label does not age while the run stands still.
         let played_ms = if self.memory.state.step_ms == Some(0.0) {
             0.0
         } else {
@@ -90,6 +92,7 @@ impl Animator {
         self.memory
             .labels
             .apply(&mut layers, drawing.size.0, is_held.then_some(played_ms));
+
         layers.push(Layer {
             id: "hints".to_owned(),
             shapes: drawing.hints.clone(),
@@ -123,18 +126,17 @@ impl Animator {
 
 impl LastDrawing {
     fn transition_to(self, next: Self) -> Transition {
-        // An answer restarts the run, and comes back to the same moment.
         let has_jumped = (self.run_number, self.jumps) != (next.run_number, next.jumps);
+        // An answer restarts the run, and comes back to the same moment.
         let is_same_moment = next
             .now_us
             .checked_sub(self.now_us)
             .is_some_and(|us| us <= ANSWER_DELAY_US);
-        let has_stepped = !self.is_playing && !next.is_playing && self.now_us != next.now_us;
+        let is_seamless = is_same_moment && (next.is_playing || self.run_number == next.run_number);
+        let has_stepped_while_paused = !self.is_playing && !next.is_playing && self.now_us != next.now_us;
         if self.view != next.view {
             Transition::OtherView
-        } else if has_jumped && !(is_same_moment && (next.is_playing || self.run_number == next.run_number))
-            || has_stepped
-        {
+        } else if (has_jumped && !is_seamless) || has_stepped_while_paused {
             Transition::Jump
         } else {
             Transition::Step

@@ -95,6 +95,7 @@ impl Sheet<'_> {
         placed
     }
 
+    /// Draws the placed captions as one layer. Each is a group that keeps its id while a number in it changes.
     pub(super) fn draw_captions(&mut self, captions: Vec<PlacedCaption>) {
         let mut shapes = Vec::new();
         for PlacedCaption {
@@ -106,22 +107,22 @@ impl Sheet<'_> {
         {
             // The width of a text is only an estimate, so a pill has it in its middle.
             let centred = label.clone().middle().at(frame.centre().x, label.at.y);
-            let on_pill = if matches!(label.ink, Ink::Key(_)) {
+            let ink_on_pill = if matches!(label.ink, Ink::Key(_)) {
                 Ink::OnKey
             } else {
                 Ink::Paper
             };
             let name = (about, words(&label.text));
-            let own = match style {
+            let caption_shapes = match style {
                 CaptionStyle::Plain => vec![Shape::Text(label)],
                 CaptionStyle::Patched => vec![Ink::Paper.fill().rect(frame, frame.h / 2.0), Shape::Text(centred)],
                 CaptionStyle::Filled => {
                     // The records behind it can have nearly its colour.
                     let paint = label.ink.fill().edged(Ink::Paper, 1.5);
-                    vec![paint.rect(frame, frame.h / 2.0), on_pill.text(centred)]
+                    vec![paint.rect(frame, frame.h / 2.0), ink_on_pill.text(centred)]
                 }
             };
-            shapes.push(Shape::group(name, Placement::Layout, own));
+            shapes.push(Shape::group(name, Placement::Layout, caption_shapes));
         }
         self.layer(Self::CAPTIONS, shapes);
     }

@@ -75,18 +75,27 @@ impl ConsumerLook {
     /// Returns the card, with texts in the size `font`.
     pub(crate) fn card(&self, font: f64) -> ConsumerCard {
         let status = self.consumer_status();
-        let busy = self.busy.filter(|_| status == ConsumerStatus::Works);
+        let busy = if status == ConsumerStatus::Works {
+            self.busy
+        } else {
+            None
+        };
         let permille = busy.map(|busy| (1_000.0 * busy) as u32);
-        let notes = match (status, permille.filter(|_| self.shows_busy)) {
-            _ if !self.notes.is_empty() => self.notes.clone(),
-            (ConsumerStatus::Spare, _) => vec!["no partition".to_owned(), "idle".to_owned()],
-            (ConsumerStatus::Waits, _) => vec!["waits".to_owned()],
-            _ if let Some(notice) = self.status.short_notice() => vec![notice],
-            (_, Some(permille)) => {
-                let percent = percent_rounded(permille.into());
-                vec![format!("{percent} busy"), percent]
-            }
-            (_, None) => Vec::new(),
+        let notes = if !self.notes.is_empty() {
+            self.notes.clone()
+        } else if status == ConsumerStatus::Spare {
+            vec!["no partition".to_owned(), "idle".to_owned()]
+        } else if status == ConsumerStatus::Waits {
+            vec!["waits".to_owned()]
+        } else if let Some(notice) = self.status.short_notice() {
+            vec![notice]
+        } else if self.shows_busy
+            && let Some(permille) = permille
+        {
+            let percent = percent_rounded(permille.into());
+            vec![format!("{percent} busy"), percent]
+        } else {
+            Vec::new()
         };
 
         ConsumerCard {

@@ -30,11 +30,12 @@ impl<T> Delayed<T> {
         let words = words(text);
         self.waiting.push_back(Entry { at_us, words, value });
         let is_due = |entry: &&Entry<T>| !is_playing || entry.at_us + Animation::TEXT_DELAY_US <= at_us;
-        let due = self.waiting.iter().take_while(is_due).count();
-        let Some(mut next) = self.waiting.drain(..due).next_back() else {
+        let due_count = self.waiting.iter().take_while(is_due).count();
+        let Some(mut next) = self.waiting.drain(..due_count).next_back() else {
             return &self.shown.value;
         };
 
+        // If only numbers have changed, the text is updated at once. New words wait until the old ones were read.
         if next.words == self.shown.words {
             self.shown.value = next.value;
         } else if !is_playing || self.shown.words.is_empty() || at_us >= self.shown.at_us + MIN_SHOWN_US {

@@ -42,16 +42,24 @@ impl Sheet<'_> {
     /// Draws the dots of all edges, and drops the same fraction of each if there are too many. The sampling is stable, so
     /// a dot that is kept is also kept in the next drawing.
     pub(super) fn draw_dots(&mut self) {
-        let all: usize = self.streams.iter().map(|stream| stream.records.len()).sum();
-        let share = self.max_dots / self.settle("dots", all as f64, 8.0).max(self.max_dots);
-        let lot = |seed: u64| (seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 48) as f64 / 65_536.0;
+        let count: usize = self.streams.iter().map(|stream| stream.records.len()).sum();
+        let kept_share = self.max_dots / self.settle("dots", count as f64, 8.0).max(self.max_dots);
+        // Fibonacci hashing, whose top 16 bits give a number from 0 to 1 that is the same in each drawing.
+        let unit_hash = |seed: u64| (seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 48) as f64 / 65_536.0;
+
         let mut shapes = take(&mut self.passing);
         for stream in take(&mut self.streams) {
-            for &(at_us, record, distance) in stream.records.iter().filter(|(at_us, ..)| lot(*at_us) < share) {
+            for &(at_us, record, distance) in stream
+                .records
+                .iter()
+                .filter(|(at_us, ..)| unit_hash(*at_us) < kept_share)
+            {
+                let (subject, sequence) = record;
                 // The dots are scattered across a wide edge.
-                let aside = (lot(record.1.into()) - 0.5) * (stream.width - 6.0).max(0.0);
+                let aside = (unit_hash(sequence.into()) - 0.5) * (stream.width - 6.0).max(0.0);
                 let across = stream.route.across(distance);
-                let (colour, is_quiet) = (self.shown.palette.colour(record.0), self.is_quiet(record.0));
+                let colour = self.shown.palette.colour(subject);
+                let is_quiet = self.is_quiet(subject);
                 shapes.push(Route::traveller(
                     &stream.route,
                     id_of((stream.id, at_us, record)),
@@ -81,8 +89,10 @@ impl Sheet<'_> {
         passed: impl Iterator<Item = (Micros, RecordId)>,
     ) {
         let route = Route::along(courses);
-        let (length, now, per_us) = (route.length(), self.now, self.dot_speed / 1e6 / self.speed);
-        let placed = passed.map(|(at_us, record)| (at_us, record, now.saturating_sub(at_us) as f64 * per_us));
+        let length = route.length();
+        let now = self.now;
+        let pixels_per_us = self.dot_speed / 1e6 / self.speed;
+        let placed = passed.map(|(at_us, record)| (at_us, record, now.saturating_sub(at_us) as f64 * pixels_per_us));
         let mut on_edge = placed.take_while(|(.., distance)| *distance <= length);
         self.add_stream(id_of(part), route, width, &mut on_edge);
     }
@@ -99,14 +109,17 @@ impl Sheet<'_> {
     ) {
         let points = courses.iter().flat_map(|course| course.points());
         let route = Route::new(points.chain(slot.map(|(slot, _)| slot.centre())));
-        let (length, now) = (route.length(), self.now);
+        let length = route.length();
+        let now = self.now;
         let travel_us = 1e3 * Arrival::TRAVEL_MS as f64 * self.speed;
         let distance = |arrival: &Arrival| length * (1.0 - (arrival.at_us - now) as f64 / travel_us);
         let coming = arrivals.iter().rev().filter(|arrival| arrival.at_us > now);
         let on_edge = coming.filter(|arrival| distance(arrival) >= 0.0 && self.knows(arrival.record, RouteKey::Own));
         let on_edge = Vec::from_iter(on_edge);
         let Some((slot, shows_key)) = slot else {
-            let mut placed = on_edge.iter().map(|one| (one.at_us, one.record, distance(one)));
+            let mut placed = on_edge
+                .iter()
+                .map(|arrival| (arrival.at_us, arrival.record, distance(arrival)));
             return self.add_stream(id_of(part), route, width, &mut placed);
         };
 
@@ -142,6 +155,7 @@ impl Sheet<'_> {
         width: f64,
         dots: &mut dyn Iterator<Item = (Micros, RecordId, f64)>,
     ) {
+        // A wide edge scatters its dots, so they can follow each other more closely.
         let gap = MIN_GAP / (width / 5.0).max(1.0);
         let slot_us = ((gap / self.dot_speed * 1e6 * self.speed) as Micros).max(1);
         let mut records: Vec<(Micros, RecordId, f64)> = Vec::new();

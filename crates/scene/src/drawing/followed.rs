@@ -21,6 +21,7 @@ impl<'r> Sheet<'r> {
     /// Whether the run has the names of a record and its `key`. It may lack those of one that is not sent yet.
     pub(crate) fn knows(&self, (subject, _): RecordId, key: RouteKey) -> bool {
         let keys = self.focus.dictionary();
+        // Keys are numbered in the order in which they were added, so the dictionary has all up to its last.
         Some(subject).max(key.hashed(subject)) <= keys.key_at(keys.key_count().saturating_sub(1))
     }
 
@@ -40,14 +41,18 @@ impl<'r> Sheet<'r> {
     /// `instance`, its tile lies on that of its cell, if that has a name. So this must come after the log is drawn.
     pub(crate) fn follow(&mut self, leg: &Leg, route: Vec<Point>, goal: Rect, instance: u16, shows_key: bool) {
         let mut tile = self.keyed_tile(leg.record, FOLLOWED, goal, shows_key);
+        // A record is forwarded to a retry topic or the DLQ because it has failed. A redrive goes to the main topic.
         if matches!(leg.stop, Stop::Forwarded(_)) && leg.role != ConsumerRole::Main {
             tile.look = RecordLook::Failed;
         }
         if self.now >= leg.time.end {
-            let is_cell =
-                |cell: &&Tile| record_of(cell) == Some(leg.record) && cell.id.instance & !TileId::REPEATED == instance;
-            let cell = self.drawing.tiles.iter().rfind(is_cell);
-            let Some(cell) = cell.filter(|_| leg.stop != Stop::Consumer) else {
+            // A record that has reached its consumer needs no tile any more.
+            if leg.stop == Stop::Consumer {
+                return;
+            }
+            let is_in_log = |cell: &Tile| (cell.id.instance & !TileId::REPEATED) == instance;
+            let is_cell = |cell: &&Tile| record_of(cell) == Some(leg.record) && is_in_log(cell);
+            let Some(cell) = self.drawing.tiles.iter().rfind(is_cell) else {
                 return;
             };
             tile = Tile {
@@ -55,6 +60,7 @@ impl<'r> Sheet<'r> {
                 ..cell.clone()
             };
         }
+
         // A line can run closer to the edge of the picture than the tile and its frame fit.
         let (margin_x, margin_y) = (goal.w / 2.0 + FRAME, goal.h / 2.0 + FRAME);
         let inside = |point: Point| Point::new(point.x.max(margin_x), point.y.min(self.drawing.size.1 - margin_y));

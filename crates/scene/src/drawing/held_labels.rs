@@ -34,8 +34,8 @@ impl HeldLabels {
     /// Adds the labels of the last drawing to `layers` that these lack, and that are too young to go. A new label in the
     /// same place, or with the same words, waits for them.
     ///
-    /// `width` is that of the picture. `step_ms` is the time for which the run has played since that drawing. With `None`, the layers stay as they are, and
-    /// none of their labels counts as new.
+    /// `width` is that of the picture. `step_ms` is the time for which the run has played since that drawing. With
+    /// `None`, the layers stay as they are, and none of their labels counts as new.
     pub(super) fn apply(&mut self, layers: &mut Vec<Layer>, width: f64, step_ms: Option<f64>) {
         let mut before = take(&mut self.labels);
         for label in &mut before {
@@ -48,8 +48,8 @@ impl HeldLabels {
         };
         let found = Vec::from_iter(layers.iter().map(labels_of));
         let is_drawn = |old: &ShownLabel| {
-            let own = layers.iter().zip(&found).find(|(layer, _)| layer.id == old.layer);
-            own.is_some_and(|(_, labels)| labels.iter().any(|label| is_same(old, label.id, label.bounds)))
+            let same_layer = layers.iter().zip(&found).find(|(layer, _)| layer.id == old.layer);
+            same_layer.is_some_and(|(_, labels)| labels.iter().any(|label| is_same(old, label.id, label.bounds)))
         };
         let held = Vec::from_iter(
             before
@@ -68,7 +68,7 @@ impl HeldLabels {
             } in labels.into_iter().rev()
             {
                 let replaces =
-                    |old: &ShownLabel| old.bounds.overlaps(&bounds) || old.layer == layer.id && old.words == words;
+                    |old: &ShownLabel| old.bounds.overlaps(&bounds) || (old.layer == layer.id && old.words == words);
                 let age_ms = match before
                     .iter()
                     .find(|old| old.layer == layer.id && is_same(old, id, bounds))
@@ -95,8 +95,10 @@ impl HeldLabels {
                 });
             }
         }
+
         for label in held {
-            let (id, shapes) = (label.layer.clone(), label.shapes.clone());
+            let id = label.layer.clone();
+            let shapes = label.shapes.clone();
             match layers.iter_mut().find(|layer| layer.id == id) {
                 Some(layer) => layer.shapes.extend(shapes),
                 None => layers.push(Layer { id, shapes }),
@@ -129,12 +131,14 @@ fn labels_of(layer: &Layer) -> Vec<FoundLabel> {
             }
             _ => continue,
         };
-        let (words, bounds) = (words(&label.text), label.bounds());
+        let words = words(&label.text);
+        let bounds = label.bounds();
         // A badge is its frame, followed by its text.
         let has_frame = matches!(layer.shapes[..index].last(), Some(Shape::Painted(Outline::Rect(frame, _), _))
             if frame.h <= MAX_BADGE_EMS * label.size && frame.contains(&bounds));
         if !words.is_empty() {
-            let places = index - usize::from(has_frame)..index + 1;
+            let first = if has_frame { index - 1 } else { index };
+            let places = first..index + 1;
             let id = id_of((group, &words, label.align as u8));
             labels.push(FoundLabel {
                 words,

@@ -12,7 +12,9 @@ use tiny_sort::stable::sort_by;
 const MIN_TAG_FONT: f64 = 12.0;
 
 impl Sheet<'_> {
+    /// Draws what lies on top of a finished view: names, the step's labels, captions, and the ring of the selection.
     pub(super) fn draw_marks(&mut self) {
+        // The names and labels try to spare the captions. The captions are then placed again, around them.
         let mut captions = self.place_captions(&[]);
         self.draw_labels(&Vec::from_iter(captions.iter().map(|caption| caption.frame)));
         let names = self
@@ -26,6 +28,7 @@ impl Sheet<'_> {
         }
         self.draw_captions(captions);
         self.note_records();
+
         let is_selected = |hotspot: &&Hotspot| {
             hotspot.click.target.is_some() && hotspot.click.target == self.request.choices.selected
         };
@@ -38,13 +41,16 @@ impl Sheet<'_> {
     /// A record can be in several strips. Leaves each name only on the tile that is followed, or has set off last, or
     /// else on the first.
     pub(super) fn keep_last_callouts(&mut self) {
+        if self.stored_records.is_empty() && self.run.legs().is_empty() {
+            return;
+        }
+
+        // A followed tile gets a negative age, so that it sorts first.
         let age_ms = |tile: &Tile| match &tile.travel {
             Some(travel) if travel.schedule.is_some() => -1.0,
             travel => travel.as_ref().map_or(0.0, |travel| travel.age_ms),
         };
-        let named = self.drawing.tiles.iter_mut().filter(|tile| tile.is_named());
-        let mut tiles =
-            Vec::from_iter(named.filter(|_| !self.stored_records.is_empty() || !self.run.legs().is_empty()));
+        let mut tiles = Vec::from_iter(self.drawing.tiles.iter_mut().filter(|tile| tile.is_named()));
         sort_by(&mut tiles, |a, b| age_ms(a).total_cmp(&age_ms(b)));
         let followed = tiles.iter().filter(|tile| age_ms(tile) < 0.0);
         let followed = Vec::from_iter(followed.map(|tile| (record_of(tile), tile.title.clone())));
@@ -52,15 +58,19 @@ impl Sheet<'_> {
         let mut seen = Vec::new();
         for tile in tiles {
             let name = (record_of(tile), tile.title.clone());
-            match seen.contains(&name) {
-                // The frame shows where a record is now that moves on.
-                true if has_retry_topics || followed.contains(&name) => tile.title = None,
-                true => tile.title = Some(String::new()),
-                false => seen.push(name),
+            if !seen.contains(&name) {
+                seen.push(name);
+            } else if has_retry_topics || followed.contains(&name) {
+                // For a record that moves on, the frame shows where it is now. So its other tiles lose that, too.
+                tile.title = None;
+            } else {
+                // An empty title keeps the frame, without a callout.
+                tile.title = Some(String::new());
             }
         }
     }
 
+    /// Places the names of records, and the step's rings and labels. They cover `captions` only if they must.
     fn draw_labels(&mut self, captions: &[Rect]) {
         let pointed = &self.shown.pointed;
         let mut marks = pointed.ringed_now();
@@ -68,6 +78,7 @@ impl Sheet<'_> {
         let has_tags = !marks.is_empty() || !self.notes.is_empty() || self.drawing.tiles.iter().any(Tile::is_named);
         let taken = if has_tags { self.taken_space() } else { Vec::new() };
         let drawing = &mut self.drawing;
+
         // In a picture without replicas, a partition stands for its leader.
         for name in pointed.marks.iter().filter_map(|mark| mark.name.as_ref()) {
             let partition = name
@@ -80,11 +91,14 @@ impl Sheet<'_> {
                     .find(|(other, _)| other == name)
                     .map(|(_, rect)| *rect)
             };
-            let stand_in = partition
-                .filter(|_| bounds_of(name).is_none())
-                .and_then(|name| bounds_of(&name));
-            drawing.targets.extend(stand_in.map(|rect| (name.clone(), rect)));
+            if let Some(partition) = partition
+                && bounds_of(name).is_none()
+                && let Some(rect) = bounds_of(&partition)
+            {
+                drawing.targets.push((name.clone(), rect));
+            }
         }
+
         let font = self.min_font.max(MIN_TAG_FONT);
         let mut label_layout = TagLayout::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), font, taken)
             .avoiding(take(&mut self.kept_clear))
@@ -95,8 +109,8 @@ impl Sheet<'_> {
             drawing.labels.extend(label_layout.label(near, &text));
         }
         for (name, label) in marks {
-            let own = drawing.targets.iter().filter(|(other, _)| other == name);
-            let Some(rect) = own.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) else {
+            let parts = drawing.targets.iter().filter(|(other, _)| other == name);
+            let Some(rect) = parts.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) else {
                 drawing.missing.push(name.to_owned());
                 continue;
             };
@@ -131,6 +145,7 @@ impl Sheet<'_> {
         records
             .iter()
             .for_each(|(id, rect)| self.target(Target::Record(*id), *rect));
+
         let hidden = self
             .named
             .iter()

@@ -102,17 +102,13 @@ impl Drawing {
     /// right arrow follows the main path.
     pub fn neighbour(&self, id: &str, key: ArrowKey) -> Option<usize> {
         let index_of = |id: &str| self.hotspots.iter().position(|hotspot| hotspot.id == id);
-        match self
-            .main_path
-            .iter()
-            .find(|(from, _)| from == id && key == ArrowKey::Right)
+        if key == ArrowKey::Right
+            && let Some((_, next)) = self.main_path.iter().find(|(from, _)| from == id)
         {
-            Some((_, next)) => index_of(next),
-            None => key.next(
-                self.hotspots[index_of(id)?].rect,
-                self.hotspots.iter().map(|hotspot| hotspot.rect),
-            ),
+            return index_of(next);
         }
+        let from = self.hotspots[index_of(id)?].rect;
+        key.next(from, self.hotspots.iter().map(|hotspot| hotspot.rect))
     }
 
     /// Returns all layers of the picture, given the shapes of its tiles and of their names.

@@ -75,6 +75,7 @@ pub(crate) struct Sheet<'r> {
 }
 
 impl<'r> Sheet<'r> {
+    /// Begins an empty drawing, and works out which records have names and which keys are highlighted.
     pub(crate) fn new(request: DrawingRequest<'r>, state: &'r mut ViewState) -> Self {
         let DrawingRequest {
             run,
@@ -84,15 +85,20 @@ impl<'r> Sheet<'r> {
             ..
         } = request;
         let speed = style.speed;
-        let texts = run.focus().world().dictionary();
+        let dictionary = run.focus().world().dictionary();
         state.begin(run.now(), speed);
-        let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
-        let followed = request.choices.record.as_ref().filter(|_| !style.hides_results);
-        let followed = followed.map(|name| (name, Some(name.label())));
+
+        let id = |name: &RecordName| Some((dictionary.find_key(&name.subject)?, name.sequence));
+        let selected = if style.hides_results {
+            None
+        } else {
+            request.choices.record.as_ref()
+        };
+        let selected = selected.map(|name| (name, Some(name.label())));
         let pointed = shown.pointed.records.iter().map(|(name, label)| (name, label.clone()));
         let mut named: Vec<(RecordId, Option<String>)> = Vec::new();
         for (id, label) in pointed
-            .chain(followed)
+            .chain(selected)
             .filter_map(|(name, label)| Some((id(name)?, label)))
         {
             // A step can give a record one label after the other.
@@ -101,20 +107,21 @@ impl<'r> Sheet<'r> {
                 None => named.push((id, label)),
             }
         }
-        let on_its_way = run
+        let on_trail = run
             .projections()
             .system
             .trails
             .followed()
             .filter(|id| named.iter().all(|(other, _)| other != id));
-        named.extend(on_its_way.map(|(key, sequence)| {
+        named.extend(on_trail.map(|(key, sequence)| {
             let subject = shown.palette.text(key).to_owned();
             ((key, sequence), Some(RecordName { subject, sequence }.label()))
         }));
-        let of_step = style
+
+        let step_keys = style
             .highlights
             .iter()
-            .filter_map(|pointer| texts.find_key(pointer.target.key()?));
+            .filter_map(|pointer| dictionary.find_key(pointer.target.key()?));
         let frequent = run.focus().known_keys().iter().take(FREQUENT_KEYS);
         let frequent = frequent.map(|key| shown.palette.text(*key));
         let mut sheet = Self {
@@ -138,7 +145,9 @@ impl<'r> Sheet<'r> {
             notes: Vec::new(),
             back: Vec::new(),
             front: Vec::new(),
-            highlighted_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
+            highlighted_keys: step_keys
+                .chain(named.iter().map(|((subject, _), _)| *subject))
+                .collect(),
             named,
             kept_clear: Vec::new(),
             unmarked: Vec::new(),
@@ -159,9 +168,12 @@ impl<'r> Sheet<'r> {
         sheet
     }
 
+    /// Adds the layers that depend on the whole picture, and returns the drawing.
     pub(crate) fn finish(mut self) -> Drawing {
-        let (back, front) = (take(&mut self.back), take(&mut self.front));
+        let back = take(&mut self.back);
+        let front = take(&mut self.front);
         self.layer("back", back);
+        // A layer is added in front, and this one belongs behind all others.
         self.drawing.layers.rotate_right(1);
         self.layer("front", front);
         self.draw_dots();
@@ -247,7 +259,8 @@ impl<'r> Sheet<'r> {
 
     /// Whether `per_s` records per second of virtual time are too many to follow by eye at the current playback speed.
     pub(crate) fn is_too_fast(&self, per_s: u32) -> bool {
-        f64::from(per_s) * self.speed > 4.0
+        const MAX_PER_SCREEN_SECOND: f64 = 4.0;
+        f64::from(per_s) * self.speed > MAX_PER_SCREEN_SECOND
     }
 
     /// Makes the drawing at least this wide.

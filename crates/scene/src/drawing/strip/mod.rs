@@ -107,25 +107,42 @@ impl Sheet<'_> {
         }
 
         let width_for = |text: &str| Tile::width_for(text, self.min_font) + CELL_PADDING;
-        let offsets = [width_for(&end.max(100).to_string()), width_for("10")];
-        let offsets = offsets.into_iter().filter(|width| width * MIN_CELLS <= rect.w);
-        let names = Some(width_for(self.longest_key));
+        // A cell holds at least one wide letter. If it can, it holds an offset of three digits or more, or else of two.
+        let offset_widths = [width_for(&end.max(100).to_string()), width_for("10")];
+        let mut width = plain.max(width_for("M"));
+        for wanted in offset_widths {
+            if wanted * MIN_CELLS <= rect.w {
+                width = width.max(wanted);
+            }
+        }
+
+        // What identifies a record is worth having fewer cells.
+        let fits = |wanted: f64| wanted * MIN_NAMED_CELLS <= rect.w;
+        let name_width = width_for(self.longest_key);
+        if shows_keys && fits(name_width) {
+            width = width.max(name_width);
+        }
         // Without names or initials, the offset is all that a tile says.
-        let whole_offset = Some(width_for(&end.to_string())).filter(|_| !self.lists_keys);
-        let needed = names.filter(|_| shows_keys).into_iter().chain(whole_offset);
-        let fitting = offsets.chain(needed.filter(|width| width * MIN_NAMED_CELLS <= rect.w));
-        fitting.fold(plain.max(width_for("M")), f64::max)
+        let whole_offset_width = width_for(&end.to_string());
+        if !self.lists_keys && fits(whole_offset_width) {
+            width = width.max(whole_offset_width);
+        }
+        width
     }
 
     /// Writes the lag of the strip `part` on its backlog, which begins at `cursor`, or else left of it. Returns `false` if
     /// the backlog is a few cells, which can be counted.
     pub(crate) fn count_backlog(&mut self, part: &str, strip: &Strip, cursor: Offset, waiting: u64, ink: Ink) -> bool {
-        let (left, right) = (strip.border(cursor), strip.end());
-        let is_long = match strip.is_zoomed_out() {
-            true => right - left >= MIN_LABELLED_LENGTH && waiting > 2,
-            false => right - left > 0.5 * strip.pitch.room && waiting > MAX_COUNTABLE,
+        let left = strip.border(cursor);
+        let right = strip.end();
+        let is_long = if strip.is_zoomed_out() {
+            right - left >= MIN_LABELLED_LENGTH && waiting > 2
+        } else {
+            right - left > 0.5 * strip.pitch.room && waiting > MAX_COUNTABLE
         };
-        if !self.state.has_held((part, "lag"), is_long, LABEL_MS) || waiting == 0 && self.style.is_at_rest {
+        // The label outlasts the backlog so that it can be read, but not into the last picture of a clip.
+        let was_long = self.state.has_held((part, "lag"), is_long, LABEL_MS);
+        if !was_long || (waiting == 0 && self.style.is_at_rest) {
             return false;
         }
 
@@ -136,6 +153,7 @@ impl Sheet<'_> {
                 .strong()
                 .middle();
             let half = label.width() / 2.0 + CELL_PADDING;
+            // A label that is wider than the backlog stands left of it, if the strip has space there.
             let is_inside = 2.0 * half <= right - left || left - 2.0 * half < strip.rect.x;
             let x = if is_inside {
                 left.midpoint(right).max(strip.rect.x + half)

@@ -175,9 +175,11 @@ impl Sheet<'_> {
         let route = Rc::new(Route::new([origin].into_iter().chain(line.points())));
         for (at_us, id) in read.since(from_us) {
             let share = self.age_ms(at_us) / COPY_MS;
-            if share >= 1.0 || Some(at_us) <= self.style.clip_start_us || self.style.is_at_rest {
+            let predates_clip = self.style.clip_start_us.is_some_and(|start_us| at_us <= start_us);
+            if share >= 1.0 || predates_clip || self.style.is_at_rest {
                 break;
             }
+            // A followed record has a tile of its own on the line of the first reader.
             if reader > 0 || !self.is_followed(id) {
                 self.pass(
                     part,

@@ -41,7 +41,10 @@ impl StoredRecord {
 
     /// Looks up the record at `offset`. `None` for a transaction marker, and for a record that is deleted.
     pub(crate) fn at(log: &Log, offset: Offset) -> Option<Self> {
-        let entry = log.entries_from(offset).next().filter(|_| offset >= log.start())?;
+        if offset < log.start() {
+            return None;
+        }
+        let entry = log.entries_from(offset).next()?;
         let (index, record) = entry.record_at(offset)?;
         Some(Self {
             id: record.id(),
@@ -145,9 +148,9 @@ impl Sheet<'_> {
         };
         let records = Shape::group(0, Placement::Strip(strip.scale(picture.end)), shapes);
         // The last record of a log that is out of view docks, so that the log does not look empty.
-        let has_last = picture.is_out_of_view() || picture.shows_last && !strip.has_cells();
-        let last = picture.end.checked_sub(1).filter(|_| has_last);
-        let last = last.and_then(|offset| picture.record_at(offset)).map(|record| {
+        let has_last = picture.is_out_of_view() || (picture.shows_last && !strip.has_cells());
+        let last_offset = if has_last { picture.end.checked_sub(1) } else { None };
+        let last = last_offset.and_then(|offset| picture.record_at(offset)).map(|record| {
             let tile = self.stored_tile(picture, &record, strip.cell(record.strip_offset));
             if picture.shows_last && !tile.is_named() {
                 self.note_stored(&tile, record);
@@ -177,13 +180,20 @@ impl Sheet<'_> {
         let mut shapes = Vec::new();
         for (offset, rect) in picture.strip.records(picture.end) {
             let Some(record) = picture.record_at(offset) else {
-                let own = (picture.own_offset)(offset).map(|offset| no_record(picture.log, offset, rect));
-                shapes.extend(own.map(|own| Shape::group(offset, Placement::Layout, own)));
+                if let Some(log_offset) = (picture.own_offset)(offset) {
+                    shapes.push(Shape::group(
+                        offset,
+                        Placement::Layout,
+                        no_record(picture.log, log_offset, rect),
+                    ));
+                }
                 continue;
             };
             let mut tile = self.stored_tile(picture, &record, rect);
             tile.travel = None;
-            if picture.strip.shows(offset) && !(tile.is_named() && picture.strip.is_zoomed_out()) {
+            // In a zoomed-out strip, `named_records` gives a named record a tile of the full size.
+            let gets_larger_tile = tile.is_named() && picture.strip.is_zoomed_out();
+            if picture.strip.shows(offset) && !gets_larger_tile {
                 self.note_stored(&tile, record);
                 if tile.is_named() {
                     self.add_named(&record, tile);
@@ -198,24 +208,27 @@ impl Sheet<'_> {
 
     /// Gives the named records a tile of the full size if they have no such cell in view.
     fn named_records(&mut self, picture: &LogPicture) {
+        if !picture.shows_names {
+            return;
+        }
         let strip = picture.strip;
         let mut offsets = match picture.named {
-            _ if !picture.shows_names => return,
             Some(offsets) => offsets.to_vec(),
             None => self.named_offsets(picture.log),
         };
         offsets.retain(|offset| *offset < picture.end && (strip.is_zoomed_out() || !strip.shows(*offset)));
         sort(&mut offsets);
-        let hidden = offsets.iter().filter(|offset| !strip.shows(**offset)).count();
+        let out_of_view = offsets.iter().filter(|offset| !strip.shows(**offset)).count();
 
-        let mut left = f64::NEG_INFINITY;
-        for &offset in &offsets[hidden.saturating_sub(MAX_DOCKED)..] {
+        // Of the records that are out of view, only the newest dock. Each tile moves right of the one before it.
+        let mut free_x = f64::NEG_INFINITY;
+        for &offset in &offsets[out_of_view.saturating_sub(MAX_DOCKED)..] {
             let Some(record) = picture.record_at(offset) else {
                 continue;
             };
             let mut rect = strip.cell(offset);
-            rect.x = rect.x.max(left).min(strip.rect.right() - rect.w);
-            left = rect.x + strip.pitch.cell;
+            rect.x = rect.x.max(free_x).min(strip.rect.right() - rect.w);
+            free_x = rect.x + strip.pitch.cell;
             let tile = self.stored_tile(picture, &record, rect);
             if tile.is_named() {
                 self.note_stored(&tile, record);
@@ -251,6 +264,7 @@ impl Sheet<'_> {
         self.record(tile);
     }
 
+    /// Creates the tile of a record in its cell `rect`, with the look and the texts that `picture` asks for.
     fn stored_tile(&self, picture: &LogPicture, record: &StoredRecord, rect: Rect) -> Tile {
         // A record that is sent without a key can get one in a later topic.
         let tile = Tile {
@@ -261,7 +275,9 @@ impl Sheet<'_> {
         if let Some(text) = (picture.text)(record) {
             tile = tile.with_text(&text);
         }
-        tile.title = tile.title.filter(|_| picture.shows_names);
+        if !picture.shows_names {
+            tile.title = None;
+        }
         tile.look = match (picture.look)(record) {
             RecordLook::Read if tile.is_named() => RecordLook::Plain,
             look => look,
@@ -281,6 +297,7 @@ impl Sheet<'_> {
         self.with_key(self.tile(id, instance, rect), id.0, shows_key)
     }
 
+    /// Replaces the letters of `tile` as [`Self::keyed_tile`] describes.
     fn with_key(&self, tile: Tile, subject: KeyId, shows_key: bool) -> Tile {
         let mut tile = tile.quiet_if(false);
         let letters = take(&mut tile.mark.letters);
@@ -292,10 +309,13 @@ impl Sheet<'_> {
         let is_initial = name
             .get(..letters.len())
             .is_some_and(|start| start.eq_ignore_ascii_case(&letters));
-        match Tile::width_for(self.longest_key, self.min_font) <= tile.rect.w {
-            true => tile.with_text(name),
-            false if self.lists_keys && is_initial => tile.with_text(&letters),
-            false => tile,
+        // The longest of the frequent keys decides, so that short names do not appear among initials.
+        if Tile::width_for(self.longest_key, self.min_font) <= tile.rect.w {
+            tile.with_text(name)
+        } else if self.lists_keys && is_initial {
+            tile.with_text(&letters)
+        } else {
+            tile
         }
     }
 
@@ -313,6 +333,7 @@ impl Sheet<'_> {
                 None if (picture.own_offset)(offset).is_some() => Ink::Line,
                 None => continue,
             };
+            // Neighbours of one colour merge into one box.
             let touches = |last: &Rect| rect.x - last.right() < 1e-3;
             match stripes.last_mut() {
                 Some((last_ink, last)) if *last_ink == ink && touches(last) => *last = last.union(&rect),
@@ -321,23 +342,23 @@ impl Sheet<'_> {
 
             let Some(record) = record else { continue };
             // The cursor can be in the middle of a stripe.
-            let is_pale = |offset: &Offset| {
+            let is_pale = |index_in_stripe: &Offset| {
                 let look = (picture.look)(&StoredRecord {
-                    offset: record.offset + offset,
-                    strip_offset: record.strip_offset + offset,
+                    offset: record.offset + index_in_stripe,
+                    strip_offset: record.strip_offset + index_in_stripe,
                     ..record
                 });
                 matches!(look, RecordLook::Read | RecordLook::Void | RecordLook::Uncommitted)
             };
             if is_pale(&0) {
-                let records = ((rect.w / picture.strip.pitch.record).round() as u64).max(1);
-                let pale = if is_pale(&(records - 1)) {
-                    records
+                let record_count = ((rect.w / picture.strip.pitch.record).round() as u64).max(1);
+                let pale_count = if is_pale(&(record_count - 1)) {
+                    record_count
                 } else {
-                    (0..records).take_while(is_pale).count() as u64
+                    (0..record_count).take_while(is_pale).count() as u64
                 };
                 let veil = Rect {
-                    w: rect.w * pale as f64 / records as f64,
+                    w: rect.w * pale_count as f64 / record_count as f64,
                     ..rect
                 };
                 match veils.last_mut() {

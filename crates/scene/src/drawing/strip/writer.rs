@@ -71,7 +71,12 @@ impl ProducerCard {
         let own_name = producer_names(focus).or_else(|| sheet.run.scenario().producer_name.clone());
         let note = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
         let mut card = Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), note);
-        card.is_down = sheet.shown.view.producers.iter().any(|one| !focus.is_alive(one.node));
+        card.is_down = sheet
+            .shown
+            .view
+            .producers
+            .iter()
+            .any(|producer| !focus.is_alive(producer.node));
         card
     }
 
@@ -101,6 +106,7 @@ impl ProducerCard {
         }
     }
 
+    /// Draws the card. `symptom` colours its border.
     pub(crate) fn shapes(&self, symptom: Option<Ink>) -> Vec<Shape> {
         let Self { rect, font, .. } = *self;
         let mut shapes = symbols::card(rect, self.is_down, symptom);
@@ -162,10 +168,15 @@ impl Sheet<'_> {
     /// Draws the records that `writer` sends to `partition`, on the thin ribbon that ends in `slot`.
     pub(crate) fn records_on_ribbon(&mut self, writer: Party, partition: PartitionId, courses: &[Course], slot: Rect) {
         let is_shown = Some(partition.topic) == self.focus.topic_id();
-        if let Some(arrivals) = self.run.arrivals().filter(|_| is_shown) {
-            let own = Vec::from_iter(arrivals.iter().filter(|one| one.partition == partition.index).copied());
+        if is_shown && let Some(arrivals) = self.run.arrivals() {
+            let of_partition = Vec::from_iter(
+                arrivals
+                    .iter()
+                    .filter(|arrival| arrival.partition == partition.index)
+                    .copied(),
+            );
             let slot = self.follows_each_record.then_some((slot, true));
-            self.arrivals(partition, courses, THIN_WIDTH, &own, slot);
+            self.arrivals(partition, courses, THIN_WIDTH, &of_partition, slot);
         } else if let Some(written) = record_flow(self.run, writer, partition) {
             let from_us = self.now.saturating_sub(self.crossing_us(courses));
             self.stream(partition, courses, THIN_WIDTH, written.since(from_us));
@@ -212,10 +223,10 @@ impl Sheet<'_> {
         let long = format!("{count} in the producer");
         let texts = [if self.is_narrow() { short.clone() } else { long }, short];
         let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
-        let behind = texts.iter().map(|text| label(front - length - 6.0, text).end());
-        let mut variants = Vec::from_iter(behind.filter(|label| label.bounds().x >= tier.x));
-        let beyond = texts.iter().map(|text| label(barrier.x + radius + 6.0, text));
-        variants.extend(beyond.filter(|label| label.bounds().right() <= tier.right()));
+        let left_of_pile = texts.iter().map(|text| label(front - length - 6.0, text).end());
+        let mut variants = Vec::from_iter(left_of_pile.filter(|label| label.bounds().x >= tier.x));
+        let right_of_barrier = texts.iter().map(|text| label(barrier.x + radius + 6.0, text));
+        variants.extend(right_of_barrier.filter(|label| label.bounds().right() <= tier.right()));
         variants.extend([label(tier.x + 3.0, &texts[1]), label(tier.x + 3.0, &count)]);
         if stuck > 0 {
             self.caption(CaptionStyle::Patched, variants);

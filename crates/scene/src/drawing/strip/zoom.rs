@@ -39,62 +39,74 @@ impl Sheet<'_> {
         Pitch { record, ..cells }
     }
 
+    /// Moves the pitch of `part` one step towards its goal, and returns it: `FULL` if it is not zoomed out.
     fn zoomed(&mut self, part: u64, cells: Pitch, contents: &[StripContent], forecast: Option<LogLoad>) -> f64 {
+        // Strips that share a part take only one step in a drawing.
         if self.state.has_used(part, "pitch") {
             return *self.state.value(part, "pitch", FULL);
         }
+
         let goal = self.goal(part, cells, contents, forecast);
         let all_fit = contents
             .iter()
             .all(|log| cells.fits(log.offsets.end.saturating_sub(log.offsets.start)));
-        let step_ms = self
-            .state
-            .step_ms
-            .filter(|_| !self.style.is_at_rest)
-            .unwrap_or(f64::INFINITY);
+        // After a jump, and at the end of a clip, the zoom reaches its goal at once.
+        let step_ms = match self.state.step_ms {
+            Some(ms) if !self.style.is_at_rest => ms,
+            _ => f64::INFINITY,
+        };
         let pitch = self.state.value(part, "pitch", if all_fit { FULL } else { goal });
         if *pitch == FULL && all_fit {
             return FULL;
         }
 
-        let (now, factor) = (pitch.min(cells.cell), (step_ms / HALVING_MS).exp2());
-        let next = goal.min(now * factor).max(now / factor);
+        let current = pitch.min(cells.cell);
+        let max_factor = (step_ms / HALVING_MS).exp2();
+        let next = goal.min(current * max_factor).max(current / max_factor);
         *pitch = if next >= cells.cell { FULL } else { next };
         *pitch
     }
 
     /// Returns the pitch that a zoom leads to.
     fn goal(&mut self, part: u64, cells: Pitch, contents: &[StripContent], forecast: Option<LogLoad>) -> f64 {
-        let short = if self.style.is_simplified { SHORT_BACKLOG } else { 0 };
+        let short_backlog = if self.style.is_simplified { SHORT_BACKLOG } else { 0 };
         let for_backlog = |records: u64| {
-            if records > short {
+            if records > short_backlog {
                 cells.room / records as f64
             } else {
                 FULL
             }
         };
+        // A log without a cursor has no backlog.
         let backlog = |log: &StripContent| {
             log.offsets
                 .end
                 .saturating_sub(log.cursor.unwrap_or(u64::MAX).max(log.offsets.start))
         };
-        let fitting = for_backlog(contents.iter().map(backlog).max().unwrap_or(0));
-        let per_s = contents.iter().map(|log| log.per_s).fold(0.0, f64::max) * self.speed;
-        let slow = if forecast.is_some() { FULL } else { MAX_SCROLL / per_s };
 
+        // The largest pitches at which the backlog is in view, and at which the strip scrolls slowly enough.
+        let backlog_limit = for_backlog(contents.iter().map(backlog).max().unwrap_or(0));
+        let per_s = contents.iter().map(|log| log.per_s).fold(0.0, f64::max) * self.speed;
+        let scroll_limit = if forecast.is_some() { FULL } else { MAX_SCROLL / per_s };
+
+        // The pitch for the whole clip, and the pitch for this moment. Each leaves some headroom.
         let planned = forecast.map_or(FULL, |load| {
             FORECAST_HEADROOM * for_backlog(load.backlog).min(MAX_SCROLL / load.per_s)
         });
-        let wanted = (SCROLL_HEADROOM * slow).min(BACKLOG_HEADROOM * fitting).min(planned);
-        let fits = |pitch: f64| pitch.min(cells.cell) <= fitting.min(slow);
-        let first = if fits(planned) { planned } else { wanted };
+        let wanted = (SCROLL_HEADROOM * scroll_limit)
+            .min(BACKLOG_HEADROOM * backlog_limit)
+            .min(planned);
+        let fits = |pitch: f64| pitch.min(cells.cell) <= backlog_limit.min(scroll_limit);
+        let initial = if fits(planned) { planned } else { wanted };
+
         let has_new_plan = std::mem::replace(self.state.value(part, "planned", planned), planned) != planned;
-        let goal = *self.state.value(part, "goal", first);
+        let goal = *self.state.value(part, "goal", initial);
         let has_space = forecast.is_none() && wanted >= (ZOOM_IN_FACTOR * goal).min(cells.cell);
         let has_had_space = !self.state.has_held((part, "is tight"), !has_space, ZOOM_IN_AFTER_MS);
 
+        // The goal stays until there is a new forecast, it breaks a limit, or it has long been too small.
         let goal = if has_new_plan && forecast.is_some() {
-            first
+            initial
         } else if !fits(goal) || has_had_space {
             wanted
         } else {

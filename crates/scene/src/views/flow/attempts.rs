@@ -143,6 +143,7 @@ impl RecordState {
         }
     }
 
+    /// Returns the state that the last step of a record's history has left it in.
     fn from_history(steps: &[JourneyStep]) -> Self {
         // The next consumer can process the record before the acknowledgement of its write arrives.
         let last = steps.iter().rfind(|step| step.what != JourneyStepKind::Stored);

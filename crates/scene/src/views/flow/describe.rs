@@ -37,17 +37,18 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
     sentences.extend(busiest_key(sheet, flow));
     sentences.append(&mut sheet.drawing.sentences);
 
-    let lags = flow
+    let group_lags = flow
         .view
         .partitions
         .iter()
         .map(|partition| (partition.unprocessed, partition.index));
-    let shared = flow
+    // A share group is drawn instead of the consumer group, so its lags come first.
+    let share_group_lags = flow
         .share_group
         .iter()
         .flat_map(|group| &group.partitions)
         .map(|state| (state.lag, state.partition));
-    sentences.push(match shared.max().or_else(|| lags.max()) {
+    sentences.push(match share_group_lags.max().or_else(|| group_lags.max()) {
         Some((lag @ 1.., index)) => format!("The highest lag is in P{index}: {}.", counted(lag, "record")),
         _ => "No record waits for a consumer.".to_owned(),
     });
@@ -59,12 +60,11 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
 
 /// Names the key with the largest share of the records. Its rate is left to the headline.
 fn busiest_key(sheet: &Sheet, flow: &Flow) -> Option<String> {
-    let routes = || {
-        flow.traffic
-            .routes
-            .all(sheet.now)
-            .filter(|route| flow.has_keys && route.per_s > 0.0)
-    };
+    if !flow.has_keys {
+        return None;
+    }
+
+    let routes = || flow.traffic.routes.all(sheet.now).filter(|route| route.per_s > 0.0);
     let mut rates: ShortMap<KeyId, f64> = ShortMap::new();
     for (subject, per_s) in routes().filter_map(|route| Some((route.subject?, route.per_s))) {
         *rates.or_default(subject) += per_s;
@@ -77,17 +77,19 @@ fn busiest_key(sheet: &Sheet, flow: &Flow) -> Option<String> {
             .map(|route| route.partition),
     );
     partitions.dedup();
-    let to = match partitions[..] {
+    let destination = match partitions[..] {
         [only] => format!("P{only}"),
         _ => counted(partitions.len() as u64, "partition"),
     };
-    let share = percent_rounded((1_000.0 * per_s / routes().map(|route| route.per_s).sum::<f64>()) as u64);
+    let total_per_s: f64 = routes().map(|route| route.per_s).sum();
+    let share = percent_rounded((1_000.0 * per_s / total_per_s) as u64);
     Some(format!(
-        "The busiest key is {}: {share} of the records, which go to {to}.",
+        "The busiest key is {}: {share} of the records, which go to {destination}.",
         sheet.shown.palette.text(subject)
     ))
 }
 
+/// Returns the tooltip of a partition's strip: its rate, its backlog and its symptoms.
 pub(super) fn partition(row: &Row) -> String {
     let rate = rate_text(row.partition.in_per_s.into());
     let mut text = format!(
@@ -126,24 +128,29 @@ fn add_record_hotspots(sheet: &mut Sheet) {
         .stored_records
         .iter()
         .filter(|(record, _)| is_live || record.is_forwarded);
-    let mut all: Vec<(RecordId, Rect)> = named.chain(stored.map(|(record, rect)| (record.id, *rect))).collect();
+    let mut clickable: Vec<(RecordId, Rect)> = named.chain(stored.map(|(record, rect)| (record.id, *rect))).collect();
 
     // A record that is in several strips can be clicked in the lowest, which is the last on its way to the DLQ.
-    sort_by(&mut all, |(_, a), (_, b)| a.y.total_cmp(&b.y));
-    for (id, rect) in all.into_iter().rev().filter(|(_, rect)| rect.h >= MIN_CLICKABLE_HEIGHT) {
+    sort_by(&mut clickable, |(_, a), (_, b)| a.y.total_cmp(&b.y));
+    for (id, rect) in clickable
+        .into_iter()
+        .rev()
+        .filter(|(_, rect)| rect.h >= MIN_CLICKABLE_HEIGHT)
+    {
+        let (subject, sequence) = id;
         let name = RecordName {
-            subject: sheet.shown.palette.text(id.0).to_owned(),
-            sequence: id.1,
+            subject: sheet.shown.palette.text(subject).to_owned(),
+            sequence,
         };
-        let hotspot = format!("record-{}", name.to_link());
-        if sheet.drawing.hotspots.iter().all(|other| other.id != hotspot) {
+        let hotspot_id = format!("record-{}", name.to_link());
+        if sheet.drawing.hotspots.iter().all(|other| other.id != hotspot_id) {
             let label = sheet
                 .named
                 .iter()
                 .find(|(other, _)| *other == id)
                 .and_then(|(_, label)| label.clone());
             sheet.hotspot(
-                hotspot,
+                hotspot_id,
                 rect,
                 label.unwrap_or_else(|| name.label()),
                 Click::on(Target::Record(id)),

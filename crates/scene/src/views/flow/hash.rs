@@ -64,6 +64,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     }
 
     let palette = &sheet.shown.palette;
+    // A key that the user has typed need not be in the run, and then has no id.
     let keys: Vec<(Option<KeyId>, &str)> = match choices.key.as_deref().filter(|key| !key.is_empty()) {
         Some(key) => vec![(sheet.focus.dictionary().find_key(key), key)],
         None if is_keyless(sheet, flow) => Vec::new(),
@@ -107,8 +108,11 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     }
 
     // The partition may be the answer to the open question.
-    for chain in chains.iter_mut().filter(|_| sheet.style.hides_results) {
-        (chain.steps, chain.partition) = (Vec::new(), "?".to_owned());
+    if sheet.style.hides_results {
+        for chain in &mut chains {
+            chain.steps = Vec::new();
+            chain.partition = "?".to_owned();
+        }
     }
     chains.dedup();
     chains
@@ -139,12 +143,18 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     let Some(&subject) = sheet.highlighted_keys.first().or(sheet.focus.known_keys().first()) else {
         return Vec::new();
     };
-    let own = || routes().filter(|route| route.subject == Some(subject));
-    let mut keys: Vec<KeyId> = own().filter_map(|route| route.key.hashed(subject)).collect();
+    let routes_of_subject = || routes().filter(|route| route.subject == Some(subject));
+    let mut keys: Vec<KeyId> = routes_of_subject()
+        .filter_map(|route| route.key.hashed(subject))
+        .collect();
+    // Once a subject has salted keys, its plain key is left out.
     if keys.iter().any(|key| *key != subject) {
         keys.retain(|key| *key != subject);
     }
-    keys.extend((own().count() == 0).then_some(subject));
+    if routes_of_subject().count() == 0 {
+        keys.push(subject);
+    }
+
     let turn = (sheet.age_ms(0) / EACH_MS) as usize;
     // A subject with very many keys has no route for each. The newest key of a turn then stays until the next.
     if keys.is_empty()
@@ -159,7 +169,10 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
 /// Returns the steps from `key` to its partition, or `None` if the partitioner does not hash keys.
 fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Option<HashChain> {
     let partitions = known_partitions(&flow.view);
-    let rule = class.by_key().hash().filter(|_| partitions > 0)?;
+    if partitions == 0 {
+        return None;
+    }
+    let rule = class.by_key().hash()?;
     let part = class.part_of(key).as_bytes();
     let partition = rule.partition(part, partitions.into())?;
 
@@ -168,8 +181,9 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
         Algorithm::Sha1 => "160 bits".to_owned(),
         algorithm => grouped(rule.sign.of(algorithm.hash(part)).into()),
     };
-    let named = format!("{}: {hash}", rule.algorithm.name());
+    let named_hash = format!("{}: {hash}", rule.algorithm.name());
     let modulo = format!("mod {partitions}");
+    // The producers hash modulo the partition count that they know, which can be out of date.
     let stale = if usize::from(partitions) < flow.view.partitions.len() {
         ", stale metadata"
     } else {
@@ -179,7 +193,8 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
         colour,
         key: format!("\"{}\"", shortened(key, MAX_LETTERS)),
         steps: vec![
-            vec![named.clone(), named.clone(), named, hash],
+            // All steps shorten level by level. The hash is repeated so that it keeps its name until the last.
+            vec![named_hash.clone(), named_hash.clone(), named_hash, hash],
             vec![
                 format!("{modulo} = {partition}{stale}"),
                 format!("{modulo} = {partition}"),
@@ -190,6 +205,7 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
     })
 }
 
+/// Draws the chains one below the other, in a frame that hangs from the hash.
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
     let Some(first) = chains.first().filter(|chain| !chain.key.is_empty()) else {
         return;
@@ -215,6 +231,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
     };
     let x = layout.gate.centre().x;
     let stem = PathData::lines(&[(x, layout.gate.bottom() - 2.0), (x, frame.y)]);
+    // It would cross the rows of the side topics.
     if layout.side_rows.is_empty() {
         shapes.insert(0, Ink::Edge.stroke(1.5).path(stem));
     }
@@ -240,6 +257,7 @@ fn width_of(label: &Label) -> f64 {
 
 /// Adds the shapes of a chain to `shapes`, and returns the x at which it ends.
 fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Shape>) -> f64 {
+    /// The most variants that a step has.
     const LEVELS: usize = 4;
     let y = line.centre().y;
     let labels = |level: usize| {
@@ -248,7 +266,7 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
         let label = |(index, text): (usize, &&str)| sheet.text(0.0, y, Ink::Text, *text).strong_if(is_end(index));
         Vec::from_iter(texts.iter().enumerate().map(label))
     };
-    let excess = |labels: &[Label]| {
+    let overflow = |labels: &[Label]| {
         let texts: f64 = labels.iter().map(width_of).sum();
         texts + 4.0 * PADDING + ARROW_WIDTH * (labels.len() - 1) as f64 - line.w
     };
@@ -256,11 +274,11 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
     // If even the shortest variant is too long, the key is truncated, but never a number.
     let mut labels = (0..LEVELS)
         .map(labels)
-        .find(|labels| excess(labels) <= 0.0)
+        .find(|labels| overflow(labels) <= 0.0)
         .unwrap_or_else(|| labels(LEVELS));
     let key = labels[0].text.clone();
     for letters in (MIN_LETTERS..key.chars().count()).rev() {
-        if excess(&labels) > 0.0 {
+        if overflow(&labels) > 0.0 {
             labels[0].text = shortened(&key, letters);
         }
     }
@@ -273,6 +291,7 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
             shapes.push(Ink::Edge.fill().path(arrow));
             x += ARROW_WIDTH;
         }
+        // The key and the partition, which are bold, stand on the colour of the key.
         let width = width_of(&label) + if label.strong { 2.0 * PADDING } else { 0.0 };
         if label.strong {
             shapes.push(Ink::Key(chain.colour).fill().rect(Rect { x, w: width, ..line }, 6.0));

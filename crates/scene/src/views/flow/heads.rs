@@ -44,9 +44,10 @@ impl Head {
         let width = self.right - self.left;
         let mut kind = sheet.text(self.left, y, Ink::Faint, &self.kind);
         let mut name = sheet.text(self.left, y, Ink::Soft, &self.name).strong();
+        // If not both fit, the name is kept rather than the kind. If neither fits, the name is truncated.
         if kind.width() + name.width() <= width {
             name.at.x += kind.width();
-        } else if name.width() <= width && !name.text.is_empty() || kind.width() > width {
+        } else if (name.width() <= width && !name.text.is_empty()) || kind.width() > width {
             kind.text.clear();
             name = name.fit(width);
         } else {
@@ -54,10 +55,8 @@ impl Head {
         }
 
         let right = self.left + kind.width() + name.width();
-        if let Some((view, about)) = self
-            .leads
-            .filter(|_| !sheet.request.choices.is_preview && right > self.left)
-        {
+        let is_clickable = !sheet.request.choices.is_preview && right > self.left;
+        if is_clickable && let Some((view, about)) = self.leads {
             let description = format!("{}: {about}", format!("{} {}", self.kind, self.name).trim());
             let bounds = Rect::new(self.left, y - 0.7 * sheet.font, right - self.left, 1.4 * sheet.font);
             sheet.hotspot(format!("head-{}", self.id), bounds, description, Click::to(view.into()));
@@ -78,13 +77,17 @@ impl Head {
 
 /// Returns a short label for how the producers choose a partition, such as `hash mod 6`.
 pub(super) fn partitioner(sheet: &Sheet, flow: &Flow) -> String {
-    match sources::is_keyless(sheet, flow) {
-        true => "no key".to_owned(),
-        false if sheet.focus.real_producers().next().is_some() => "partitioner".to_owned(),
-        false => format!("hash mod {}", known_partitions(&flow.view)),
+    if sources::is_keyless(sheet, flow) {
+        "no key".to_owned()
+    } else if sheet.focus.real_producers().next().is_some() {
+        // A real client chooses its partitions itself, by a rule that is not known here.
+        "partitioner".to_owned()
+    } else {
+        format!("hash mod {}", known_partitions(&flow.view))
     }
 }
 
+/// Draws the headings from left to right: the keys, the hash, the topic, the group and the output.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Option<&Output>) {
     let mut shapes = Vec::new();
     let mut left = layout
@@ -136,6 +139,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
     sheet.layer("heads", shapes);
 }
 
+/// Returns the heading of the consumers: the name of their group or share group.
 fn group(flow: &Flow, left: f64, right: f64) -> Head {
     if let Some(group) = &flow.share_group {
         return Head {
@@ -155,7 +159,7 @@ fn group(flow: &Flow, left: f64, right: f64) -> Head {
 fn draw_symptom(sheet: &mut Sheet, flow: &Flow, left: Point, width: f64) {
     let has_no_shape = |symptom: &&Symptom| {
         matches!(symptom.kind.area(), SymptomArea::Cluster | SymptomArea::Systems)
-            || symptom.partitions.is_empty() && symptom.nodes.is_empty()
+            || (symptom.partitions.is_empty() && symptom.nodes.is_empty())
     };
     if let Some(mark) = flow.symptoms.iter().find(has_no_shape).map(SymptomMark::from) {
         let badge = mark.badge_within(width, sheet.font);

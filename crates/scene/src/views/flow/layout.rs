@@ -26,6 +26,8 @@ const KEY_PITCH_EMS: f64 = 5.4;
 const MIN_KEYS_SHARE: f64 = 0.6;
 /// The height for each row, in multiples of the font size, from which the producers' card has two lines.
 const EMS_FOR_TALL_CARD: f64 = 7.0;
+/// The share of the unused height that lies above the rows.
+const UNUSED_SHARE_ABOVE: f64 = 0.45;
 
 /// The widths that differ between a narrow and a wide picture, in pixels or as shares of the picture's width.
 struct Spacing {
@@ -108,6 +110,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
+    /// Lays out the picture, and makes the sheet higher if the rows need that.
     pub(super) fn new(sheet: &mut Sheet, flow: &Flow, parts: &Parts) -> Self {
         let spacing = if sheet.is_narrow() {
             Spacing::NARROW
@@ -118,9 +121,11 @@ impl Layout {
         let margin = spacing.margin.min((0.015 * height).floor());
         let hash_height = parts.hash_lines as f64 * hash::line_height(sheet);
         let all_rows = flow.view.partitions.len() + parts.side_topics;
-        let head_height = match flow.has_keys {
-            true => sheet.font + 3.0,
-            false => ProducerCard::height(sheet.font, height >= EMS_FOR_TALL_CARD * sheet.font * all_rows as f64),
+        let head_height = if flow.has_keys {
+            sheet.font + 3.0
+        } else {
+            let has_tall_card = height >= EMS_FOR_TALL_CARD * sheet.font * all_rows as f64;
+            ProducerCard::height(sheet.font, has_tall_card)
         };
 
         // The picture grows if not even the lowest rows fit.
@@ -128,13 +133,13 @@ impl Layout {
         let min_side_pitch = 2.0 * sheet.font;
         let sides_height = parts.side_topics as f64 * min_side_pitch;
         let min_height = flow.view.partitions.len().min(3) as f64 * min_pitch(sheet) + sides_height;
-        let free = (height - around_rows).max(min_height);
-        sheet.grow_to(around_rows + free);
+        let rows_height = (height - around_rows).max(min_height);
+        sheet.grow_to(around_rows + rows_height);
 
-        let chosen = choose_rows(sheet, flow, free - sides_height);
+        let chosen = choose_rows(sheet, flow, rows_height - sides_height);
         let has_overview = chosen.len() < flow.view.partitions.len();
-        let pitches = pitches(sheet, &chosen, has_overview, parts.side_topics, free);
-        let top = margin + 0.45 * (free - pitches.iter().sum::<f64>());
+        let pitches = pitches(sheet, &chosen, has_overview, parts.side_topics, rows_height);
+        let top = margin + UNUSED_SHARE_ABOVE * (rows_height - pitches.iter().sum::<f64>());
         let head = Rect::new(0.0, top, width, head_height);
         let main_rows = chosen.len() + usize::from(has_overview);
         let main_height = pitches[..main_rows].iter().sum();
@@ -143,25 +148,27 @@ impl Layout {
         layout.output.h += pitches[main_rows..].iter().sum::<f64>();
         layout.hash = Rect::new(
             spacing.margin,
-            margin + head_height + free,
+            margin + head_height + rows_height,
             width - 2.0 * spacing.margin,
             hash_height,
         );
+
+        // From top to bottom: the chosen partitions, the overview of the others, and the side topics.
         let mut y = top + head_height;
         for (index, pitch) in pitches.into_iter().enumerate() {
-            let partition = chosen.get(index).map(|row| row.partition);
             let bounds = Rect {
                 y,
                 h: pitch,
                 ..layout.strips
             };
-            match partition {
-                Some(partition) => {
-                    let row = row_bounds(sheet, flow, &chosen[index], &chosen, bounds);
-                    layout.rows.push((partition, row));
-                }
-                None if index < main_rows => layout.overview = Some(RowBounds::filled(bounds)),
-                None => layout.side_rows.push(RowBounds::new(bounds)),
+            if let Some(row) = chosen.get(index) {
+                layout
+                    .rows
+                    .push((row.partition, row_bounds(sheet, flow, row, &chosen, bounds)));
+            } else if index < main_rows {
+                layout.overview = Some(RowBounds::filled(bounds));
+            } else {
+                layout.side_rows.push(RowBounds::new(bounds));
             }
             y += pitch;
         }
@@ -170,17 +177,20 @@ impl Layout {
 
     /// Lays out the columns below `head`, from both edges inwards. The strips get the rest.
     fn columns(sheet: &Sheet, flow: &Flow, parts: &Parts, spacing: &Spacing, head: Rect, height: f64) -> Self {
-        let (width, font) = (sheet.size.0, sheet.font);
+        let (width, _) = sheet.size;
+        let font = sheet.font;
         let column = |left: f64, right: f64| Rect::new(left, head.bottom(), right - left, height);
 
         let rail = if parts.side_topics == 0 { 0.0 } else { spacing.rail };
         let right = width - spacing.margin;
         let output = column(right - if parts.has_output { Output::width(sheet) } else { 0.0 }, right);
         let has_workers = flow.share_group.is_none() && sheet.focus.group().application.workers > 1;
-        let card_width = match parts.has_output {
-            _ if has_workers => (0.3 * width).min(320.0),
-            true => spacing.card_beside_output_ems * font,
-            false => spacing.card_ems * font,
+        let card_width = if has_workers {
+            (0.3 * width).min(320.0)
+        } else if parts.has_output {
+            spacing.card_beside_output_ems * font
+        } else {
+            spacing.card_ems * font
         };
         let cards = column(output.x - rail - card_width, output.x - rail);
 
@@ -199,6 +209,7 @@ impl Layout {
             };
             (keys, gate, gate.right() + spacing.fan_share * width)
         } else {
+            // Without keys, the column holds the ribbons from the producers' card, and the hash has no width.
             let keys = column(spacing.margin + 0.5 * font, spacing.margin + 0.5 * font + spacing.trunk);
             (
                 keys,
@@ -206,6 +217,8 @@ impl Layout {
                 keys.right() + 0.25 * spacing.trunk,
             )
         };
+
+        // The widest name is `P` and the highest index.
         let digits = (flow.view.partitions.len().max(2) - 1).ilog10() + 1;
         let names_width = font * (1.1 + 0.65 * f64::from(digits));
         // All strips begin at the same x.
@@ -236,10 +249,12 @@ fn row_bounds(sheet: &Sheet, flow: &Flow, row: &ChosenRow, all: &[ChosenRow], bo
     let is_hot = |row: &ChosenRow| row.matters && row.is_lagging;
     let usual = RowBounds::strip_height(bounds.h);
     // The ribbons of the keys get the space that a thin line to the consumer does not need.
-    let (height, share_above) = match flow.has_keys && !is_hot(row) {
-        true if !row.matters && all.iter().any(is_hot) => (usual.min(ONE_LINE_EMS * sheet.font), SHARE_ABOVE),
-        true => (usual.min(TWO_LINES_EMS * sheet.font), SHARE_ABOVE),
-        false => (usual, 0.5),
+    let (height, share_above) = if !flow.has_keys || is_hot(row) {
+        (usual, 0.5)
+    } else if !row.matters && all.iter().any(is_hot) {
+        (usual.min(ONE_LINE_EMS * sheet.font), SHARE_ABOVE)
+    } else {
+        (usual.min(TWO_LINES_EMS * sheet.font), SHARE_ABOVE)
     };
     RowBounds::with_strip(bounds, height, share_above)
 }
@@ -258,22 +273,29 @@ pub(super) fn comfortable_pitch(sheet: &Sheet) -> f64 {
 fn pitches(sheet: &Sheet, chosen: &[ChosenRow], has_overview: bool, side_topics: usize, free: f64) -> Vec<f64> {
     let count = chosen.len() + usize::from(has_overview) + side_topics;
     let is_tight = free / (count as f64) < comfortable_pitch(sheet);
-    let large = if is_tight { TIGHT_WEIGHT } else { 1.0 };
-    let weight = |row: &ChosenRow| match row.matters {
-        true if row.is_lagging => large.max(LAGGING_WEIGHT),
-        true => large,
-        false => 1.0,
+    let large_weight = if is_tight { TIGHT_WEIGHT } else { 1.0 };
+    let weight = |row: &ChosenRow| {
+        if !row.matters {
+            1.0
+        } else if row.is_lagging {
+            large_weight.max(LAGGING_WEIGHT)
+        } else {
+            large_weight
+        }
     };
     let mut weights: Vec<f64> = chosen.iter().map(weight).collect();
-    weights.extend(has_overview.then_some(large * OVERVIEW_WEIGHT));
-    weights.resize(count, large);
+    if has_overview {
+        weights.push(large_weight * OVERVIEW_WEIGHT);
+    }
+    // The remaining rows are the side topics.
+    weights.resize(count, large_weight);
 
     // If the plain rows would be too low, the others give some of their extra height back.
-    let extra: f64 = weights.iter().map(|weight| weight - 1.0).sum();
-    let plain = (free / (count as f64 + extra))
+    let extra_weight: f64 = weights.iter().map(|weight| weight - 1.0).sum();
+    let plain_pitch = (free / (count as f64 + extra_weight))
         .max(min_pitch(sheet))
         .min(free / count as f64);
-    let per_extra = (free - plain * count as f64) / extra.max(f64::EPSILON);
-    let pitch = |weight: &f64| (plain + per_extra * (weight - 1.0)).min(MAX_PITCH);
+    let height_per_extra = (free - plain_pitch * count as f64) / extra_weight.max(f64::EPSILON);
+    let pitch = |weight: &f64| (plain_pitch + height_per_extra * (weight - 1.0)).min(MAX_PITCH);
     weights.iter().map(pitch).collect()
 }

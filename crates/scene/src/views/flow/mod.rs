@@ -65,7 +65,8 @@ struct Group<'r> {
 
 impl<'r> Flow<'r> {
     fn new(sheet: &Sheet<'r>, topic: TopicId) -> Self {
-        let (shown, world) = (sheet.shown, sheet.focus);
+        let shown = sheet.shown;
+        let focus = sheet.focus;
         let view = shown.own_view(sheet.run);
         let share_group = chosen_share_group(sheet);
         // A close-up of the brokers says nothing about how to draw this view.
@@ -76,20 +77,21 @@ impl<'r> Flow<'r> {
         let is_close_up = is_own_step && sheet.style.details.is_close_up();
 
         let mut groups = vec![Group {
-            focus: world,
+            focus,
             view: view.clone(),
             party: share_group
                 .as_ref()
-                .map_or(Party::Group(world.group), |(party, _)| *party),
+                .map_or(Party::Group(focus.group), |(party, _)| *party),
         }];
-        let has_space = view.partitions.len() <= MAX_PARTITIONS_FOR_GROUPS && world.groups().count() <= MAX_GROUPS;
+        // The other groups that read the topic get cursors too, if the picture is small enough.
+        let has_space = view.partitions.len() <= MAX_PARTITIONS_FOR_GROUPS && focus.groups().count() <= MAX_GROUPS;
         if has_space && share_group.is_none() && (is_close_up || sheet.style.details.is_free()) {
-            let others = world.groups().filter(|other| other.group != world.group);
+            let others = focus.groups().filter(|other| other.group != focus.group);
             let running = others.filter(|other| other.own_apps().next().is_some() || other.is_real_group());
-            groups.extend(running.map(|focus| Group {
-                focus,
-                view: Rc::new(focus.view()),
-                party: Party::Group(focus.group),
+            groups.extend(running.map(|other| Group {
+                focus: other,
+                view: Rc::new(other.view()),
+                party: Party::Group(other.group),
             }));
         }
 
@@ -117,22 +119,23 @@ impl<'r> Flow<'r> {
 
 /// Returns the share group that the user has chosen, or the first one if the step or the run is about share groups.
 fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
-    let mut all = sheet.focus.share_groups();
+    let mut groups = sheet.focus.share_groups();
     let chosen = sheet.run.selection().group.as_ref();
     let is_needed = sheet.shown.pointed.share_groups || sheet.focus.has_only_share_groups();
-    let index = all.iter().position(|group| Some(&group.id) == chosen);
-    let index = index.or((is_needed && !all.is_empty()).then_some(0))?;
-    Some((Party::ShareGroup(index as u8), all.swap_remove(index)))
+    let index = match groups.iter().position(|group| Some(&group.id) == chosen) {
+        Some(index) => index,
+        None if is_needed && !groups.is_empty() => 0,
+        None => return None,
+    };
+    Some((Party::ShareGroup(index as u8), groups.swap_remove(index)))
 }
 
+/// Draws the view *Flow*.
 pub(super) fn draw(sheet: &mut Sheet) {
     sheet.focus_on_logs();
-    let topic = sheet
-        .focus
-        .topic_id()
-        .filter(|_| !sheet.shown.view.partitions.is_empty());
-    let Some(topic) = topic else {
-        return sheet.nothing_to_show("The topic does not exist.");
+    let topic = match sheet.focus.topic_id() {
+        Some(topic) if !sheet.shown.view.partitions.is_empty() => topic,
+        _ => return sheet.nothing_to_show("The topic does not exist."),
     };
     let flow = Flow::new(sheet, topic);
     names::choose(sheet, &flow);

@@ -33,12 +33,12 @@ pub(super) fn named<'r>(sheet: &Sheet, flow: &Flow<'r>) -> Vec<&'r NamedRecord> 
 fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
     let dictionary = sheet.focus.dictionary();
     let chosen = sheet.request.choices.key.as_deref();
-    if let Some(key) = chosen
-        .filter(|_| flow.has_keys)
-        .and_then(|key| dictionary.find_key(key))
+    if flow.has_keys
+        && let Some(key) = chosen.and_then(|key| dictionary.find_key(key))
     {
         return vec![key];
     }
+    // Outside a clip, only the user highlights a key.
     if sheet.style.clip_start_us.is_none() {
         return Vec::new();
     }
@@ -55,7 +55,9 @@ fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
     keys
 }
 
+/// Returns the records that get a frame, each with its label if it has one.
 fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
+    // Once the user has sent a record of their own, no other has a name.
     match sheet.style.own_record {
         OwnRecord::NotSent => {}
         OwnRecord::InFlight => return Names::new(),
@@ -73,7 +75,7 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
 
     // Other records would distract from those that the step names, until the user takes over. In a close-up, each tile
     // has its name on it.
-    if of_step.is_empty() && !flow.is_close_up || control_used_us.is_some() {
+    if (of_step.is_empty() && !flow.is_close_up) || control_used_us.is_some() {
         let since_us = control_used_us.or(sheet.style.clip_start_us);
         let since_us = since_us.unwrap_or(sheet.now.saturating_sub(RECENT_US));
         let recent = flow.traffic.named.all().iter().rev();
@@ -81,9 +83,8 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
             .filter(|record| record.handled.is_none() || record.sent_us >= since_us)
             .filter(|record| !is_skipped(flow, record) && names.iter().all(|(id, _)| *id != record.id))
             .filter_map(|record| Some((record.id, Some(value(flow, record.id)?))));
-        let recent: Names = recent
-            .take(((sheet.size.1 / HEIGHT_PER_RECENT) as usize).clamp(1, MAX_RECENT))
-            .collect();
+        let max_recent = ((sheet.size.1 / HEIGHT_PER_RECENT) as usize).clamp(1, MAX_RECENT);
+        let recent: Names = recent.take(max_recent).collect();
         names.extend(recent);
     }
 
@@ -91,7 +92,8 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
     for leg in sheet.legs() {
         let is_pointed_at = !of_step.is_empty() && control_used_us.is_none();
         if (leg.time.end > sheet.now || is_pointed_at) && names.iter().all(|(id, _)| *id != leg.record) {
-            let text = leg.text.as_deref().filter(|_| is_pointed_at || !flow.is_close_up);
+            let has_label = is_pointed_at || !flow.is_close_up;
+            let text = if has_label { leg.text.as_deref() } else { None };
             names.push((leg.record, text.map(str::to_owned)));
         }
     }
@@ -120,12 +122,11 @@ fn pointed_names(
         .records
         .iter()
         .chain(of_step.iter().filter(predates_control));
-    let selected = sheet
-        .request
-        .choices
-        .record
-        .as_ref()
-        .filter(|_| !sheet.style.hides_results);
+    let selected = if sheet.style.hides_results {
+        None
+    } else {
+        sheet.request.choices.record.as_ref()
+    };
     let all = labelled
         .map(|(name, label)| (name, label.clone()))
         .chain(selected.map(|name| (name, None)));

@@ -33,6 +33,7 @@ pub(in crate::views::flow) struct Line {
     pub(in crate::views::flow) line: ReaderLine,
 }
 
+/// Draws a line from each cursor to each consumer that owns its partition, and returns the lines.
 pub(in crate::views::flow) fn draw_lines(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -48,8 +49,8 @@ pub(in crate::views::flow) fn draw_lines(
         for (group, cursor) in row.cursors.iter().enumerate() {
             let Some(cursor) = cursor else { continue };
             // Groups at the same offset have their cursors side by side.
-            let earlier = row.cursors[..group].iter().filter(|other| **other == Some(*cursor));
-            let x = row.strip.border(*cursor) + CURSOR_PITCH * earlier.count() as f64;
+            let at_same_offset = row.cursors[..group].iter().filter(|other| **other == Some(*cursor));
+            let x = row.strip.border(*cursor) + CURSOR_PITCH * at_same_offset.count() as f64;
             let y = row.bounds.line_y(group, row.cursors.len());
             let of_group = || cards.iter().filter(|card| card.member.group == group);
             let owners = Vec::from_iter(of_group().filter(|card| card.member.partitions.contains(&index)));
@@ -63,18 +64,26 @@ pub(in crate::views::flow) fn draw_lines(
 
             if owners.is_empty() {
                 // The only consumer of a group will get the partition back.
-                let only = of_group().next().filter(|_| of_group().count() == 1);
-                let line = ReaderLine::new(row.strip.rect, x, y, only.map(|card| inlet(card, rows, index)));
-                shapes.extend(without_owner(&line, only.is_some()));
+                let only_card = if of_group().count() == 1 {
+                    of_group().next()
+                } else {
+                    None
+                };
+                let line = ReaderLine::new(row.strip.rect, x, y, only_card.map(|card| inlet(card, rows, index)));
+                shapes.extend(without_owner(&line, only_card.is_some()));
                 add(line);
             }
-            for (number, card) in owners.iter().enumerate() {
+            for (owner_index, card) in owners.iter().enumerate() {
                 let line = ReaderLine::new(row.strip.rect, x, y, Some(inlet(card, rows, index)));
                 match card.member.look.consumer_status() {
-                    ConsumerStatus::Works if number > 0 => shapes.push(Ink::Edge.stroke(1.5).path(last_curve(&line))),
+                    // Several owners, as in a share group, use one line, which only branches at its end.
+                    ConsumerStatus::Works if owner_index > 0 => {
+                        shapes.push(Ink::Edge.stroke(1.5).path(last_curve(&line)));
+                    }
                     ConsumerStatus::Works => shapes.push(live(sheet, flow, row, group, &line, ribbons)),
                     _ => shapes.extend(line.broken()),
                 }
+                // Blocking and followed records are only drawn for the shown group, which is the first.
                 if group == 0 {
                     draw_blocking(sheet, flow, row, &line);
                     sheet.follow_to_consumer(row.id, &row.strip, &line, flow.names_keys);
@@ -85,6 +94,7 @@ pub(in crate::views::flow) fn draw_lines(
         sheet.layer(format!("lines-{index}"), shapes);
     }
 
+    // The overview of all other partitions has one line, to the last card.
     if let Some((overview, card)) = layout.overview.zip(cards.last()) {
         let from = Point::new(overview.strip.right(), overview.strip.centre().y);
         let line = Course::Horizontal(from, Point::new(card.rect.x, card.rect.centre().y));
@@ -102,26 +112,21 @@ fn last_curve(line: &ReaderLine) -> PathData {
 
 /// Returns the point at which the line of a partition reaches a card. The lines of a card lie side by side.
 fn inlet(card: &Card, rows: &[Row], partition: u16) -> Point {
-    let own = rows.iter().map(|row| row.partition.index);
-    let own = Vec::from_iter(own.filter(|index| card.member.partitions.contains(index)));
-    let position = own.iter().position(|index| *index == partition);
-    let aside = position.map_or(0.0, |position| position as f64 - (own.len() - 1) as f64 / 2.0);
-    let pitch = (CARD_SHARE * card.rect.h / own.len().max(1) as f64).min(MAX_PITCH);
-    Point::new(card.rect.x, card.rect.centre().y + aside * pitch)
+    let owned = rows.iter().map(|row| row.partition.index);
+    let owned = Vec::from_iter(owned.filter(|index| card.member.partitions.contains(index)));
+    let position = owned.iter().position(|index| *index == partition);
+    let from_middle = position.map_or(0.0, |position| position as f64 - (owned.len() - 1) as f64 / 2.0);
+    let pitch = (CARD_SHARE * card.rect.h / owned.len().max(1) as f64).min(MAX_PITCH);
+    Point::new(card.rect.x, card.rect.centre().y + from_middle * pitch)
 }
 
 /// Draws the line of a partition without an owner. It has a loose end, unless it `is_attached` to a card.
 fn without_owner(line: &ReaderLine, is_attached: bool) -> Vec<Shape> {
-    match is_attached {
-        true => vec![line.idle(Ink::Edge)],
-        false => vec![
-            line.idle(Ink::Warn),
-            Ink::Paper
-                .fill()
-                .edged(Ink::Warn, 2.0)
-                .circle(line.end(), LOOSE_END_RADIUS),
-        ],
+    if is_attached {
+        return vec![line.idle(Ink::Edge)];
     }
+    let loose_end = Ink::Paper.fill().edged(Ink::Warn, 2.0);
+    vec![line.idle(Ink::Warn), loose_end.circle(line.end(), LOOSE_END_RADIUS)]
 }
 
 /// Draws the line of a consumer that reads, with the copies on it. If it is behind, the line has the scale of the ribbons.
@@ -134,9 +139,9 @@ fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLi
     // The rate out only says something new if it differs from the rate in.
     let is_behind = row.read_symptom.is_some();
     let thinnest = THINNEST.min(0.5 * row.bounds.margin_below());
-    let most = (LINE_SHARE * row.bounds.margin_below()).min(MAX_WIDTH_SHARE * sheet.size.0);
+    let widest = (LINE_SHARE * row.bounds.margin_below()).min(MAX_WIDTH_SHARE * sheet.size.0);
     let width = if is_behind {
-        width.min(most).max(thinnest)
+        width.min(widest).max(thinnest)
     } else {
         thinnest
     };

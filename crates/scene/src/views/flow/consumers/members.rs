@@ -18,6 +18,14 @@ const NEARLY_SATURATED: f64 = 0.9;
 /// The poll timer appears once less than this share of it is left.
 const TIMER_SHOWN_BELOW: f64 = 0.8;
 
+/// A timeout that is running down.
+struct Countdown {
+    /// The fraction that is left, from 0 to 1.
+    share_left: f64,
+    /// The variants of a note that says when it ends, the longest first.
+    notes: Vec<String>,
+}
+
 /// A consumer, or all consumers that have no card of their own.
 pub(super) struct Member {
     pub(super) look: ConsumerLook,
@@ -73,77 +81,87 @@ pub(super) fn members(sheet: &Sheet, flow: &Flow) -> Vec<Member> {
     members
 }
 
-fn member(sheet: &Sheet, flow: &Flow, group: &Group, index: usize, consumer: &ConsumerView) -> Member {
+/// Returns the state of `consumer`, whose `group` has the position `group_index` among those of the picture.
+fn member(sheet: &Sheet, flow: &Flow, group: &Group, group_index: usize, consumer: &ConsumerView) -> Member {
     let node = consumer.node;
     let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
     let mut look = ConsumerLook::new(Some(node), ProcessStatus::from_consumer(consumer), has_partitions);
     let status = look.consumer_status();
+    let is_working = status == ConsumerStatus::Works;
     look.name = consumer
         .client_id
         .as_ref()
         .map(|id| client_name(&sheet.focus, id, SHORT_NAME));
-    look.busy = utilization(sheet.run, group.focus, node.number())
-        .filter(|_| status == ConsumerStatus::Works && !flow.is_close_up);
+    if is_working && !flow.is_close_up {
+        look.busy = utilization(sheet.run, group.focus, node.number());
+    }
 
     let symptom = flow.symptoms.of_node(node);
-    let is_failing = status == ConsumerStatus::Works && flow.traffic.is_service_down && index == 0;
+    let is_failing = is_working && flow.traffic.is_service_down && group_index == 0;
+    // A consumer with time to spare is not the cause of its lag, so it only gets a warning.
+    let has_spare_time = look.busy.is_some_and(|busy| busy < NEARLY_SATURATED);
     look.severity = match symptom {
-        Some(symptom)
-            if symptom.kind == SymptomKind::LagGrows && look.busy.is_some_and(|busy| busy < NEARLY_SATURATED) =>
-        {
-            Some(Severity::Warning)
-        }
+        Some(symptom) if symptom.kind == SymptomKind::LagGrows && has_spare_time => Some(Severity::Warning),
         Some(symptom) => Some(symptom.severity),
         None => is_failing.then_some(Severity::Warning),
     };
 
-    let mut listed = group.view.group.member_list.iter();
-    let listed = listed.find(|member| member.consumer == node.number());
-    let timeout = match listed {
+    // The coordinator's entry for the consumer. It outlasts a crash, until the session has expired.
+    let mut member_list = group.view.group.member_list.iter();
+    let membership = member_list.find(|member| member.consumer == node.number());
+    let timeout = match membership {
         None => None,
         Some(_) if look.status.runs() => poll_interval(sheet, flow, group, consumer),
         Some(_) => session(sheet, group, node),
     };
-    let is_thrown_out = consumer.busy && listed.is_none() && group.view.group.members > 0;
-    look.notes = match status {
+    let is_thrown_out = consumer.busy && membership.is_none() && group.view.group.members > 0;
+    let is_blocked = symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked);
+    look.notes = if status == ConsumerStatus::Crashed && sheet.style.hides_results {
         // The time left could give away the answer to the lesson's open question.
-        ConsumerStatus::Crashed if sheet.style.hides_results => Vec::new(),
-        _ if let Some((_, notes)) = &timeout => notes.clone(),
-        ConsumerStatus::Works | ConsumerStatus::Waits if is_thrown_out => vec!["thrown out".to_owned()],
-        ConsumerStatus::Works if is_failing => vec!["fails".to_owned()],
-        ConsumerStatus::Works if symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked) => {
-            vec!["blocked".to_owned()]
-        }
-        _ => Vec::new(),
+        Vec::new()
+    } else if let Some(timeout) = &timeout {
+        timeout.notes.clone()
+    } else if is_thrown_out && (is_working || status == ConsumerStatus::Waits) {
+        vec!["thrown out".to_owned()]
+    } else if is_failing {
+        vec!["fails".to_owned()]
+    } else if is_working && is_blocked {
+        vec!["blocked".to_owned()]
+    } else {
+        Vec::new()
     };
 
     Member {
         partitions: match status {
             ConsumerStatus::Works => consumer.owned.iter().map(|owned| owned.partition).collect(),
-            ConsumerStatus::Crashed | ConsumerStatus::Hangs => listed.map_or_else(Vec::new, |one| one.assigned.clone()),
+            ConsumerStatus::Crashed | ConsumerStatus::Hangs => {
+                membership.map_or_else(Vec::new, |member| member.assigned.clone())
+            }
             ConsumerStatus::Spare | ConsumerStatus::Waits | ConsumerStatus::Closed => Vec::new(),
         },
-        timeout: timeout.map(|(left, _)| left),
-        workers: if status == ConsumerStatus::Works {
+        timeout: timeout.map(|timeout| timeout.share_left),
+        workers: if is_working {
             consumer.workers.clone()
         } else {
             Vec::new()
         },
-        ..Member::new(look, index)
+        ..Member::new(look, group_index)
     }
 }
 
-/// Returns the fraction left of a timeout, and the variants of a note that says when `event` is due.
-fn countdown(event: &str, left_us: u64, whole_us: u64) -> (f64, Vec<String>) {
+/// Returns the countdown to `event`, for a timeout of `whole_us` of which `left_us` remain.
+fn countdown(event: &str, left_us: u64, whole_us: u64) -> Countdown {
     let left = seconds_down(left_us);
-    (
-        left_us as f64 / whole_us.max(1) as f64,
-        vec![format!("{event} in {left}"), left],
-    )
+    Countdown {
+        share_left: left_us as f64 / whole_us.max(1) as f64,
+        notes: vec![format!("{event} in {left}"), left],
+    }
 }
 
-fn session(sheet: &Sheet, group: &Group, node: NodeId) -> Option<(f64, Vec<String>)> {
-    let session = sheet.focus.group_named(&group.view.group.id)?.1.session_of(node)?;
+/// Returns what is left of the consumer's session; `None` if it has none, or if that has expired.
+fn session(sheet: &Sheet, group: &Group, node: NodeId) -> Option<Countdown> {
+    let (_, state) = sheet.focus.group_named(&group.view.group.id)?;
+    let session = state.session_of(node)?;
     Some(countdown(
         "out",
         session.end.checked_sub(sheet.now)?,
@@ -153,18 +171,21 @@ fn session(sheet: &Sheet, group: &Group, node: NodeId) -> Option<(f64, Vec<Strin
 
 /// Returns what is left of the consumer's processing deadline: `max.poll.interval.ms`, or the session timeout if it
 /// heartbeats between records. `None` unless it is busy, has no workers and has used a fifth of the time.
-fn poll_interval(sheet: &Sheet, flow: &Flow, group: &Group, consumer: &ConsumerView) -> Option<(f64, Vec<String>)> {
+fn poll_interval(sheet: &Sheet, flow: &Flow, group: &Group, consumer: &ConsumerView) -> Option<Countdown> {
     let config = &group.focus.group().consumer;
     let limit = if config.heartbeats_between_records {
         session(sheet, group, consumer.node)?
-    } else {
-        let whole_us = Some(config.max_poll_interval_us).filter(|_| config.has_poll_limit)?;
+    } else if config.has_poll_limit {
+        let whole_us = config.max_poll_interval_us;
         let left_us = (flow.traffic.work.polled_us(consumer.node) + whole_us).checked_sub(sheet.now)?;
         countdown("poll", left_us, whole_us)
+    } else {
+        return None;
     };
-    (consumer.busy && consumer.workers.is_empty() && limit.0 < TIMER_SHOWN_BELOW).then_some(limit)
+    (consumer.busy && consumer.workers.is_empty() && limit.share_left < TIMER_SHOWN_BELOW).then_some(limit)
 }
 
+/// Returns the state of a member of the share group, which is the only group in its picture.
 fn share_member(flow: &Flow, member: &ShareMemberView) -> Member {
     let status = if member.closed {
         ProcessStatus::Closed

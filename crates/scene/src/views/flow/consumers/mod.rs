@@ -82,6 +82,7 @@ pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> 
             let target = member.look.node.map(|node| Target::Consumer(node.number()));
             target.is_some_and(|target| sheet.shown.pointed.targets.contains(&target))
         };
+        // In the order of their rows, and then those with a symptom. `false` sorts first.
         sort_by_cached_key(&mut members, |member| {
             let number = member.look.node.map(NodeId::number);
             let row = first_row(member);
@@ -95,28 +96,29 @@ pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> 
         // A consumer of the other partitions would sit beside a row that it does not read.
         let is_shown =
             |member: &&Member| layout.overview.is_none() || first_row(member).is_some() || is_pointed(member);
-        let rest = members.split_off(members.iter().take_while(is_shown).count().clamp(1, max_cards - 1));
+        let shown_count = members.iter().take_while(is_shown).count();
+        // One card is left for the summary.
+        let rest = members.split_off(shown_count.clamp(1, max_cards - 1));
         members.push(summary(&rest));
     }
 
     // With one consumer for each row, the cards line up with the rows.
     let rows = Vec::from_iter(layout.rows.iter().map(|(_, row)| *row).chain(layout.overview));
     let pitch = column.h / members.len().max(1) as f64;
-    let workers = members.iter().map(|member| member.workers.len()).max().unwrap_or(0);
-    let usual = if flow.is_close_up && sheet.is_narrow() {
+    let most_workers = members.iter().map(|member| member.workers.len()).max().unwrap_or(0);
+    let usual_height = if flow.is_close_up && sheet.is_narrow() {
         MAX_UPRIGHT_HEIGHT_EMS * sheet.font
     } else {
         max_height(sheet)
     };
-    let max_height = usual.max(workers as f64 * Workers::PITCH + 2.0 * WORKERS_PADDING);
+    let max_height = usual_height.max(most_workers as f64 * Workers::PITCH + 2.0 * WORKERS_PADDING);
     let is_aligned = members.len() == rows.len();
     let card = |(index, member): (usize, Member)| {
-        let (space, y) = match is_aligned {
-            true => (rows[index].all, rows[index].line_y(0, 1)),
-            false => {
-                let space = Rect::new(0.0, column.y + pitch * index as f64, 0.0, pitch);
-                (space, space.centre().y)
-            }
+        let (space, y) = if is_aligned {
+            (rows[index].all, rows[index].line_y(0, 1))
+        } else {
+            let space = Rect::new(0.0, column.y + pitch * index as f64, 0.0, pitch);
+            (space, space.centre().y)
         };
         let height = (FILL * space.h).min(max_height).floor();
         let top = (y - height / 2.0).min(space.bottom() - 1.0 - height);
@@ -136,6 +138,7 @@ fn summary(rest: &[Member]) -> Member {
     let look = ConsumerLook {
         has_partitions: spare < rest.len(),
         notes: Vec::from_iter((spare > 0).then(|| format!("{spare} idle"))),
+        // The worst severity is the smallest.
         severity: rest.iter().filter_map(|member| member.look.severity).min(),
         busy: rest.iter().filter_map(|member| member.look.busy).max_by(f64::total_cmp),
         ..ConsumerLook::several(format!("+{}", rest.len()))
@@ -146,6 +149,7 @@ fn summary(rest: &[Member]) -> Member {
     }
 }
 
+/// Draws the cards, and makes them clickable. `output` can replace a card's note with its own.
 pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output: Option<&Output>) {
     for Card { member, rect } in cards {
         let mut look = member.look.clone();
@@ -156,13 +160,14 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
 
         let mut card = sheet.consumer_card(&look);
         card.symbol.timeout = member.timeout;
-        let shapes = match member.workers.is_empty() {
-            true => card.shapes(*rect),
-            false => [
+        let shapes = if member.workers.is_empty() {
+            card.shapes(*rect)
+        } else {
+            [
                 card.frame(*rect),
                 draw_workers(sheet, flow, member, *rect, card.dial(*rect)),
             ]
-            .concat(),
+            .concat()
         };
 
         let (id, click) = match look.node {
@@ -172,21 +177,23 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
         };
         sheet.layer(&id, shapes);
         sheet.keep_clear(*rect);
-        click.target.into_iter().for_each(|target| sheet.target(target, *rect));
+        if let Some(target) = click.target {
+            sheet.target(target, *rect);
+        }
         let description = describe(&card.name, member, &look);
         sheet.hotspot(id, *rect, description, click).value = card.symbol.busy.map(|busy| (100.0 * busy).round() as u64);
     }
 
-    let own = cards
+    // A step can highlight the group as a whole.
+    let of_shown_group = cards
         .iter()
         .filter(|card| card.is_of_shown_group())
         .map(|card| card.rect);
-    if let Some(all) = own.reduce(|all, card| all.union(&card)) {
-        sheet.target(Target::Group, all);
-        sheet
-            .drawing
-            .targets
-            .extend(flow.share_group.as_ref().map(|_| ("share groups".to_owned(), all)));
+    if let Some(bounds) = of_shown_group.reduce(|bounds, card| bounds.union(&card)) {
+        sheet.target(Target::Group, bounds);
+        if flow.share_group.is_some() {
+            sheet.drawing.targets.push(("share groups".to_owned(), bounds));
+        }
     }
 }
 
@@ -214,18 +221,15 @@ fn draw_workers(sheet: &mut Sheet, flow: &Flow, member: &Member, card: Rect, dia
     workers.shapes(from, |worker| member.workers[worker].is_some())
 }
 
+/// Returns the tooltip of a card, such as `consumer 1: has P0, P1, 40 % busy`.
 fn describe(name: &str, member: &Member, look: &ConsumerLook) -> String {
     const MAX_LISTED: usize = 8;
-    let mut parts = Vec::from_iter(
-        ConsumerLook {
-            busy: None,
-            ..look.clone()
-        }
-        .card(0.0)
-        .notes
-        .into_iter()
-        .take(1),
-    );
+    // The utilization is added below, so the note must not repeat it.
+    let without_busy = ConsumerLook {
+        busy: None,
+        ..look.clone()
+    };
+    let mut parts = Vec::from_iter(without_busy.card(0.0).notes.into_iter().take(1));
     let partitions = Vec::from_iter(member.partitions.iter().map(|index| format!("P{index}")));
     parts.extend(match partitions.len() {
         0 => None,

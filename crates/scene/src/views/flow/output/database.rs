@@ -26,7 +26,8 @@ impl Database {
         let mut effects = sheet.focus.effects();
         // The duplicates would give away the answer.
         if sheet.style.hides_results {
-            (effects.repeated, effects.ignored) = (0, 0);
+            effects.repeated = 0;
+            effects.ignored = 0;
         }
         Self {
             effects,
@@ -47,6 +48,7 @@ impl Database {
         )
     }
 
+    /// Draws the cylinder in `body`, filled to the share of the sent records that it has stored, and the duplicates.
     pub(super) fn shapes(&self, sheet: &mut Sheet, body: Rect) -> Vec<Shape> {
         let Point { x, y } = body.centre();
         let font = sheet.font;
@@ -64,12 +66,13 @@ impl Database {
             Shape::Text(of_sent.or(line(y + 1.2 * font, Ink::Soft, "stored".to_owned()), body.w)),
         ];
 
+        // A pile approaches the database's width, and never exceeds it.
         let pile = |records: u64, top: f64| {
             let width = body.w * records as f64 / (records as f64 + RECORDS_AT_HALF_WIDTH);
             Rect::new(x - width / 2.0, top, width, font)
         };
         let repeated_ink = sheet.shown.ink_of(IntendedSymptom::Repeated);
-        let mut count = |records: u64, y: f64, ink: Ink, words: [&str; 2]| {
+        let mut caption_count = |records: u64, y: f64, ink: Ink, words: [&str; 2]| {
             let labels = words.map(|word| {
                 sheet
                     .text(x, y, ink, format!("{} {word}", grouped(records)))
@@ -83,7 +86,7 @@ impl Database {
         if let records @ 1.. = self.effects.repeated {
             let pile = pile(records, body.y - bow - font);
             shapes.extend(striped_records(pile, records, repeated_ink));
-            count(records, pile.y - 0.8 * font, repeated_ink, ["stored twice", "twice"]);
+            caption_count(records, pile.y - 0.8 * font, repeated_ink, ["stored twice", "twice"]);
         }
 
         // Ignored duplicates turn away in front of the database, and collect below it.
@@ -91,11 +94,11 @@ impl Database {
             let pile = pile(records, body.bottom() + bow + ARROW_GAP);
             let corner = Point::new(body.x - ARROW_GAP, pile.centre().y);
             let tip = Point::new(pile.x - 4.0, corner.y);
-            let mut away = PathData::rounded(&[Point::new(corner.x, y + ARROW_GAP), corner, tip], ARROW_GAP);
-            away.add_arrow(corner, tip, 4.0);
-            shapes.push(Ink::Warn.stroke(1.5).path(away));
+            let mut arrow = PathData::rounded(&[Point::new(corner.x, y + ARROW_GAP), corner, tip], ARROW_GAP);
+            arrow.add_arrow(corner, tip, 4.0);
+            shapes.push(Ink::Warn.stroke(1.5).path(arrow));
             shapes.extend(striped_records(pile, records, Ink::Warn));
-            count(
+            caption_count(
                 records,
                 pile.bottom() + 0.8 * font,
                 Ink::Warn,

@@ -20,9 +20,11 @@ use sum::Sum;
 /// The width of the picture from which the sum is drawn outside a lesson.
 const WIDTH_FOR_SUM: f64 = 760.0;
 /// The width of the column's boxes in multiples of the font size, in a narrow and in a wide picture.
-const BOX_EMS: [f64; 2] = [5.1, 7.2];
+const NARROW_BOX_EMS: f64 = 5.1;
+const WIDE_BOX_EMS: f64 = 7.2;
 /// The width of the lines that lead to them, as a share of the picture's.
-const LINES_SHARE: [f64; 2] = [0.035, 0.065];
+const NARROW_LINES_SHARE: f64 = 0.035;
+const WIDE_LINES_SHARE: f64 = 0.065;
 /// The height of a database or a service, in multiples of the font size.
 const HEIGHT_EMS: f64 = 7.0;
 
@@ -38,6 +40,7 @@ pub(super) enum Output {
 }
 
 impl Output {
+    /// Chooses the one output that the picture shows; `None` if it needs no such column.
     pub(super) fn new(sheet: &Sheet, flow: &Flow) -> Option<Self> {
         if flow.share_group.is_some() {
             return None;
@@ -49,37 +52,50 @@ impl Output {
         let has_names = details.has(Detail::Order) && names::named(sheet, flow).len() > 1;
         if is_asked(Detail::Effects) {
             return Some(Self::Database(Database::new(sheet)));
-        } else if is_down || is_asked(Detail::Service) {
+        }
+        if is_down || is_asked(Detail::Service) {
             return Some(Self::Service { is_down });
-        } else if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
+        }
+        if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
             return Some(Self::Order(order::read_records(sheet, flow)));
-        } else if !details.has(Detail::Sum) {
+        }
+        if !details.has(Detail::Sum) {
             return None;
         }
 
+        // The sum is about one subject. It matters most for one whose records are split over several keys.
         let routes = flow.traffic.routes.all(sheet.now);
-        let mut split = routes.filter(|route| matches!(route.key, RouteKey::Part(_) | RouteKey::Many));
-        let split = split.find_map(|route| route.subject);
-        let subject = match sheet.style.is_simplified {
-            true => sheet
-                .highlighted_keys
-                .first()
-                .copied()
-                .or(split)
-                .or(sheet.focus.keys().first().copied()),
+        let mut split_routes = routes.filter(|route| matches!(route.key, RouteKey::Part(_) | RouteKey::Many));
+        let split_subject = split_routes.find_map(|route| route.subject);
+        let subject = if sheet.style.is_simplified {
+            let highlighted = sheet.highlighted_keys.first().copied();
+            highlighted.or(split_subject).or(sheet.focus.keys().first().copied())
+        } else if sheet.size.0 >= WIDTH_FOR_SUM {
+            split_subject
+        } else {
             // Beside the settings panel, a small window needs its space for the strips.
-            false => split.filter(|_| sheet.size.0 >= WIDTH_FOR_SUM),
+            None
         };
         Some(Self::Sum(Sum::new(sheet, flow, subject?)))
     }
 
     fn box_width(sheet: &Sheet) -> f64 {
-        BOX_EMS[usize::from(!sheet.is_narrow())] * sheet.font
+        let ems = if sheet.is_narrow() {
+            NARROW_BOX_EMS
+        } else {
+            WIDE_BOX_EMS
+        };
+        ems * sheet.font
     }
 
     /// The width of the column, with the lines that lead to its boxes.
     pub(super) fn width(sheet: &Sheet) -> f64 {
-        Self::box_width(sheet) + LINES_SHARE[usize::from(!sheet.is_narrow())] * sheet.size.0
+        let lines_share = if sheet.is_narrow() {
+            NARROW_LINES_SHARE
+        } else {
+            WIDE_LINES_SHARE
+        };
+        Self::box_width(sheet) + lines_share * sheet.size.0
     }
 
     /// The column of the boxes.
@@ -119,6 +135,7 @@ impl Output {
         }
     }
 
+    /// Draws the output, with the lines that lead to it from the consumers' `cards`.
     pub(super) fn draw(&self, sheet: &mut Sheet, flow: &Flow, layout: &Layout, cards: &[Card]) {
         let column = Self::boxes(sheet, layout);
         let height = (HEIGHT_EMS * sheet.font).min(0.42 * column.h).max(3.6 * sheet.font);
@@ -146,9 +163,10 @@ impl Output {
 
 /// Draws the service that the consumers call for each record.
 fn service(sheet: &Sheet, body: Rect, calls: PathData, is_down: bool) -> Vec<Shape> {
-    let (ink, pen, state) = match is_down {
-        true => (Ink::Bad, Ink::Bad.stroke(1.5).dashed(), "down"),
-        false => (Ink::Soft, Ink::Edge.stroke(1.5), "up"),
+    let (ink, pen, state) = if is_down {
+        (Ink::Bad, Ink::Bad.stroke(1.5).dashed(), "down")
+    } else {
+        (Ink::Soft, Ink::Edge.stroke(1.5), "up")
     };
     let x = body.centre().x;
     let above_text = body.h - 1.5 * sheet.font;

@@ -27,6 +27,7 @@ pub(in crate::views::flow) struct ReadRecord {
     look: RecordLook,
 }
 
+/// Returns the named records that were read, in the order of reading.
 pub(super) fn read_records(sheet: &Sheet, flow: &Flow) -> Vec<ReadRecord> {
     let sent = names::named(sheet, flow);
     let mut read: Vec<(usize, &NamedRecord)> = (1..).zip(sent).filter(|(_, record)| record.handled.is_some()).collect();
@@ -34,13 +35,16 @@ pub(super) fn read_records(sheet: &Sheet, flow: &Flow) -> Vec<ReadRecord> {
 
     let listed = |&(rank, named): &(usize, &NamedRecord)| {
         let (handler, handled) = named.handled?;
+        let (_, label) = sheet.named.iter().find(|(id, _)| *id == named.id)?;
+        let (subject, sequence) = named.id;
         // A record only counts as late relative to the other records in the list.
         let overtakes = |(_, other): &(usize, &NamedRecord)| {
-            other.turn < named.turn && other.id.0 == named.id.0 && other.id.1 > named.id.1
+            let (other_subject, other_sequence) = other.id;
+            other.turn < named.turn && other_subject == subject && other_sequence > sequence
         };
         Some(ReadRecord {
             id: named.id,
-            name: sheet.named.iter().find(|(id, _)| *id == named.id)?.1.clone()?,
+            name: label.clone()?,
             handler,
             rank,
             look: match handled.outcome {
@@ -58,6 +62,7 @@ pub(super) fn description(records: &[ReadRecord]) -> Option<String> {
     (!names.is_empty()).then(|| format!("Read in this order: {}.", names.join("; ")))
 }
 
+/// Draws the list in `column`: a box for each record with a line from its consumer, or an empty box if it is unread.
 pub(super) fn shapes(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -96,12 +101,12 @@ pub(super) fn shapes(
             .find(|card| card.node().map(Handler::Node) == Some(record.handler));
         let line = card.map(|card| Course::Horizontal(card.exit(), Point::new(entry.x, entry.centre().y)));
         shapes.extend(line.map(|line| Ink::Soft.stroke(1.5).path(line.path())));
-        let edge = if record.look == RecordLook::Late {
+        let (edge_ink, edge_width) = if record.look == RecordLook::Late {
             (Ink::Warn, 2.0)
         } else {
             (Ink::Edge, 1.0)
         };
-        shapes.push(Ink::Panel.fill().edged(edge.0, edge.1).rect(entry, RADIUS));
+        shapes.push(Ink::Panel.fill().edged(edge_ink, edge_width).rect(entry, RADIUS));
 
         let (bounds, labels) = content(sheet, record, entry, records.len() > 1);
         shapes.extend(labels.into_iter().map(Shape::Text));
@@ -154,7 +159,9 @@ fn content(sheet: &Sheet, record: &ReadRecord, entry: Rect, has_rank: bool) -> (
     let left = tile.right() + 1.5 * PADDING;
     // Without its verb, the rank would read as that of reading.
     let rank = sheet.text(left, tile.centre().y, ink, format!("sent {}", ordinal(record.rank)));
-    labels.extend(Some(rank).filter(|rank| has_rank && rank.width() <= entry.right() - left));
+    if has_rank && rank.width() <= entry.right() - left {
+        labels.push(rank);
+    }
     (tile, labels)
 }
 
@@ -162,16 +169,16 @@ fn content(sheet: &Sheet, record: &ReadRecord, entry: Rect, has_rank: bool) -> (
 fn wrapped(sheet: &Sheet, text: &str, bounds: Rect) -> Vec<Label> {
     let y = bounds.centre().y;
     let line = |y: f64, text: &str| sheet.text(bounds.x, y, Ink::Text, text);
-    let middle = text
-        .match_indices(' ')
-        .map(|(at, _)| at)
-        .min_by_key(|at| at.abs_diff(text.len() / 2));
-    let lines = match middle.filter(|_| line(y, text).width() > bounds.w && bounds.h >= 2.0 * sheet.font) {
-        Some(at) => vec![
-            line(y - 0.5 * sheet.font, &text[..at]),
-            line(y + 0.5 * sheet.font, &text[at + 1..]),
-        ],
-        None => vec![line(y, text)],
+    let spaces = text.match_indices(' ').map(|(index, _)| index);
+    let middle_space = spaces.min_by_key(|index| index.abs_diff(text.len() / 2));
+    let should_wrap = line(y, text).width() > bounds.w && bounds.h >= 2.0 * sheet.font;
+    let lines = if should_wrap && let Some(index) = middle_space {
+        vec![
+            line(y - 0.5 * sheet.font, &text[..index]),
+            line(y + 0.5 * sheet.font, &text[index + 1..]),
+        ]
+    } else {
+        vec![line(y, text)]
     };
     lines.into_iter().map(|line| line.fit(bounds.w)).collect()
 }

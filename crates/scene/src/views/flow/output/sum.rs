@@ -37,17 +37,29 @@ struct PartialCount {
 }
 
 impl Sum {
+    /// Collects how many records about `subject` each consumer has processed.
     pub(super) fn new(sheet: &Sheet, flow: &Flow, subject: KeyId) -> Self {
         let focus = sheet.focus;
-        let slot = flow.traffic.routes.index_of(subject);
-        let (total, key_count) = focus.reads().total_about(subject);
-        let has_few_salts = (2..=2 * Routes::PARTS).contains(&key_count);
-        let parts = has_few_salts.then(|| focus.reads().partial_counts(subject));
-        let parts = Vec::from_iter(parts.into_iter().flatten());
-        let count = |node: NodeId| {
-            let count = Some(flow.traffic.work.count(Handler::Node(node), slot?)).filter(|count| *count > 0)?;
-            let own = parts.iter().filter(|part| NodeId::Consumer(part.consumer) == node);
-            let salted: u64 = own.filter(|part| part.key != subject).map(|part| part.count).sum();
+        let subject_index = flow.traffic.routes.index_of(subject);
+        let (total, part_count) = focus.reads().total_about(subject);
+        // The partial counts only serve to tell salted records from unsalted ones.
+        let has_few_salts = (2..=2 * Routes::PARTS).contains(&part_count);
+        let parts = if has_few_salts {
+            Vec::from_iter(focus.reads().partial_counts(subject))
+        } else {
+            Vec::new()
+        };
+
+        let partial_count = |node: NodeId| {
+            let count = flow.traffic.work.count(Handler::Node(node), subject_index?);
+            if count == 0 {
+                return None;
+            }
+            let of_consumer = parts.iter().filter(|part| NodeId::Consumer(part.consumer) == node);
+            let salted: u64 = of_consumer
+                .filter(|part| part.key != subject)
+                .map(|part| part.count)
+                .sum();
             Some(PartialCount {
                 node,
                 count,
@@ -61,7 +73,7 @@ impl Sum {
                 .view
                 .consumers
                 .iter()
-                .filter_map(|consumer| count(consumer.node))
+                .filter_map(|consumer| partial_count(consumer.node))
                 .collect(),
             total,
             sent: (!sheet.style.hides_results).then(|| focus.writes().about(subject).sent),
@@ -73,17 +85,15 @@ impl Sum {
         Some(vec![format!("{count} × {}", self.name), count])
     }
 
+    /// Returns a sentence about the total; `None` while that is hidden.
     pub(super) fn description(&self) -> Option<String> {
         let consumers = counted(self.counts.len() as u64, "consumer");
-        self.sent.map(|_| {
-            format!(
-                "The counts of {consumers} for {} add up to {}.",
-                self.name,
-                grouped(self.total)
-            )
-        })
+        let total = grouped(self.total);
+        self.sent
+            .map(|_| format!("The counts of {consumers} for {} add up to {total}.", self.name))
     }
 
+    /// Draws the box of the total in `body`, and a ribbon to it from each card that has a count.
     pub(super) fn shapes(&self, sheet: &mut Sheet, body: Rect, cards: &[Card]) -> Vec<Shape> {
         let ink = Ink::without_letters(sheet.shown.palette.colour(self.subject));
         let counts = cards.iter().filter_map(|card| {
@@ -92,11 +102,11 @@ impl Sum {
         });
 
         // The ribbons enter the box side by side, each as wide as its share of the total.
-        let all = RIBBONS_SHARE * body.w;
-        let mut top = body.centre().y - all / 2.0;
+        let all_ribbons_width = RIBBONS_SHARE * body.w;
+        let mut top = body.centre().y - all_ribbons_width / 2.0;
         let mut shapes = Vec::new();
         for (card, partial) in counts {
-            let width = all * partial.count as f64 / self.total.max(partial.count) as f64;
+            let width = all_ribbons_width * partial.count as f64 / self.total.max(partial.count) as f64;
             let ribbon = Course::Horizontal(card.exit(), Point::new(body.x, top + width / 2.0));
             shapes.push(
                 ink.stroke(width.max(THINNEST).round())
@@ -124,9 +134,11 @@ impl Sum {
                 .middle();
             let above = count.clone().at(count.at.x, card.y - 0.3 * sheet.font);
             return sheet.caption(CaptionStyle::Filled, [above, count]);
-        } else if partial.unsalted == 0 || !sheet.style.is_simplified {
+        }
+        if partial.unsalted == 0 || !sheet.style.is_simplified {
             return;
         }
+
         let count = grouped(partial.unsalted);
         let texts = [
             format!("{count} from before the salt"),
@@ -151,23 +163,28 @@ impl Sum {
         let name = line(y - pitch, Ink::Soft, format!("all {}", self.name));
         let name = name.clone().or(name.text(&self.name), body.w);
 
-        let total = self.sent.map_or_else(|| "?".to_owned(), |_| grouped(self.total));
+        let total = if self.sent.is_some() {
+            grouped(self.total)
+        } else {
+            "?".to_owned()
+        };
         let total = line(y, Ink::Text, total).strong();
+        // The total is as large as the box allows, with a small margin.
         let scale = (body.w / total.width() - 0.1).clamp(1.0, TOTAL_SCALE);
         let total = total.size(scale * sheet.font).at(x, y + 0.36 * scale * sheet.font);
 
-        let state = self.sent.map(|sent| match self.total.checked_sub(sent) {
+        let comparison = self.sent.map(|sent| match self.total.checked_sub(sent) {
             Some(0) => line(y + pitch, Ink::Ok, "✓ exact".to_owned()),
-            Some(more) => line(
+            Some(surplus) => line(
                 y + pitch,
                 sheet.shown.ink_of(IntendedSymptom::Repeated),
-                format!("+{}", grouped(more)),
+                format!("+{}", grouped(surplus)),
             ),
             None => line(y + pitch, Ink::Soft, format!("of {}", grouped(sent))),
         });
         let labels = [name, total]
             .into_iter()
-            .chain(state.filter(|state| state.width() <= body.w));
+            .chain(comparison.filter(|comparison| comparison.width() <= body.w));
         labels.map(Shape::Text).collect()
     }
 }

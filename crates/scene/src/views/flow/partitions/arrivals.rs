@@ -14,16 +14,19 @@ use partitura_run::symptom::Severity;
 const UNSTORED_PITCH: f64 = 0.6;
 const MAX_UNSTORED_SIDE: f64 = 34.0;
 
+/// Draws what has yet to be stored in the partition of `row`: followed records, named ones, and those that are stuck.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ribbons: &Ribbons, redrives: &Redrives) {
     let slot = row.next_slot();
     for leg in sheet.legs().into_iter().filter(|leg| leg.partition == row.id) {
+        let (subject, _) = leg.record;
         let route = match leg.stop {
-            Stop::Log(_) => ribbons.route(leg.record.0, leg.key, row.partition.index),
+            Stop::Log(_) => ribbons.route(subject, leg.key, row.partition.index),
             Stop::Forwarded(_) => redrives.route(row.partition.index),
             Stop::Replica(_) | Stop::Consumer => continue,
         };
         sheet.follow(leg, route, slot, Row::INSTANCE, flow.names_keys);
     }
+
     draw_unstored(sheet, flow, row);
     if row.stuck > 0 || row.write_symptom.is_some() {
         let severity = row.write_symptom.map(|symptom| symptom.severity);

@@ -45,10 +45,10 @@ pub(in crate::views::flow) fn choose_rows(sheet: &Sheet, flow: &Flow, height: f6
 
     let row = |(position, partition): (usize, &PartitionView)| {
         let index = partition.index;
-        let stands_out = highlighted.contains(&index) || has_symptom(partition) && symptoms_stand_out;
+        let stands_out = highlighted.contains(&index) || (has_symptom(partition) && symptoms_stand_out);
         ChosenRow {
             partition: index,
-            matters: !all_fit || stands_out && position < MAX_LARGE,
+            matters: !all_fit || (stands_out && position < MAX_LARGE),
             is_lagging: flow.symptoms.of_partition_in(index, SymptomArea::Reading).is_some(),
         }
     };
@@ -74,6 +74,7 @@ fn highlighted_partitions(sheet: &Sheet, flow: &Flow) -> Vec<u16> {
         &sheet.highlighted_keys
     };
     let keys = keys.iter().map(|key| sheet.shown.palette.text(*key));
+    // If partitions were added, a key has an old partition as well as its present one.
     let homes = typed
         .into_iter()
         .chain(keys)

@@ -28,17 +28,19 @@ const LABEL_GAP: f64 = 12.0;
 
 /// Draws the marks of a row. Only the first row names its committed offset while that is up to date.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is_first: bool) {
-    let symptom = row.read_symptom.map(|symptom| severity_ink(symptom.severity));
+    let symptom_ink = row.read_symptom.map(|symptom| severity_ink(symptom.severity));
     let id = format!("lane-{}-marks", row.partition.index);
     let mut shapes = Vec::new();
     if let Some(cursor) = row.cursors[0] {
         let has_count = row.bounds.all.h >= EMS_FOR_COUNT * sheet.font;
-        if has_count && !sheet.count_backlog(&id, &row.strip, cursor, row.waiting, symptom.unwrap_or(Ink::Text)) {
+        // A backlog of a few cells gets a bracket below it, because a label on it would hide their keys.
+        if has_count && !sheet.count_backlog(&id, &row.strip, cursor, row.waiting, symptom_ink.unwrap_or(Ink::Text)) {
             shapes.extend(bracket(sheet, row, cursor));
         }
         shapes.extend(commits(sheet, row, cursor, is_first));
         shapes.extend(repeats(sheet, flow, row, cursor));
     }
+
     if row.skipped > 0 {
         let ink = sheet.shown.ink_of(IntendedSymptom::Skipped);
         below(
@@ -63,9 +65,10 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
         name_symptom(sheet, flow, row);
     }
 
+    // In reverse, so that the shown group's cursor lies on top.
     for line in lines.iter().filter(|line| line.partition == row.partition.index).rev() {
         let ink = if line.group == 0 {
-            symptom.unwrap_or(Ink::Text)
+            symptom_ink.unwrap_or(Ink::Text)
         } else {
             Ink::Soft
         };
@@ -98,6 +101,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
     let Some(committed) = row.committed.map(|offset| offset.min(row.strip.end_offset())) else {
         return Vec::new();
     };
+    // Without a position the partition has no owner, and the next one starts from the committed offset.
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
     let is_discussed = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
     if !is_discussed && (row.strip.is_zoomed_out() || !row.strip.shows(committed)) {
@@ -111,7 +115,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
     }
 
     let count = grouped(committed.abs_diff(cursor));
-    let (risk, text) = match committed.cmp(&cursor) {
+    let (risk_ink, text) = match committed.cmp(&cursor) {
         Ordering::Less => (Ink::Warn, format!("{count} not committed")),
         Ordering::Greater => (
             sheet.shown.ink_of(IntendedSymptom::Skipped),
@@ -120,10 +124,11 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
         Ordering::Equal if is_first && row.skipped == 0 => (Ink::Ok, "committed".to_owned()),
         Ordering::Equal => return shapes,
     };
-    let ink = if is_at_risk { risk } else { Ink::Ok };
+    let ink = if is_at_risk { risk_ink } else { Ink::Ok };
     if committed != cursor {
         shapes.push(frame(row, committed.min(cursor), committed.max(cursor), ink));
     }
+    // The count of the skipped records takes the space below the strip.
     if row.skipped == 0 {
         below(sheet, row, x, ink, text);
     }
@@ -148,8 +153,10 @@ fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<
     Some(frame(row, cursor, reached, Ink::Warn))
 }
 
+/// Draws a frame around the records between two offsets.
 fn frame(row: &Row, from: Offset, to: Offset, ink: Ink) -> Shape {
-    let (left, right) = (row.strip.border(from), row.strip.border(to));
+    let left = row.strip.border(from);
+    let right = row.strip.border(to);
     let bounds = Rect {
         x: left,
         w: right - left,
@@ -160,13 +167,15 @@ fn frame(row: &Row, from: Offset, to: Offset, ink: Ink) -> Shape {
 
 /// Names the symptom of a row. For a partition that falls behind, the rate in stands against the rate out.
 fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
-    let stuck_is_drawn = row.stuck > 0 && row.read_symptom.is_none();
-    let symptom = row.read_symptom.or(row.write_symptom).or(row.replica_symptom);
-    let Some(symptom) = symptom.filter(|_| !stuck_is_drawn) else {
+    // The pile of stuck records has a label of its own.
+    if row.stuck > 0 && row.read_symptom.is_none() {
+        return;
+    }
+    let Some(symptom) = row.read_symptom.or(row.write_symptom).or(row.replica_symptom) else {
         return;
     };
 
-    let lags = |symptom: &Symptom| {
+    let is_lag = |symptom: &Symptom| {
         matches!(
             symptom.kind,
             SymptomKind::LagGrows | SymptomKind::LagStays | SymptomKind::LagDrains
@@ -176,8 +185,8 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
         .view
         .partitions
         .iter()
-        .filter_map(|one| flow.symptoms.of_partition(one.index));
-    if lags(symptom) && of_partitions.filter(|other| lags(other)).count() > MAX_NAMED_LAGS {
+        .filter_map(|partition| flow.symptoms.of_partition(partition.index));
+    if is_lag(symptom) && of_partitions.filter(|other| is_lag(other)).count() > MAX_NAMED_LAGS {
         return;
     }
 

@@ -58,6 +58,7 @@ pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout:
     rows
 }
 
+/// Draws each row with its log, its marks and its name, and then the overview of the other partitions.
 pub(super) fn draw(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -72,14 +73,14 @@ pub(super) fn draw(
         let index = row.partition.index;
         let id = format!("lane-{index}");
         let symptom = row.worst_symptom().map(|symptom| severity_ink(symptom.severity));
-        let group = sheet.focus;
+        let focus = sheet.focus;
         if let Some(log) = row.log {
             sheet.log(&LogPicture {
                 instance: Row::INSTANCE,
                 symptom,
                 named: Some(&row.named),
                 shows_keys: flow.names_keys,
-                look: &|record| look(row, record, &|offset| group.has_handled(row.id, offset)),
+                look: &|record| look(row, record, &|offset| focus.has_handled(row.id, offset)),
                 ..LogPicture::new(&id, log, &row.strip)
             });
         }
@@ -98,10 +99,12 @@ pub(super) fn draw(
             names.push(name.ink.text(name.strong().end()));
         }
 
+        // The strip also stands for whatever the step points at within its partition.
         let bounds = row.strip.rect;
         let pointed = sheet.shown.pointed.targets.iter().copied();
-        let others = pointed.filter(|target| target.partition() == Some(index) && *target != Target::Partition(index));
-        for target in others.chain([Target::Partition(index)]) {
+        let inner_targets =
+            pointed.filter(|target| target.partition() == Some(index) && *target != Target::Partition(index));
+        for target in inner_targets.chain([Target::Partition(index)]) {
             sheet.target(target, bounds);
         }
         let click = Click::on(Target::Partition(index));
@@ -123,12 +126,15 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> 
                 return RecordLook::Acquired(member);
             }
             Some(in_flight) => in_flight.state != RecordState::Available,
+            // No member has ever acquired a record from `end` on.
             None => offset < state.end,
         }
     } else if row.skipped > 0 || !row.partition.begun.is_empty() {
         // The cursor does not tell which records were skipped, or which ones the workers have finished early.
         has_handled(offset)
-    } else if let Some(committed) = row.committed.filter(|_| row.partition.position.is_none()) {
+    } else if row.partition.position.is_none()
+        && let Some(committed) = row.committed
+    {
         // What a crashed consumer has not committed is part of the backlog again.
         offset < committed
     } else {

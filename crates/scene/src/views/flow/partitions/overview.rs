@@ -17,6 +17,7 @@ const FILL: f64 = 0.7;
 const COLUMN_GAP: f64 = 6.0;
 const CELL_WIDTH: f64 = 2.0;
 
+/// Draws the overview, if the layout has one. The strips fill it column by column.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let Some(bounds) = layout.overview.map(|row| row.strip) else {
         return;
@@ -35,6 +36,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         None,
     );
 
+    // The strips share one path for each colour.
     let mut ground = PathData::default();
     let mut read = PathData::default();
     let mut backlogs: ShortMap<Ink, PathData> = ShortMap::new();
@@ -47,22 +49,24 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
             FILL * pitch,
         );
         let symptom = flow.symptoms.of_partition(partition.index);
-        let ink = symptom.map(|symptom| severity_ink(symptom.severity));
+        let symptom_ink = symptom.map(|symptom| severity_ink(symptom.severity));
         let strip = Strip::new(rect, scale, content.offsets);
-        let (cursor, end) = (strip.border(content.cursor.unwrap_or(0)), strip.end());
+        let cursor_x = strip.border(content.cursor.unwrap_or(0));
+        let end_x = strip.end();
         let between = |left: f64, right: f64| Rect::new(left, rect.y, right - left, rect.h);
 
         ground.add_box(rect, 0.0);
-        read.add_box(between(x, cursor), 0.0);
-        let backlog = between(
-            cursor,
-            if ink.is_some() {
-                end.max(cursor + CELL_WIDTH)
-            } else {
-                end
-            },
-        );
-        backlogs.or_default(ink.unwrap_or(Ink::Text)).add_box(backlog, 0.0);
+        read.add_box(between(x, cursor_x), 0.0);
+        // A symptom must be visible even without a backlog.
+        let backlog_end = if symptom_ink.is_some() {
+            end_x.max(cursor_x + CELL_WIDTH)
+        } else {
+            end_x
+        };
+        let backlog = between(cursor_x, backlog_end);
+        backlogs
+            .or_default(symptom_ink.unwrap_or(Ink::Text))
+            .add_box(backlog, 0.0);
     }
 
     let name = sheet.text(
@@ -79,13 +83,14 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     sheet.layer("lane-rest-read", vec![Ink::Soft.fill().faded(READ_OPACITY).path(read)]);
     sheet.layer("lane-rest-backlogs", backlogs.collect());
 
-    let waiting = rest.iter().map(|partition| partition.unprocessed).max().unwrap_or(0);
+    let most_waiting = rest.iter().map(|partition| partition.unprocessed).max().unwrap_or(0);
     let others = counted(rest.len() as u64, "other partition");
-    let description = format!("{others}: at most {} waiting in each", grouped(waiting));
+    let description = format!("{others}: at most {} waiting in each", grouped(most_waiting));
     let click = Click::to(ViewId::Brokers.into());
-    sheet.hotspot("lane-rest".to_owned(), bounds, description, click).value = Some(waiting);
+    sheet.hotspot("lane-rest".to_owned(), bounds, description, click).value = Some(most_waiting);
 }
 
+/// Returns what the thin strip of `partition` must show. Its cursor is where its backlog begins.
 fn content(sheet: &Sheet, flow: &Flow, partition: &PartitionView) -> StripContent {
     let log = sheet.focus.log_of(flow.topic.partition_at(partition.index));
     let offsets = log.map_or(0..0, |log| log.start()..log.end());

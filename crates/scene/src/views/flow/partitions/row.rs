@@ -53,6 +53,7 @@ impl<'f> Row<'f> {
         let partition = &flow.view.partitions[usize::from(index)];
         let id = flow.topic.partition_at(index);
         let log = sheet.focus.world().log_of(id);
+        // A log that no broker has created yet is drawn as empty.
         let start = log.map_or(0, Log::start);
         let end = log.map_or(0, Log::end);
 
@@ -69,7 +70,7 @@ impl<'f> Row<'f> {
             .flatten()
             .for_each(|cursor| *cursor = (*cursor).clamp(start, end.max(start)));
         // Like the cursors, it cannot be among the records that retention has deleted.
-        let committed = partition.committed.filter(|_| has_commits);
+        let committed = if has_commits { partition.committed } else { None };
         let committed = committed.map(|offset| offset.max(start));
 
         let skipped = skipped(sheet, flow, index);
@@ -78,16 +79,26 @@ impl<'f> Row<'f> {
             .filter(|record| record.partition == index);
         // Unless they are asked for, the uncommitted records only matter once their consumer is gone.
         let is_discussed = sheet.style.details.is_chosen(Detail::Commits);
-        let in_view = committed.filter(|_| is_discussed || partition.position.is_none());
+        let commit_in_view = if is_discussed || partition.position.is_none() {
+            committed
+        } else {
+            None
+        };
         let content = StripContent {
             offsets: start..end,
-            cursor: cursors.iter().flatten().copied().chain(in_view).min(),
+            cursor: cursors.iter().flatten().copied().chain(commit_in_view).min(),
             per_s: stored_per_s(partition),
         };
+
         let (stuck, write_symptom) = stuck_writes(sheet, flow, index);
-        let is_weak =
+        let is_of_replicas =
             |symptom: &&Symptom| symptom.kind.area() == SymptomArea::Cluster && Some(*symptom) != write_symptom;
-        let read_symptom = flow.symptoms.of_partition_in(index, SymptomArea::Reading);
+        // The symptoms of reading are those of the consumer group, which a share group replaces in the picture.
+        let read_symptom = if flow.share_group.is_none() {
+            flow.symptoms.of_partition_in(index, SymptomArea::Reading)
+        } else {
+            None
+        };
         Self {
             partition,
             id,
@@ -102,11 +113,12 @@ impl<'f> Row<'f> {
             shared,
             waiting: shared.map_or(partition.unprocessed, |state| state.lag),
             skipped,
+            // Without a commit, the cursor can be a mere 0, and the records before the log start were not missed.
             expired: if partition.committed.is_some() { expired } else { 0 },
             stuck,
             write_symptom,
-            read_symptom: read_symptom.filter(|_| flow.share_group.is_none()),
-            replica_symptom: flow.symptoms.all_of_partition(index).find(is_weak),
+            read_symptom,
+            replica_symptom: flow.symptoms.all_of_partition(index).find(is_of_replicas),
         }
     }
 
@@ -128,6 +140,7 @@ fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Opt
         let partition = group.view.partitions.get(usize::from(index))?;
         let name = group.focus.group().name();
         let has_consumers = group.view.consumers.iter().any(|consumer| *consumer.group == *name);
+        // A group that has not read anything yet stands at the start. The caller clamps 0 to the log start.
         partition
             .position
             .or(partition.committed)
@@ -144,6 +157,7 @@ fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Opt
     cursors
 }
 
+/// Returns the number of records in the partition that the shown group has passed without processing them.
 fn skipped(sheet: &Sheet, flow: &Flow, index: u16) -> u64 {
     if sheet.focus.group().application.workers <= 1 {
         return flow.traffic.work.skipped(index);
@@ -158,21 +172,22 @@ fn skipped(sheet: &Sheet, flow: &Flow, index: u16) -> u64 {
 
 /// Returns the number of records that are stuck in the producers, and the symptom that holds them up.
 fn stuck_writes<'f>(sheet: &Sheet, flow: &'f Flow, index: u16) -> (u64, Option<&'f Symptom>) {
-    let closes = |symptom: &&Symptom| {
+    let blocks_writes = |symptom: &&Symptom| {
         symptom.kind.area() == SymptomArea::Writing
             || matches!(symptom.kind, SymptomKind::NoLeader | SymptomKind::ClusterDown)
     };
-    let symptom = flow.symptoms.all_of_partition(index).find(closes);
+    let symptom = flow.symptoms.all_of_partition(index).find(blocks_writes);
 
     // An open lesson question hides the symptoms, but not the stuck records.
-    let all = &sheet.shown.symptoms;
-    if all
-        .of_kind(SymptomKind::Throttled)
-        .or(all.of_kind(SymptomKind::SendBlocked))
-        .is_none()
-    {
-        return (all.waiting_for(index), symptom);
+    let all_symptoms = &sheet.shown.symptoms;
+    let is_held_back = all_symptoms.of_kind(SymptomKind::Throttled).is_some()
+        || all_symptoms.of_kind(SymptomKind::SendBlocked).is_some();
+    if !is_held_back {
+        return (all_symptoms.waiting_for(index), symptom);
     }
+
+    // A quota or a full buffer is not about one partition, so every unacknowledged record counts as stuck.
     let stuck = flow.traffic.unacknowledged(index);
-    (stuck, symptom.or(flow.symptoms.of_producers().filter(|_| stuck > 0)))
+    let of_producers = if stuck > 0 { flow.symptoms.of_producers() } else { None };
+    (stuck, symptom.or(of_producers))
 }

@@ -35,6 +35,7 @@ struct Origin {
     skips_retries: bool,
 }
 
+/// Draws the rows of the side `topics`, and the lines of failed records into them. Returns the routes of a redrive.
 pub(super) fn draw(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -46,18 +47,20 @@ pub(super) fn draw(
 ) -> Redrives {
     let side_rows = row::lay_out(sheet, flow, layout, topics);
     let redrives = Redrives::draw(sheet, flow, layout, rows, &side_rows);
-    let mut own = Vec::from_iter(cards.iter().filter(|card| card.is_of_shown_group()));
+
+    let mut active_cards = Vec::from_iter(cards.iter().filter(|card| card.is_of_shown_group()));
     // In a rebalance all are idle, and the line must not flicker.
-    if !own.iter().all(|card| card.is_idle()) {
-        own.retain(|card| !card.is_idle());
+    if !active_cards.iter().all(|card| card.is_idle()) {
+        active_cards.retain(|card| !card.is_idle());
     }
-    let to_rail = || {
+    let exits_to_rail = || {
         let exit = |card: &&Card| vec![card.exit(), Point::new(layout.rail_x, card.exit().y)];
-        Vec::from_iter(own.iter().map(exit))
+        Vec::from_iter(active_cards.iter().map(exit))
     };
-    let exits = match own[..] {
+    // A single card has its exit at the bottom. Several join the rail on their right.
+    let exits = match active_cards[..] {
         [only] if cards.len() == 1 => vec![vec![Point::new(only.rect.centre().x, only.rect.bottom())]],
-        _ => to_rail(),
+        _ => exits_to_rail(),
     };
     // Without the retry topics, a line from the consumers would skip them, and would report a failure that is history.
     let is_folded = side_rows.len() < sheet.focus.group().side_roles().len();
@@ -67,10 +70,11 @@ pub(super) fn draw(
         skips_retries: false,
     };
 
+    // The failures of each row go on to the row below it.
     for row in &side_rows {
         if row.topic.role == ConsumerRole::DeadLetter && has_only_poison_pills(sheet, &side_rows) {
             origin = Origin {
-                exits: to_rail(),
+                exits: exits_to_rail(),
                 line: None,
                 skips_retries: true,
             };
@@ -114,10 +118,12 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
     ];
 
     let is_used = row.topic.entered > 0;
-    let ink = match row.topic.role {
-        _ if !is_used => Ink::Edge,
-        ConsumerRole::DeadLetter => Ink::Bad,
-        _ => Ink::Warn,
+    let ink = if !is_used {
+        Ink::Edge
+    } else if row.topic.role == ConsumerRole::DeadLetter {
+        Ink::Bad
+    } else {
+        Ink::Warn
     };
     let width = if is_used {
         (0.08 * row.bounds.strip.h).clamp(2.0, 4.0)
@@ -142,6 +148,7 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
         let courses = Course::through(&entrance, TURN_RADIUS);
         sheet.stream(row.topic.id(), &courses, 0.0, forwarded(side.log, false));
     }
+
     let mut arrow = PathData::default();
     sheet.add_arrowhead(&mut arrow, slot);
     sheet.front.push(ink.fill().path(arrow));
@@ -168,7 +175,9 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
 fn forwarded(log: &Log, is_redrive: bool) -> impl Iterator<Item = (Micros, RecordId)> {
     const SEARCHED_BATCHES: usize = 200;
     log.entries_backwards().take(SEARCHED_BATCHES).filter_map(move |entry| {
-        let (headers, record) = (entry.batch.headers().first()?, entry.batch.records().first()?);
+        let headers = entry.batch.headers().first()?;
+        let record = entry.batch.records().first()?;
+        // A redrive resets the count of attempts. If the record fails again, it is an ordinary retry.
         let was_redriven = headers.attempt == 0 && headers.redrives > 0;
         (was_redriven == is_redrive).then(|| (entry.batch.sent_us(0), record.id()))
     })
@@ -186,19 +195,22 @@ fn follow(
 ) {
     for leg in sheet.legs().into_iter().filter(|leg| leg.role == row.topic.role) {
         let Stop::Forwarded(from) = leg.stop else { continue };
+        // A record leaves the reader of the row above, or else the consumer of its partition in the shown group.
         let of_partition = lines
             .iter()
             .find(|line| (Some(line.partition), line.group) == (from, 0));
-        let card = origin
+        let card_inlet = origin
             .line
             .as_ref()
             .or(of_partition.map(|line| &line.line))
             .map(ReaderLine::end);
+
+        // A redriven record follows the line of the redrive. Any other comes down the rail.
         let mut route = redrives.route(leg.partition.index);
         if route.is_empty() || sheet.focus.group().application.redrives_to() != leg.role {
-            let to_rail = card
+            let to_rail = card_inlet
                 .zip(entrance.first())
-                .map(|(card, rail)| [card, Point::new(rail.x, card.y)]);
+                .map(|(card_inlet, rail)| [card_inlet, Point::new(rail.x, card_inlet.y)]);
             route = to_rail.into_iter().flatten().chain(entrance.iter().copied()).collect();
         }
         sheet.follow(leg, route, row.next_slot(), row.topic.instance(), flow.names_keys);
@@ -208,8 +220,10 @@ fn follow(
     }
 }
 
+/// Draws the row's strip with its backlog, and the line to its reader.
 fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
-    let (topic, id) = (row.topic, row.topic.id());
+    let topic = row.topic;
+    let id = topic.id();
     let Some(side) = topic.shown else {
         return sheet.layer(id, symbols::open_lane(row.strip.rect, row.next_slot(), None));
     };

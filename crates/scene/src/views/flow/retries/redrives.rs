@@ -23,45 +23,66 @@ pub(in crate::views::flow) struct Redrives {
     routes: Vec<(Option<u16>, Vec<Point>)>,
 }
 
+/// A strip to which dead letters are written back.
+struct Destination<'a> {
+    /// The partition that the strip shows; `None` for a retry topic.
+    partition: Option<u16>,
+    bounds: RowBounds,
+    slot: Rect,
+    log: Option<&'a Log>,
+}
+
 impl Redrives {
+    /// Draws a line from the redrive's card to each strip that it writes to. Draws nothing before the first redrive.
     pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row], side_rows: &[SideRow]) -> Self {
-        let dead = side_rows
+        let dlq = side_rows
             .last()
             .filter(|row| row.topic.role == ConsumerRole::DeadLetter);
-        let Some((dead, line)) = dead.and_then(|dead| Some((dead, dead.line.as_ref()?))) else {
+        let Some((dlq, line)) = dlq.and_then(|dlq| Some((dlq, dlq.line.as_ref()?))) else {
             return Self::default();
         };
 
         let role = sheet.focus.group().application.redrives_to();
-        let goals: Vec<(Option<u16>, RowBounds, Rect, Option<&Log>)> =
-            match side_rows.iter().find(|row| row.topic.role == role) {
-                Some(retry) => vec![(
-                    None,
-                    retry.bounds,
-                    retry.next_slot(),
-                    retry.topic.shown.map(|side| side.log),
-                )],
-                None => {
-                    let legs = sheet.legs();
-                    let is_awaited = |row: &Row| {
-                        legs.iter()
-                            .any(|leg| leg.partition == row.id && matches!(leg.stop, Stop::Forwarded(_)))
-                    };
-                    let has_got_one = |row: &&Row| {
-                        is_awaited(row)
-                            || record_flow(sheet.run, Party::Output(flow.groups[0].focus.group), row.id).is_some()
-                    };
-                    let rows = rows.iter().filter(has_got_one);
-                    rows.map(|row| (Some(row.partition.index), row.bounds, row.next_slot(), row.log))
-                        .collect()
+        let mut destinations = Vec::new();
+        if let Some(retry) = side_rows.iter().find(|row| row.topic.role == role) {
+            destinations.push(Destination {
+                partition: None,
+                bounds: retry.bounds,
+                slot: retry.next_slot(),
+                log: retry.topic.shown.map(|side| side.log),
+            });
+        } else {
+            // In the main topic, a partition only gets a line once a redriven record comes to it.
+            let legs = sheet.legs();
+            let writer = Party::Output(flow.groups[0].focus.group);
+            for row in rows {
+                let is_awaited = legs
+                    .iter()
+                    .any(|leg| leg.partition == row.id && matches!(leg.stop, Stop::Forwarded(_)));
+                if is_awaited || record_flow(sheet.run, writer, row.id).is_some() {
+                    destinations.push(Destination {
+                        partition: Some(row.partition.index),
+                        bounds: row.bounds,
+                        slot: row.next_slot(),
+                        log: row.log,
+                    });
                 }
-            };
+            }
+        }
 
+        // The lines go up between the strips and the cards.
         let x = layout.strips.right().midpoint(layout.cards.x);
-        let start = Point::new(dead.card.x, dead.card.y + 0.25 * dead.card.h);
+        let start = Point::new(dlq.card.x, dlq.card.y + 0.25 * dlq.card.h);
         let mut redrives = Self::default();
-        let (mut shapes, mut arrows) = (Vec::new(), PathData::default());
-        for (partition, bounds, slot, log) in goals {
+        let mut shapes = Vec::new();
+        let mut arrows = PathData::default();
+        for Destination {
+            partition,
+            bounds,
+            slot,
+            log,
+        } in destinations
+        {
             let above = Point::new(slot.centre().x, bounds.ribbon_y(0.0));
             let corners = [
                 start,

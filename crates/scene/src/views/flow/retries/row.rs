@@ -28,6 +28,7 @@ pub(super) struct SideRow<'t> {
     pub(super) line: Option<ReaderLine>,
 }
 
+/// Lays out the strip, the card and the reader line of each side topic. One that does not exist yet is drawn as empty.
 pub(super) fn lay_out<'t>(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -57,6 +58,7 @@ pub(super) fn lay_out<'t>(
             h: height,
             ..layout.cards
         };
+        // Nothing reads the DLQ until there is a redrive.
         let has_reader = topic.role != ConsumerRole::DeadLetter || topic.done > 0 || is_redriving(sheet);
         let inlet = Point::new(card.x, y.min(card.bottom() - 0.3 * card.h));
         SideRow {
@@ -106,6 +108,7 @@ impl SideRow<'_> {
         self.strip.slot(self.strip.end())
     }
 
+    /// Draws the topic's name and a note left of the strip, and the reader's card right of it.
     pub(super) fn draw_labels_and_card(&self, sheet: &mut Sheet, layout: &Layout) {
         let topic = self.topic;
         let right = self.strip.rect.x - NAME_GAP;
@@ -169,6 +172,7 @@ impl SideRow<'_> {
         let (ink, text) = match topic.delay_us {
             Some(delay_us) => (Ink::Soft, time_exact(delay_us)),
             None if topic.waiting == 0 => (Ink::Soft, "DLQ".to_owned()),
+            // The strip shows one partition, and others have dead letters too.
             None if let Some(side) = shown.filter(|side| side.waiting < topic.waiting) => {
                 let [own, all] = [side.waiting, topic.waiting].map(grouped);
                 return (
@@ -189,6 +193,7 @@ impl SideRow<'_> {
         let radius = 0.42 * sheet.font;
         let first = self.topic.shown.and_then(|side| StoredRecord::at(side.log, side.next));
         let Some(first) = first else {
+            // No record waits, so the clock only has hands.
             let hands = PathData::scaled_lines(centre, radius, &[(0.0, -0.6), (0.0, 0.0), (0.45, 0.25)]);
             return vec![
                 Ink::Soft.stroke(1.3).circle(centre, radius),
@@ -196,8 +201,8 @@ impl SideRow<'_> {
             ];
         };
 
-        let left = (first.sent_us + delay_us).saturating_sub(sheet.now) as f64 / delay_us.max(1) as f64;
-        let mut sector = PathData::arc(centre, radius, left);
+        let share_left = (first.sent_us + delay_us).saturating_sub(sheet.now) as f64 / delay_us.max(1) as f64;
+        let mut sector = PathData::arc(centre, radius, share_left);
         sector.line_to(centre.x, centre.y);
         vec![
             Ink::Warn.stroke(1.5).circle(centre, radius),

@@ -46,11 +46,13 @@ impl SideTopic<'_> {
         }
     }
 
+    /// Returns the topic's tooltip: what it holds, and what has come of its records.
     pub(in crate::views::flow) fn description(&self) -> String {
         let name = &self.name;
         match self.delay_us {
             Some(delay_us) => {
-                let (waiting, delay) = (counted(self.waiting, "record"), time_exact(delay_us));
+                let waiting = counted(self.waiting, "record");
+                let delay = time_exact(delay_us);
                 format!(
                     "{name} holds {waiting} for {delay} each: {} written, {} succeeded",
                     self.entered, self.done
@@ -66,6 +68,7 @@ impl SideTopic<'_> {
     }
 }
 
+/// Returns the shown group's retry topics and its DLQ, as far as the picture shows them.
 pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) -> Vec<SideTopic<'r>> {
     let focus = sheet.focus;
     let roles = focus.group().side_roles();
@@ -82,6 +85,7 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
         let counts = sheet.run.projections().retries.counts(role);
         let (waiting, entered, done) = match tier {
             Some(tier) => (tier.waiting, counts.written, counts.processed),
+            // The only side topic that is not a retry tier is the DLQ.
             None => (view.dead, view.counters.sent_to_dead_letters, view.counters.redriven),
         };
         SideTopic {
@@ -95,8 +99,9 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
             done,
         }
     };
-    let is_done = is_chosen(Detail::OnlyDlq) && view.tiers.iter().all(|tier| tier.waiting == 0);
-    let is_needed = |role: &ConsumerRole| !is_done || !matches!(role, ConsumerRole::Retry(_));
+    // A step about the DLQ still shows the retry topics while records wait in them.
+    let hides_retries = is_chosen(Detail::OnlyDlq) && view.tiers.iter().all(|tier| tier.waiting == 0);
+    let is_needed = |role: &ConsumerRole| !hides_retries || !matches!(role, ConsumerRole::Retry(_));
     roles.into_iter().filter(is_needed).map(topic).collect()
 }
 
@@ -104,14 +109,16 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
 /// topic it is always the same, and in a quiet one it is where records wait.
 fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Option<SideLog<'r>> {
     let is_busy = logs.iter().all(|side| side.log.end() >= BUSY);
-    let usual = flow.traffic.named.all().first().map(|record| record.partition);
+    let first_named_partition = flow.traffic.named.all().first().map(|record| record.partition);
     logs.iter().copied().max_by_key(|side| {
         let is_awaited = sheet.legs().iter().any(|leg| leg.partition == side.id);
         let has_named = is_awaited || !sheet.named_offsets(side.log).is_empty();
-        let is_usual = sheet.style.is_simplified && Some(side.id.index) == usual && side.log.records() > 0;
+        let is_of_first_named =
+            sheet.style.is_simplified && Some(side.id.index) == first_named_partition && side.log.records() > 0;
+        // The criteria by priority. The lowest index breaks a tie.
         (
             has_named,
-            is_usual,
+            is_of_first_named,
             !is_busy && side.waiting > 0,
             side.log.records() > 0,
             Reverse(side.id.index),

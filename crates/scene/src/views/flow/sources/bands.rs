@@ -46,34 +46,39 @@ pub(super) struct Band {
 pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source> {
     let mut routes: Vec<Route> = flow.traffic.routes.all(sheet.now).collect();
     add_coming_routes(sheet, flow, &mut routes);
-    let (subjects, left_out) = match flow.has_keys {
-        true => subjects(sheet, flow, &routes, layout),
-        false => (Vec::new(), 0),
+    let (subjects, left_out) = if flow.has_keys {
+        subjects(sheet, flow, &routes, layout)
+    } else {
+        (Vec::new(), 0)
     };
 
     // Routes without a source or a row of their own merge into one band.
     let row_of = |partition| {
-        let own = layout.rows.iter().position(|(index, _)| *index == partition);
-        own.unwrap_or(layout.rows.len())
+        let own_row = layout.rows.iter().position(|(index, _)| *index == partition);
+        let overview_row = layout.rows.len();
+        own_row.unwrap_or(overview_row)
     };
     let mut rates: ShortMap<(Option<KeyId>, usize, RouteKey), f64> = ShortMap::new();
     let row_count = layout.rows.len() + usize::from(layout.overview.is_some());
-    let merged = if super::is_keyless(sheet, flow) {
+    let merged_key = if super::is_keyless(sheet, flow) {
         RouteKey::None
     } else {
         RouteKey::Many
     };
-    for row in (0..row_count).filter(|_| !flow.has_keys) {
-        rates.or_default((None, row, merged));
+    if !flow.has_keys {
+        // The producers' card has a ribbon to each row, even to one that gets nothing.
+        for row in 0..row_count {
+            rates.or_default((None, row, merged_key));
+        }
     }
     for route in routes.iter().filter(|route| row_of(route.partition) < row_count) {
         let subject = route.subject.filter(|subject| subjects.contains(subject));
-        let key = if subject.is_some() { route.key } else { merged };
+        let key = if subject.is_some() { route.key } else { merged_key };
         *rates.or_default((subject, row_of(route.partition), key)) += route.per_s;
     }
 
-    let last = flow.view.producers.iter().filter_map(|producer| producer.last);
-    let current_rows: Vec<usize> = last.map(|last| row_of(last.partition)).collect();
+    let last_records = flow.view.producers.iter().filter_map(|producer| producer.last);
+    let current_rows: Vec<usize> = last_records.map(|last| row_of(last.partition)).collect();
     let band = |(&(subject, row, key), &per_s): (&(Option<KeyId>, usize, RouteKey), &f64)| {
         let partition = layout.rows.get(row).map(|(index, _)| *index);
         let hashed = subject.and_then(|subject| key.hashed(subject)).zip(partition);
@@ -82,11 +87,13 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
             row,
             per_s,
             is_idle: key == RouteKey::None && sheet.speed <= MAX_STICKY_SPEED && !current_rows.contains(&row),
-            moved_from: hashed.and_then(|(key, now)| moved_from(sheet, flow, sheet.shown.palette.text(key), now)),
+            moved_from: hashed
+                .and_then(|(key, partition)| moved_from(sheet, flow, sheet.shown.palette.text(key), partition)),
         }
     };
     let bands = |subject: Option<KeyId>| {
-        let mut bands = Vec::from_iter(rates.iter().filter(|((of, ..), _)| *of == subject).map(band));
+        let mut bands = Vec::from_iter(rates.iter().filter(|((other, ..), _)| *other == subject).map(band));
+        // By length first, so that salt 10 comes after salt 9.
         sort_by_key(&mut bands, |band| {
             let hashed = subject.and_then(|subject| band.key.hashed(subject));
             hashed
@@ -121,9 +128,10 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
 /// Adds a route for each key whose first record to a partition has set off, and is not counted yet.
 fn add_coming_routes(sheet: &Sheet, flow: &Flow, routes: &mut Vec<Route>) {
     for arrival in sheet.run.arrivals().unwrap_or_default() {
-        let subject = arrival.record.0;
-        let is_named = sheet.is_followed(arrival.record);
-        let subject = Some(subject).filter(|_| is_named || flow.traffic.routes.index_of(subject).is_some());
+        let (subject, _) = arrival.record;
+        // A subject that is neither followed nor tracked separately shares the route of all others.
+        let has_own_route = sheet.is_followed(arrival.record) || flow.traffic.routes.index_of(subject).is_some();
+        let subject = has_own_route.then_some(subject);
         let has_route = |route: &Route| (route.subject, route.partition) == (subject, arrival.partition);
         if sheet.knows(arrival.record, arrival.key) && !routes.iter().any(has_route) {
             routes.push(Route {
@@ -183,13 +191,14 @@ fn two_producers(sheet: &Sheet, flow: &Flow, key: &Source, row_of: &dyn Fn(u16) 
         .filter(|sources| !sources.is_empty())
 }
 
-fn moved_from(sheet: &Sheet, flow: &Flow, key: &str, now: u16) -> Option<u16> {
-    let first = first_partitions(sheet);
+/// Returns the partition that `key` had with the initial partition count, if that is not its `current` one.
+fn moved_from(sheet: &Sheet, flow: &Flow, key: &str, current: u16) -> Option<u16> {
+    let initial_count = first_partitions(sheet);
     let count = flow.view.partitions.len() as u16;
-    if first == count || partition_of(sheet, flow, key, count) != Some(now) {
+    if initial_count == count || partition_of(sheet, flow, key, count) != Some(current) {
         return None;
     }
-    partition_of(sheet, flow, key, first).filter(|before| *before != now)
+    partition_of(sheet, flow, key, initial_count).filter(|before| *before != current)
 }
 
 /// Returns the subjects (unsalted keys) that get a row, and the number left out. They keep the order of the workload, so
@@ -200,6 +209,7 @@ fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (V
     let is_tracked = |subject: &KeyId| flow.traffic.routes.index_of(*subject).is_some();
     let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(is_tracked).collect();
     let untracked = workload.len() - subjects.len();
+    // Any other subject is added if the whole workload is tracked, or if it is highlighted.
     for subject in routes.iter().filter_map(|route| route.subject) {
         if !subjects.contains(&subject) && (untracked == 0 || highlighted.contains(&subject)) {
             subjects.push(subject);
@@ -208,16 +218,18 @@ fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (V
 
     // A typed key that the workload does not have takes a row, too.
     let is_new = |key: &str| subjects.iter().all(|subject| sheet.shown.palette.text(*subject) != key);
-    let typed = usize::from(sheet.request.choices.key.as_deref().is_some_and(is_new));
-    let max_rows = ((layout.keys.h / (MIN_PITCH_EMS * sheet.font)) as usize).clamp(1 + typed, MAX_KEYS + typed) - typed;
-    let all = subjects.len() + untracked;
-    if all > max_rows {
+    let typed_rows = usize::from(sheet.request.choices.key.as_deref().is_some_and(is_new));
+    let fitting_rows = (layout.keys.h / (MIN_PITCH_EMS * sheet.font)) as usize;
+    let max_rows = fitting_rows.saturating_sub(typed_rows).clamp(1, MAX_KEYS);
+    let total = subjects.len() + untracked;
+    if total > max_rows {
         // The workload lists its most frequent subjects first.
         let mut kept = subjects.clone();
         sort_by_key(&mut kept, |subject| !highlighted.contains(subject));
+        // The last row stands for those that are left out.
         kept.truncate(max_rows - 1);
         subjects.retain(|subject| kept.contains(subject));
     }
-    let left_out = all - subjects.len();
+    let left_out = total - subjects.len();
     (subjects, left_out)
 }

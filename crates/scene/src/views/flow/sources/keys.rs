@@ -86,13 +86,14 @@ pub(super) fn lay_out(sheet: &mut Sheet, layout: &Layout, sources: &[Source], ri
 
     let heights = |rows: &KeyRows| {
         let height = |(index, source): (usize, &Source)| {
-            let own = ribbons.all.iter().filter(|ribbon| ribbon.source == index);
-            let widths = own.map(|ribbon| ribbon.width.max(rows.salt_pitch(index, source)));
+            let of_source = ribbons.all.iter().filter(|ribbon| ribbon.source == index);
+            let widths = of_source.map(|ribbon| ribbon.width.max(rows.salt_pitch(index, source)));
             widths.sum::<f64>().max(sheet.font)
         };
         let typed = has_typed_row.then_some(sheet.font);
         Vec::from_iter(typed.into_iter().chain(sources.iter().enumerate().map(height)))
     };
+    // The labels of the salts are given up if the rows would not fit with them.
     if heights(&rows).iter().sum::<f64>() > layout.keys.h {
         rows.label_pitch = None;
     }
@@ -107,10 +108,11 @@ pub(super) fn lay_out(sheet: &mut Sheet, layout: &Layout, sources: &[Source], ri
 fn spread(min_heights: &[f64], bounds: Rect) -> Vec<f64> {
     // The rows that need more than an even share get what they need, and the others divide the rest.
     let mut pitch = bounds.h / min_heights.len() as f64;
+    // A smaller share can be too small for further rows. Each round settles at least one, or changes nothing.
     for _ in min_heights {
-        let high = min_heights.iter().filter(|height| **height > pitch);
-        let others = min_heights.len() - high.clone().count();
-        pitch = (bounds.h - high.sum::<f64>()) / others.max(1) as f64;
+        let taller = min_heights.iter().filter(|height| **height > pitch);
+        let other_count = min_heights.len() - taller.clone().count();
+        pitch = (bounds.h - taller.sum::<f64>()) / other_count.max(1) as f64;
     }
 
     let heights = min_heights.iter().map(|height| height.max(pitch));
@@ -122,13 +124,21 @@ fn spread(min_heights: &[f64], bounds: Rect) -> Vec<f64> {
     centres.collect()
 }
 
-pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, sources: &[Source], rows: &KeyRows, all: &Ribbons) {
+/// Draws the name and the bar of each source, the labels on its ribbons, and the hash.
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    sources: &[Source],
+    rows: &KeyRows,
+    ribbons: &Ribbons,
+) {
     let names = Vec::from_iter(sources.iter().map(|source| &*source.name));
     let column = layout.keys;
     let mut shapes = Vec::new();
     for (index, (source, &y)) in sources.iter().zip(&rows.ys).enumerate() {
-        let ribbons = Vec::from_iter(all.all.iter().filter(|ribbon| ribbon.source == index));
-        let height = ribbons
+        let own_ribbons = Vec::from_iter(ribbons.all.iter().filter(|ribbon| ribbon.source == index));
+        let height = own_ribbons
             .iter()
             .map(|ribbon| ribbon.width)
             .sum::<f64>()
@@ -161,17 +171,12 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, sources: &[S
             shapes.push(Shape::Text(name));
         }
 
-        for ribbon in &ribbons {
-            label_ribbon(
-                sheet,
-                layout,
-                source,
-                ribbon,
-                rows.labelled.contains(&index) && rows.label_pitch.is_some(),
-            );
+        let labels_salts = rows.labelled.contains(&index) && rows.label_pitch.is_some();
+        for ribbon in &own_ribbons {
+            label_ribbon(sheet, layout, source, ribbon, labels_salts);
         }
         let bounds = around(Point::new(column.centre().x, y), column.w + 2.0, height.max(sheet.font));
-        add_hotspot(sheet, source, &ribbons, bounds);
+        add_hotspot(sheet, source, &own_ribbons, bounds);
     }
     sheet.layer("keys", shapes);
     draw_gate(sheet, flow, layout);
@@ -211,11 +216,13 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
     sheet.caption(CaptionStyle::Filled, fitting);
 }
 
+/// Makes a source's name clickable, with a tooltip that lists the partitions that its `ribbons` lead to.
 fn add_hotspot(sheet: &mut Sheet, source: &Source, ribbons: &[&Ribbon], bounds: Rect) {
     let partitions = BTreeSet::from_iter(ribbons.iter().filter_map(|ribbon| ribbon.partition));
-    let to = match partitions.is_empty() {
-        true => String::new(),
-        false => format!(": to {}", listed(partitions.iter().map(|index| format!("P{index}")))),
+    let destinations = if partitions.is_empty() {
+        String::new()
+    } else {
+        format!(": to {}", listed(partitions.iter().map(|index| format!("P{index}"))))
     };
 
     let (id, target, name) = match source.subject {
@@ -223,11 +230,10 @@ fn add_hotspot(sheet: &mut Sheet, source: &Source, ribbons: &[&Ribbon], bounds: 
         Some(key) => (format!("key-{}", source.name), Target::Key(key), &*source.name),
         None => ("producers".to_owned(), Target::Producers, "Other keys"),
     };
-    source
-        .subject
-        .into_iter()
-        .for_each(|key| sheet.target(Target::Key(key), bounds));
-    sheet.hotspot(id, bounds, format!("{name}{to}"), Click::on(target));
+    if let Some(key) = source.subject {
+        sheet.target(Target::Key(key), bounds);
+    }
+    sheet.hotspot(id, bounds, format!("{name}{destinations}"), Click::on(target));
 }
 
 /// Draws the hash as a gate across the ribbons.
@@ -271,7 +277,14 @@ fn add_hash_sign(path: &mut PathData, centre: Point, radius: f64) {
 }
 
 /// Draws the way of the key that the user has typed, to each partition that a producer would choose for it.
-pub(super) fn draw_typed(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row], keys: &KeyRows, all: &Ribbons) {
+pub(super) fn draw_typed(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    rows: &[Row],
+    keys: &KeyRows,
+    ribbons: &Ribbons,
+) {
     let Some(key) = sheet.request.choices.key.as_deref().filter(|key| !key.is_empty()) else {
         return;
     };
@@ -291,15 +304,16 @@ pub(super) fn draw_typed(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: 
             .focus
             .dictionary()
             .find_key(key)
-            .and_then(|subject| all.of_unsalted(subject, index));
-        let own_way = || {
+            .and_then(|subject| ribbons.of_unsalted(subject, index));
+        // A key without a ribbon gets a line of its own, straight through the hash.
+        let new_line = || {
             let y = keys.typed_y.unwrap_or(layout.keys.y);
             let [start, hashed] = [layout.keys.right(), layout.gate.right()].map(|x| Point::new(x, y));
             let above = Point::new(layout.strips.x, row.bounds.ribbon_y(0.0));
             let to_the_row = [Course::Arc(start, hashed, 0.0), Course::Horizontal(hashed, above)];
             to_the_row.into_iter().chain(turn_into(above, slot, 0.0)).collect()
         };
-        let courses: Vec<Course> = ribbon.map_or_else(own_way, |ribbon| ribbon.courses.clone());
+        let courses: Vec<Course> = ribbon.map_or_else(new_line, |ribbon| ribbon.courses.clone());
         shapes.push(Ink::Focus.stroke(2.5).path(path_along(&courses)));
         shapes.push(Ink::Focus.fill().circle(courses[0].at(0.0), 4.5));
 

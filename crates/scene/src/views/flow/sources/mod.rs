@@ -18,6 +18,7 @@ use crate::rates::rate_text;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 
+/// Draws the ribbons, either from the producers' card or from the keys through the hash, and returns them.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]) -> Ribbons {
     let sources = bands::sources(sheet, flow, layout);
     let mut ribbons = Ribbons::new(sheet, flow, layout, rows, &sources);

@@ -26,8 +26,12 @@ pub(in crate::views::flow) fn partition_of(sheet: &Sheet, flow: &Flow, key: &str
     partition_by(partitioners(sheet, flow).first()?, key, partitions)
 }
 
+/// Returns the partition that `class` chooses for `key`, or `None` if it does not hash keys.
 pub(in crate::views::flow) fn partition_by(class: &PartitionerClass, key: &str, partitions: u16) -> Option<u16> {
-    let hash = class.by_key().hash().filter(|_| partitions > 0)?;
+    if partitions == 0 {
+        return None;
+    }
+    let hash = class.by_key().hash()?;
     u16::try_from(hash.partition(class.part_of(key).as_bytes(), partitions.into())?).ok()
 }
 
@@ -50,10 +54,10 @@ pub(in crate::views::flow) fn newest_key(flow: &Flow) -> Option<KeyId> {
 pub(in crate::views::flow) fn is_keyless(sheet: &Sheet, flow: &Flow) -> bool {
     let routes = || flow.traffic.routes.all(sheet.now);
     let keyless = || routes().filter(|route| route.key == RouteKey::None);
-    let all: f64 = routes().map(|route| route.per_s).sum();
+    let total_per_s: f64 = routes().map(|route| route.per_s).sum();
 
     // The measured rates lag behind a change of the key rule.
-    let is_most = 2.0 * keyless().map(|route| route.per_s).sum::<f64>() >= all;
+    let is_mostly_keyless = 2.0 * keyless().map(|route| route.per_s).sum::<f64>() >= total_per_s;
     let has_keys_again = newest_key(flow).is_some() && !sheet.focus.topic().producer.partitioner_ignore_keys;
-    keyless().next().is_some() && (*sheet.focus.key_rule() == KeyRule::None || is_most && !has_keys_again)
+    keyless().next().is_some() && (*sheet.focus.key_rule() == KeyRule::None || (is_mostly_keyless && !has_keys_again))
 }

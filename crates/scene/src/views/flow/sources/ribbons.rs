@@ -61,63 +61,81 @@ pub(super) struct Ribbon {
     pub(super) courses: Vec<Course>,
 }
 
+/// Where the ribbons into one row end.
+struct RowEnd {
+    /// The partition of the row; `None` for the overview.
+    partition: Option<u16>,
+    bounds: RowBounds,
+    slot: Rect,
+}
+
+impl RowEnd {
+    /// The most width that the row's ribbons may have together.
+    fn max_width(&self) -> f64 {
+        self.bounds.ribbon_width().min(MAX_SLOT_SHARE * self.slot.w)
+    }
+}
+
 /// All ribbons, source after source.
 pub(in crate::views::flow) struct Ribbons {
     pub(super) all: Vec<Ribbon>,
     /// The width of a ribbon for one record per second.
     pub(in crate::views::flow) width_per_rate: f64,
+    /// The rate of all ribbons together that their scale is made for, in records per second.
     full_rate: f64,
 }
 
 impl Ribbons {
     /// Gives each band its width, and its place above its strip.
     pub(super) fn new(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row], sources: &[Source]) -> Self {
-        let of_overview = |row: RowBounds| {
-            let end = Point::new(row.strip.right() - sheet.font, row.strip.y + sheet.font / 2.0);
-            (None, row, around(end, 2.0 * sheet.font, sheet.font))
+        let of_row = |row: &Row| RowEnd {
+            partition: Some(row.partition.index),
+            bounds: row.bounds,
+            slot: row.next_slot(),
         };
-        let ends = rows
-            .iter()
-            .map(|row| (Some(row.partition.index), row.bounds, row.next_slot()));
-        let ends = Vec::from_iter(ends.chain(layout.overview.map(of_overview)));
-        let max_width = |(_, row, slot): &(_, RowBounds, Rect)| row.ribbon_width().min(MAX_SLOT_SHARE * slot.w);
+        // The overview has no free slot, so its ribbons end in its top right corner.
+        let of_overview = |bounds: RowBounds| {
+            let corner = Point::new(bounds.strip.right() - sheet.font, bounds.strip.y + sheet.font / 2.0);
+            RowEnd {
+                partition: None,
+                bounds,
+                slot: around(corner, 2.0 * sheet.font, sheet.font),
+            }
+        };
+        let ends = Vec::from_iter(rows.iter().map(of_row).chain(layout.overview.map(of_overview)));
 
-        let measured: f64 = sources
-            .iter()
-            .flat_map(|source| &source.bands)
-            .map(|band| band.per_s)
-            .sum();
-        let usual = Some(usual_rate(sheet.focus))
-            .filter(|rate| *rate > 0.0)
-            .unwrap_or(RATE_OF_SINGLE_RECORDS);
+        let bands = || sources.iter().flat_map(|source| &source.bands);
+        let measured: f64 = bands().map(|band| band.per_s).sum();
+        let usual = usual_rate(sheet.focus);
+        let usual = if usual > 0.0 { usual } else { RATE_OF_SINGLE_RECORDS };
         let full_rate = if measured > RESCALE_FACTOR * usual {
             measured
         } else {
             usual
         };
-        let widest = ends.iter().map(max_width).fold(THINNEST, f64::max);
-        let bands = || sources.iter().flat_map(|source| &source.bands);
-        let into = |row: usize| {
+
+        // With keys, the busiest row sets the scale. Without them, all ribbons together fill the trunk.
+        let widest = ends.iter().map(RowEnd::max_width).fold(THINNEST, f64::max);
+        let rate_into = |row: usize| {
             bands()
                 .filter(|band| band.row == row)
                 .map(|band| band.per_s)
                 .sum::<f64>()
         };
-        let busiest = (0..ends.len()).map(into).fold(0.0, f64::max) / full_rate;
-        let full_share = sheet.settle("busiest", busiest.clamp(MIN_FULL_SHARE, 1.0), MIN_SHARE_CHANGE);
-        let (full_width, thinnest) = match flow.has_keys {
-            true => (widest / full_share, THINNEST),
-            false => (
-                layout.keys.w,
-                (MIN_TRUNK_SHARE * layout.keys.w).min(0.7 * layout.keys.w / ends.len() as f64),
-            ),
+        let busiest_share = (0..ends.len()).map(rate_into).fold(0.0, f64::max) / full_rate;
+        let full_share = sheet.settle("busiest", busiest_share.clamp(MIN_FULL_SHARE, 1.0), MIN_SHARE_CHANGE);
+        let (full_width, thinnest) = if flow.has_keys {
+            (widest / full_share, THINNEST)
+        } else {
+            let trunk = layout.keys.w;
+            (trunk, (MIN_TRUNK_SHARE * trunk).min(0.7 * trunk / ends.len() as f64))
         };
         let width_per_rate = full_width / full_rate;
 
         let mut all = Vec::new();
         for (source_index, source) in sources.iter().enumerate() {
             for (band_index, band) in source.bands.iter().enumerate() {
-                let Some(&(partition, _, slot)) = ends.get(band.row) else {
+                let Some(&RowEnd { partition, slot, .. }) = ends.get(band.row) else {
                     continue;
                 };
                 let part = (source_index, band.key, band.row);
@@ -141,16 +159,16 @@ impl Ribbons {
 
         // The ribbons of a row lie side by side, in the order of their sources, and turn down around one centre.
         for (index, end) in ends.iter().enumerate() {
-            let wanted: f64 = all
+            let wanted_width: f64 = all
                 .iter()
                 .filter(|ribbon| ribbon.row == index)
                 .map(|ribbon| ribbon.width)
                 .sum();
-            let total = wanted.min(max_width(end));
-            let middle = end.1.ribbon_y(total);
-            let mut top = middle - total / 2.0;
+            let total_width = wanted_width.min(end.max_width());
+            let middle = end.bounds.ribbon_y(total_width);
+            let mut top = middle - total_width / 2.0;
             for ribbon in all.iter_mut().filter(|ribbon| ribbon.row == index) {
-                ribbon.width *= total / wanted;
+                ribbon.width *= total_width / wanted_width;
                 ribbon.y = top + ribbon.width / 2.0;
                 ribbon.aside = middle - ribbon.y;
                 top += ribbon.width;
@@ -177,18 +195,20 @@ impl Ribbons {
         let start_x = layout.keys.right();
         let split_x = start_x + SPLIT_SHARE * (layout.gate.x - start_x);
         let changed_us = sheet.run.projections().traffic.routes.rule_changed_us;
-        let split = sheet.progress("split", changed_us, SPLIT_MS);
-        for own in self.all.chunk_by_mut(|a, b| a.source == b.source) {
+        let split_progress = sheet.progress("split", changed_us, SPLIT_MS);
+        for of_source in self.all.chunk_by_mut(|a, b| a.source == b.source) {
             // A key's ribbons leave it as one, and salted ones have moved apart before the hash.
-            let index = own[0].source;
+            let index = of_source[0].source;
             let pitch = keys.salt_pitch(index, &sources[index]);
-            let mut top = keys.ys[index] - own.iter().map(|ribbon| ribbon.width).sum::<f64>() / 2.0;
-            let mut split_top = keys.ys[index] - own.iter().map(|ribbon| ribbon.width.max(pitch)).sum::<f64>() / 2.0;
-            for ribbon in own {
+            let mut top = keys.ys[index] - of_source.iter().map(|ribbon| ribbon.width).sum::<f64>() / 2.0;
+            let mut split_top =
+                keys.ys[index] - of_source.iter().map(|ribbon| ribbon.width.max(pitch)).sum::<f64>() / 2.0;
+            for ribbon in of_source {
                 let start = Point::new(start_x, top + ribbon.width / 2.0);
-                let away = split_top + ribbon.width.max(pitch) / 2.0 - start.y;
-                let y = start.y + split * away;
-                let (apart, hashed) = (Point::new(split_x, y), Point::new(layout.gate.right(), y));
+                let full_shift = split_top + ribbon.width.max(pitch) / 2.0 - start.y;
+                let y = start.y + split_progress * full_shift;
+                let apart = Point::new(split_x, y);
+                let hashed = Point::new(layout.gate.right(), y);
 
                 // The curve ends before the turn begins, even if the slot is the strip's first.
                 let turn_x = ribbon.slot.centre().x + ribbon.aside - (ribbon.slot.y - ribbon.y);
@@ -208,13 +228,14 @@ impl Ribbons {
         }
     }
 
+    /// Draws the ribbons, a layer for each source, and the records that travel on them.
     pub(super) fn draw(&self, sheet: &mut Sheet, flow: &Flow, sources: &[Source]) {
         let any_moved = sources
             .iter()
             .flat_map(|source| &source.bands)
             .any(|band| band.moved_from.is_some());
-        for own in self.all.chunk_by(|a, b| a.source == b.source) {
-            let source = &sources[own[0].source];
+        for of_source in self.all.chunk_by(|a, b| a.source == b.source) {
+            let source = &sources[of_source[0].source];
             let ink = source
                 .subject
                 .map_or(Ink::Edge, |key| Ink::without_letters(sheet.shown.palette.colour(key)));
@@ -227,16 +248,23 @@ impl Ribbons {
 
             let shape = |ribbon: &Ribbon| {
                 let band = &source.bands[ribbon.band];
-                let paint = match band.moved_from {
-                    _ if band.per_s == 0.0 && flow.has_keys => ink.stroke(1.2).dashed().faded(0.7),
-                    _ if band.is_idle => ink.stroke(ribbon.width).flat().faded(IDLE_OPACITY),
-                    Some(_) => ink.stroke(ribbon.width).flat().faded(MOVED_OPACITY),
-                    None => ink.stroke(ribbon.width).flat().faded(opacity),
+                let paint = if band.per_s == 0.0 && flow.has_keys {
+                    ink.stroke(1.2).dashed().faded(0.7)
+                } else if band.is_idle {
+                    ink.stroke(ribbon.width).flat().faded(IDLE_OPACITY)
+                } else if band.moved_from.is_some() {
+                    ink.stroke(ribbon.width).flat().faded(MOVED_OPACITY)
+                } else {
+                    ink.stroke(ribbon.width).flat().faded(opacity)
                 };
                 paint.path(path_along(&ribbon.courses))
             };
-            sheet.layer(format!("ribbons-{}", own[0].source), own.iter().map(shape).collect());
+            sheet.layer(
+                format!("ribbons-{}", of_source[0].source),
+                of_source.iter().map(shape).collect(),
+            );
         }
+
         self.draw_arrowheads(sheet);
         sheet.dot_speed = sheet.size.0 / CROSSING_S;
         match sheet.run.arrivals() {
@@ -296,8 +324,11 @@ impl Ribbons {
     /// Returns the index of the ribbon that carries a record. If none has its key, any from its source to its row will
     /// do.
     fn find(&self, subject: KeyId, key: RouteKey, partition: u16) -> Option<usize> {
-        let source = Some(subject).filter(|_| self.all.iter().any(|ribbon| ribbon.subject == Some(subject)));
-        let row = Some(partition).filter(|_| self.all.iter().any(|ribbon| ribbon.partition == Some(partition)));
+        // A subject without a ribbon is among the other keys, and a partition without a row is in the overview.
+        let has_source = self.all.iter().any(|ribbon| ribbon.subject == Some(subject));
+        let has_row = self.all.iter().any(|ribbon| ribbon.partition == Some(partition));
+        let source = has_source.then_some(subject);
+        let row = has_row.then_some(partition);
         let fits = |ribbon: &Ribbon| (ribbon.subject, ribbon.partition) == (source, row);
         let exact = self.all.iter().position(|ribbon| fits(ribbon) && ribbon.key == key);
         exact.or_else(|| self.all.iter().position(fits))
