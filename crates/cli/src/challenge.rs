@@ -62,12 +62,21 @@ pub(crate) fn challenge(args: &Args) -> Result<(), Failure> {
         false => as_text(&examination, &plan),
     };
     std::io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)?;
-    examination.has_passed().then_some(()).ok_or(Failure::CheckFailed)
+    if examination.has_passed() {
+        Ok(())
+    } else {
+        Err(Failure::CheckFailed)
+    }
 }
 
 fn read_challenge(name: &str) -> Result<Scenario, Failure> {
     let ids = CHALLENGES.map(|(id, _)| id);
-    let scenario = match Scenario::built_in(name).filter(|_| ids.contains(&name)) {
+    let built_in = if ids.contains(&name) {
+        Scenario::built_in(name)
+    } else {
+        None
+    };
+    let scenario = match built_in {
         Some(scenario) => scenario,
         None if Path::new(name).exists() => read_scenario(Path::new(name))?,
         None => {
@@ -87,12 +96,12 @@ fn read_challenge(name: &str) -> Result<Scenario, Failure> {
 /// Reads a design from a file or a link, and applies it to `challenge`. Only the design is taken from a link, so a link
 /// with an easier version of the challenge gains nothing.
 fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> {
-    let is_link = |text: &&str| !text.contains('\n') && fragment_of(text).is_some();
-    let text = match Some(design).filter(is_link) {
-        Some(link) => link.to_owned(),
-        None => read_text(Path::new(design))?,
+    let text = if link_fragment(design).is_some() {
+        design.to_owned()
+    } else {
+        read_text(Path::new(design))?
     };
-    let setup = match Some(text.trim()).filter(is_link).and_then(fragment_of) {
+    let setup = match link_fragment(text.trim()) {
         Some(fragment) => {
             let link = read_link(fragment)?;
             let lesson = link.lesson();
@@ -105,6 +114,11 @@ fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> 
         None => (challenge.read_design(&text)).map_err(|errors| Failure::BadInput(mistakes(design, &errors)))?,
     };
     plan_with_design(challenge.clone(), &setup).map_err(Failure::BadInput)
+}
+
+/// Returns the URL fragment of `text`, if all of it is one link.
+fn link_fragment(text: &str) -> Option<&str> {
+    if text.contains('\n') { None } else { fragment_of(text) }
 }
 
 /// Simulates all runs of the examination in parallel on all cores.
@@ -136,7 +150,9 @@ fn play(mut examination: Examination) -> Result<Examination, Failure> {
 /// unmodified built-in one.
 fn watch_link(verdict: &RequirementVerdict, plan: &Plan) -> Option<String> {
     let replay = verdict.replay.as_ref()?;
-    Scenario::built_in(&plan.scenario.id).filter(|built_in| *built_in == *plan.scenario)?;
+    if Scenario::built_in(&plan.scenario.id)? != *plan.scenario {
+        return None;
+    }
     let link = Link::from_plan(&replay.plan(plan).ok()?, None, Some(replay.from_us));
     link.to_fragment().ok().map(|fragment| format!("#{fragment}"))
 }
@@ -163,23 +179,27 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
                 );
             }
         }
-        if let Some(lesson) = verdict.lesson(requirement).filter(|_| !is_met) {
+        if !is_met && let Some(lesson) = verdict.lesson(requirement) {
             let _ = writeln!(text, "      Lesson: {lesson}");
         }
     }
+
     if let Some(objections) = examination.objections.as_ref().filter(|all| !all.is_empty()) {
         text += "\nAn interviewer would object:\n";
-        objections
-            .iter()
-            .for_each(|one| _ = writeln!(text, "- {}. {}", one.title, one.text));
+        for objection in objections {
+            let _ = writeln!(text, "- {}. {}", objection.title, objection.text);
+        }
     }
     let cost = examination.design.cost();
     let total = dollars(cost.total);
     let best = dollars(challenge.best_cost);
     let _ = writeln!(text, "\nIt costs {total} a month. The best known design costs {best}.");
+
     if let Some(sentences) = examination.sentences() {
         text += "\nSay it in the interview:\n";
-        sentences.iter().for_each(|sentence| _ = writeln!(text, "- {sentence}"));
+        for sentence in &sentences {
+            let _ = writeln!(text, "- {sentence}");
+        }
     }
     if examination.has_passed() {
         text += "\nFollow-up questions:\n";
@@ -197,11 +217,11 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
 
 fn as_json(examination: &Examination, plan: &Plan) -> Value {
     let result = |title: &str, verdict: &RequirementVerdict| {
-        let metrics = verdict.amounts.iter().map(|(flaw, amount)| {
+        let metrics = verdict.amounts.iter().map(|(violation, amount)| {
             let seconds = || format_seconds(*amount).parse().unwrap_or_default();
             (
-                flaw.name().to_owned(),
-                if *flaw == ViolationKind::Late {
+                violation.name().to_owned(),
+                if *violation == ViolationKind::Late {
                     seconds()
                 } else {
                     json!(amount)
@@ -229,7 +249,8 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
             let hint = verdict
                 .hint_text(requirement, &plan.scenario.glossary)
                 .map(|hint| hint.to_string());
-            (result["hint"], result["lesson"]) = (json!(hint), json!(verdict.lesson(requirement)));
+            result["hint"] = json!(hint);
+            result["lesson"] = json!(verdict.lesson(requirement));
             result
         });
     let objection =

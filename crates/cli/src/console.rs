@@ -1,7 +1,7 @@
 //! `partitura console`: Kafka's tools on a simulated cluster.
 
 use crate::end::Failure;
-use crate::input::{fragment_of, read_lesson, read_link, read_scenario, read_text};
+use crate::input::{fragment_of_argument, read_lesson, read_link, read_scenario, read_text};
 use partitura_console::{Prompt, Run as _, Stream, Terminal};
 use partitura_engine::base::Micros;
 use partitura_run::console::ConsoleRun;
@@ -78,10 +78,10 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
     }
     let mut console = console.borrow_mut();
     console.enter(None)?;
+    if console.terminal.prompt() != Prompt::Command {
+        return Err(Failure::BadInput("the input ends inside a command".to_owned()));
+    }
     match console.terminal.status() {
-        _ if console.terminal.prompt() != Prompt::Command => {
-            Err(Failure::BadInput("the input ends inside a command".to_owned()))
-        }
         0 => Ok(()),
         status => Err(Failure::Status(u8::try_from(status).unwrap_or(1))),
     }
@@ -89,9 +89,8 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
 
 fn open(args: &Args) -> Result<ConsoleRun, Failure> {
     let run = match &args.file {
-        Some(source) if let Some(fragment) = source.to_str().filter(|_| !source.exists()).and_then(fragment_of) => {
-            ConsoleRun::open(&read_link(fragment)?)
-        }
+        Some(source) if let Some(fragment) = fragment_of_argument(source) => ConsoleRun::open(&read_link(fragment)?),
+        // The file is parsed first, so that its errors are reported with the file's name.
         Some(file) => read_scenario(file)
             .and_then(|_| read_lesson(file))
             .map(|text| ConsoleRun::from_file(&text))?,
@@ -117,6 +116,7 @@ impl Console {
     /// Passes a line to the terminal, or the end of input if `line` is `None`, and advances the simulation until the
     /// terminal is ready for the next line.
     fn enter(&mut self, line: Option<&str>) -> Result<(), Failure> {
+        // The terminal has no access to the disk, so it gets a copy of each file that the line may name.
         for word in line.unwrap_or_default().split([' ', '<', '=', '"', '\'']) {
             if !self.terminal.has_file(word)
                 && Path::new(word).is_file()
@@ -132,6 +132,7 @@ impl Console {
         self.play()
     }
 
+    /// Advances the simulation and prints the output until the command is done. Interrupts a command that never ends.
     fn play(&mut self) -> Result<(), Failure> {
         let mut endless_us = 0;
         loop {
@@ -210,15 +211,12 @@ impl rustyline::completion::Completer for TabCompleter {
         let console = self.0.borrow();
         let completion = console.terminal.complete(&line[..cursor], console.run.world());
         let start = line[..cursor].rfind([' ', ',', '/']).map_or(0, |index| index + 1);
-        let only = || vec![completion.line[start..].to_owned()];
-        Ok((
-            start,
-            if completion.choices.is_empty() {
-                only()
-            } else {
-                completion.choices
-            },
-        ))
+        let candidates = if completion.choices.is_empty() {
+            vec![completion.line[start..].to_owned()]
+        } else {
+            completion.choices
+        };
+        Ok((start, candidates))
     }
 }
 

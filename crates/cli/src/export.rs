@@ -1,7 +1,7 @@
 //! `partitura export`: writes a design as files for a real Kafka.
 
 use crate::end::Failure;
-use crate::input::{fragment_of, read_link, read_scenario};
+use crate::input::{fragment_of_argument, read_link, read_scenario};
 use partitura_engine::setup::Setup;
 use partitura_export::design_files;
 use partitura_run::Run;
@@ -29,7 +29,9 @@ pub(crate) struct Args {
 pub(crate) fn export(args: &Args) -> Result<(), Failure> {
     let files = design_files(&read_design(&args.file)?);
     let mut paths = files.iter().map(|file| args.to.join(&file.name));
-    if let Some(path) = paths.find(|path| !args.force && path.exists()) {
+    if !args.force
+        && let Some(path) = paths.find(|path| path.exists())
+    {
         return Err(Failure::BadInput(format!(
             "{} exists: choose another folder, or add --force",
             path.display()
@@ -46,7 +48,7 @@ pub(crate) fn export(args: &Args) -> Result<(), Failure> {
 }
 
 fn read_design(source: &Path) -> Result<Setup, Failure> {
-    let Some(fragment) = source.to_str().filter(|_| !source.exists()).and_then(fragment_of) else {
+    let Some(fragment) = fragment_of_argument(source) else {
         return Ok(read_scenario(source)?.setup);
     };
     let link = read_link(fragment)?;

@@ -79,6 +79,15 @@ pub(crate) fn fragment_of(text: &str) -> Option<&str> {
     (text.contains("://") || matches!(fragment.split(';').next(), Some("v1" | "v1z"))).then_some(fragment)
 }
 
+/// Returns the URL fragment of an argument that is either a file or a link. A file with that name comes first.
+pub(crate) fn fragment_of_argument(source: &Path) -> Option<&str> {
+    if source.exists() {
+        None
+    } else {
+        fragment_of(source.to_str()?)
+    }
+}
+
 /// Parses the fragment of a link. If the link is damaged, the error lists all its problems. If it is outdated, prints a
 /// notice of what no longer applies.
 pub(crate) fn read_link(fragment: &str) -> Result<Link, Failure> {

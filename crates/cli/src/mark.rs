@@ -39,6 +39,7 @@ pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
             Err(error) => marking.problems.push(format!("{source} cannot be read: {error}.")),
         }
     }
+
     for lesson in marking.unsolved().into_iter().filter_map(Scenario::built_in) {
         let solutions = lesson.solutions();
         marking.solve(lesson, solutions);
@@ -51,16 +52,16 @@ pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
     for ((id, file), marks) in designs.iter().zip(marks) {
         marking.mark(id, file, marks);
     }
+
     let sheet = MarkSheet::new(&marking);
     if !sheet.rows.is_empty() {
         let text = if args.csv { sheet.csv() } else { as_text(&sheet) };
         std::io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)?;
     }
-    marking
-        .problems
-        .is_empty()
-        .then_some(())
-        .ok_or_else(|| Failure::BadInput(marking.problems.join("\n")))
+    if !marking.problems.is_empty() {
+        return Err(Failure::BadInput(marking.problems.join("\n")));
+    }
+    Ok(())
 }
 
 /// Reads an input of up to `MAX_BYTES` as lossy UTF-8. The submitted links are ASCII, so the encoding of the text

@@ -79,7 +79,10 @@ fn placement_row(simulated: &Placement, real: &Placement) -> Option<Row> {
             verdict: Verdict::Differs,
         });
     }
-    (!real.is_empty()).then(|| Row {
+    if real.is_empty() {
+        return None;
+    }
+    Some(Row {
         metric: "placement of keys".to_owned(),
         simulated: counted(simulated.len() as u64, "key"),
         real: "the same".to_owned(),
@@ -109,6 +112,7 @@ struct Point {
 }
 
 impl Comparison<'_> {
+    /// Returns the row of a metric. `index` is its position among the metrics that the runs have sampled.
     fn row(&self, index: usize, metric: ComparedMetric, mut name: String) -> Row {
         let kind = metric.quantity.kind();
         let workload = self.recording.workloads[metric.topic.0];
@@ -149,6 +153,7 @@ impl Comparison<'_> {
         }
     }
 
+    /// Pairs each recorded sample of a metric with the simulated values around its time.
     fn points(&self, index: usize, metric: ComparedMetric, name: &str) -> Vec<Point> {
         let kind = metric.quantity.kind();
         // Another seed makes a few more or fewer records, so a total is shifted to the recorded workload.

@@ -81,7 +81,9 @@ fn run(args: &Args) -> Result<bool> {
             Err(error) => println!("  not played: {error}"),
         }
         let agrees = result.is_ok_and(|rows| rows.iter().all(|row| row.verdict != Verdict::Differs));
-        failed += usize::from(!agrees);
+        if !agrees {
+            failed += 1;
+        }
     }
     println!("\n{} passed, {failed} failed", experiments.len() - failed);
     Ok(failed == 0)

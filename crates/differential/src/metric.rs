@@ -99,8 +99,10 @@ impl ComparedMetric {
     pub(crate) fn name(self, setup: &Setup) -> String {
         let topic = &setup.topics[self.topic].name;
         let label = self.quantity.label();
+        if self.quantity == Quantity::RefusedRequests {
+            return label;
+        }
         match self.group {
-            _ if self.quantity == Quantity::RefusedRequests => label,
             Some(group) => format!("{topic}, {}: {label}", setup.groups[group].name()),
             None => format!("{topic}: {label}"),
         }

@@ -129,7 +129,9 @@ impl RealRun<'_> {
         for done in self.deliveries(Outcome::Processed) {
             let send = &self.plan.sends[done.record];
             let highest = highest.entry(&send.subject).or_default();
-            late += u64::from(send.sequence < *highest);
+            if send.sequence < *highest {
+                late += 1;
+            }
             *highest = send.sequence.max(*highest);
         }
         late

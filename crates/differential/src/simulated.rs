@@ -57,8 +57,11 @@ fn read_all(world: &World, metrics: &[ComparedMetric], is_end: bool) -> Vec<Opti
         let mut readings = focus_of(related[0], world).map(Readings::new);
         for ComparedMetric { quantity, .. } in related {
             let is_due = is_end || quantity.kind().window_us() > 0;
+            if !is_due {
+                values.push(None);
+                continue;
+            }
             values.push(match &mut readings {
-                _ if !is_due => None,
                 Some(readings) => Some(read(*quantity, readings)),
                 // An action adds this group later, so all records are still ahead of it.
                 None if *quantity == Quantity::Backlog => Some(world.on_topic(related[0].topic).writes().sent),

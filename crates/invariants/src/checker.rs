@@ -99,10 +99,9 @@ impl<'a> CheckContext<'a> {
         let setup = self.world.setup();
         let topic = world
             .topic_of(node)
-            .or_else(|| {
-                setup
-                    .find_topic(&setup.systems.service_topic)
-                    .filter(|_| matches!(node, NodeId::System(_)))
+            .or_else(|| match node {
+                NodeId::System(_) => setup.find_topic(&setup.systems.service_topic),
+                _ => None,
             })
             .or_else(|| Some(setup.topics_of(world.application_of(node)?)[0]));
         world
@@ -121,17 +120,19 @@ impl<'a> CheckContext<'a> {
     /// Whether a node is a consumer with `isolation.level=read_committed`. Consumers of retry and dead-letter topics
     /// use that level if their application has transactions.
     pub(super) fn reads_committed(&self, node: NodeId) -> bool {
-        let group = self
-            .world
-            .application_of(node)
-            .filter(|_| matches!(node, NodeId::Consumer(_)));
+        if !matches!(node, NodeId::Consumer(_)) {
+            return false;
+        }
+        let Some(index) = self.world.application_of(node) else {
+            return false;
+        };
+        let group = &self.world.setup().groups[index];
         let reads_side_topic = || {
             self.world
                 .consumer_app(node.number())
                 .is_some_and(|app| app.role() != ConsumerRole::Main)
         };
-        let group = group.map(|group| &self.world.setup().groups[group]);
-        group.is_some_and(|group| group.reads_committed() || group.application.has_transactions() && reads_side_topic())
+        group.reads_committed() || (group.application.has_transactions() && reads_side_topic())
     }
 
     /// The events of the step.

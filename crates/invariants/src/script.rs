@@ -8,7 +8,7 @@
 //! 2. Give it a [`Waiver`](crate::Waiver), unless one fits.
 //! 3. Use it where the history tracks what it harms. Lost records are in `history/promise.rs`, removed records in
 //!    `history/removal.rs`, forgotten sequence numbers in `history/numbering.rs`, and transactions in
-//!    `history/transactions.rs`. The invariants get their waivers from there, and pass them to `Moment::applies`.
+//!    `history/transactions.rs`. The invariants get their waivers from there, and pass them to `CheckContext::applies`.
 
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
 use partitura_engine::base::{BrokerId, BrokerSet, Micros, NodeId, Offset};
@@ -78,7 +78,7 @@ impl TopicScript {
 /// Returns the range of levels that a feature can have in a run. Nodes learn of a change at different times, so the
 /// whole run gets the weaker guarantee.
 pub(super) fn levels_of(feature: Feature, setup: &Setup) -> RangeInclusive<u8> {
-    let asked = setup.commands.iter().filter_map(|(_, command)| match command {
+    let requested = setup.commands.iter().filter_map(|(_, command)| match command {
         Command::Finalize(version) => Some(feature.level_at(version.metadata_level())).filter(|level| *level > 0),
         Command::EligibleLeaderReplicas(on) if feature == Feature::EligibleLeaders => Some((*on).into()),
         Command::Admin {
@@ -89,7 +89,7 @@ pub(super) fn levels_of(feature: Feature, setup: &Setup) -> RangeInclusive<u8> {
         _ => None,
     });
     let at_start = setup.formatted().of(feature);
-    asked.clone().fold(at_start, u8::min)..=asked.fold(at_start, u8::max)
+    requested.clone().fold(at_start, u8::min)..=requested.fold(at_start, u8::max)
 }
 
 impl Script {
@@ -100,6 +100,7 @@ impl Script {
             let script = TopicScript::new(topic.log.clone(), topic.unclean_leader_election.unwrap_or(unclean));
             topics.insert(topic.name.clone(), script);
         }
+
         // Retry topics, dead-letter topics and internal changelogs inherit `unclean.leader.election.enable` from their
         // group's topic.
         let setups = setup.deployments().setups;
@@ -123,6 +124,7 @@ impl Script {
             let enables_unclean = setup.topics[like].unclean_leader_election.unwrap_or(unclean);
             topics.insert(name.to_owned(), TopicScript::new(LogConfig::default(), enables_unclean));
         }
+
         let compacted = LogConfig {
             cleanup: CleanupPolicy::COMPACT,
             ..LogConfig::default()
@@ -266,8 +268,11 @@ impl Script {
                 self.lost_disks = self.lost_disks.iter().chain([BrokerId(node.number())]).collect();
             }
             (Command::Process { node, fault }, _) if *fault == ProcessFault::PowerCut => {
-                let broker = (setup.combined || matches!(node, NodeId::Broker(_))).then(|| BrokerId(node.number()));
-                self.power_cuts = self.power_cuts.iter().chain(broker).collect();
+                // A combined controller shares its machine with the broker of its number.
+                let hits_broker = setup.combined || matches!(node, NodeId::Broker(_));
+                if hits_broker {
+                    self.power_cuts = self.power_cuts.iter().chain([BrokerId(node.number())]).collect();
+                }
             }
             (Command::Rack { rack, fault }, _) if *fault == RackFault::PowerCut => {
                 let brokers = (1..=setup.brokers).map(BrokerId);

@@ -73,13 +73,14 @@ pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item 
                 HashAgreement::UpToTwo => "up-to-2",
                 HashAgreement::Never => "only-1",
             },
-            to_agree_with_java: client
-                .to_agree_with_java()
-                .filter(|_| !agrees_with_java)
-                .map(|remedy| remedy.setting.text),
+            to_agree_with_java: if agrees_with_java {
+                None
+            } else {
+                client.to_agree_with_java().map(|remedy| remedy.setting.text)
+            },
             without_key: partitioner.without_key.about(),
             partition_without_key: partitioner.partition_without_key(partitions),
-            partitioner_class: Some(partitioner.name).filter(|name| !name.is_empty()),
+            partitioner_class: (!partitioner.name.is_empty()).then_some(partitioner.name),
         }
     };
     Client::all().map(placed).collect::<Vec<_>>().into_iter()
@@ -97,12 +98,12 @@ pub(super) fn table(key: &Key, partitions: u32) -> io::Result<String> {
             Some(partition) => writeln!(text, "\nP{partition}"),
             None => writeln!(text, "\nno partition of its own"),
         };
-        let mut last = String::new();
+        let mut last_heading = String::new();
         for client in &group.clients {
-            let how = group.how(*client, partitions);
-            if how != last {
-                let _ = writeln!(text, "  {how}");
-                last = how;
+            let heading = group.how(*client, partitions);
+            if heading != last_heading {
+                let _ = writeln!(text, "  {heading}");
+                last_heading = heading;
             }
             let mark = if client.is_default() { '*' } else { ' ' };
             let library = client.library;
@@ -123,8 +124,8 @@ pub(super) fn advice(partitions: u32) -> String {
         ..
     } = one_topic(partitions);
     let mut text = format!("These put every key alike, with {partitions} partitions, and can write to one topic:\n");
-    for circle in &compatible_groups {
-        let _ = writeln!(text, "  {}\n{}", circle.hash.name(), listed(&circle.clients));
+    for group in &compatible_groups {
+        let _ = writeln!(text, "  {}\n{}", group.hash.name(), listed(&group.clients));
     }
     if !remedies.is_empty() {
         text.push_str("\nTo agree with Java's client, set:\n");

@@ -75,7 +75,7 @@ impl<'a> Key<'a> {
     /// The schema id in a key that is given as hex or Base64, if its bytes look like the Schema Registry wire format.
     fn schema_id(&self) -> Option<u32> {
         let is_raw = matches!(self.encoding, KeyEncoding::Hex | KeyEncoding::Base64);
-        schema_id(&self.bytes).filter(|_| is_raw)
+        if is_raw { schema_id(&self.bytes) } else { None }
     }
 }
 
@@ -113,6 +113,7 @@ fn each_line(mut use_key: impl FnMut(u64, &str) -> Result<(), Failure>) -> Resul
     for number in 1_u64.. {
         line.clear();
         let bad = |message: String| Failure::BadInput(format!("line {number} of standard input {message}"));
+        // The two extra bytes are for the line ending.
         let read = input.by_ref().take(MAX_BYTES + 2).read_until(b'\n', &mut line);
         if read.map_err(|error| bad(format!("cannot be read: {error}")))? == 0 {
             break;
@@ -134,6 +135,7 @@ fn each_line(mut use_key: impl FnMut(u64, &str) -> Result<(), Failure>) -> Resul
 struct Output<'a> {
     out: BufWriter<io::StdoutLock<'static>>,
     args: &'a Args,
+    /// Whether a result has been written.
     any: bool,
 }
 

@@ -118,6 +118,7 @@ impl LayoutArgs {
             (Some(format), Some(header)) => detect_with_header(start, format.clone(), header),
             (None, Some(header)) => detect_with_header(start, detect(start).layout.format, header),
         };
+
         let mut layout = guess.layout.clone();
         if let Some(name) = &self.key {
             layout.key = field(name, &guess)?;
@@ -146,6 +147,7 @@ impl LayoutArgs {
             return Err("--topic needs records that name their topic, in a field named topic or at %t".to_owned());
         }
         layout.chosen_topic.clone_from(&self.topic);
+
         let guess = if layout == guess.layout {
             guess
         } else {
@@ -153,9 +155,10 @@ impl LayoutArgs {
         };
         let mut layout = guess.layout;
         self.apply_overrides(&mut layout);
+
         // The arguments may have resolved the ambiguity.
-        let doubt = guess.ambiguity.filter(|doubt| {
-            let mut other = doubt.layout.clone();
+        let ambiguity = guess.ambiguity.filter(|ambiguity| {
+            let mut other = ambiguity.layout.clone();
             self.apply_overrides(&mut other);
             if self.key.is_some() {
                 // Naming the key also accepts the format.
@@ -172,7 +175,7 @@ impl LayoutArgs {
         Ok(Guess {
             layout,
             fields: guess.fields,
-            ambiguity: doubt,
+            ambiguity,
         })
     }
 
@@ -184,7 +187,7 @@ impl LayoutArgs {
             layout.key_form.without_quotes |= encoding != KeyEncoding::Text;
         }
         if let Some(null) = &self.null {
-            layout.key_form.none = Some(null.clone()).filter(|null| null != "none");
+            layout.key_form.none = (null != "none").then(|| null.clone());
         }
         if let Some(keep) = self.quotes {
             layout.key_form.without_quotes = !keep;
@@ -221,22 +224,23 @@ pub(super) fn arguments(from: &Layout, to: &Layout) -> String {
     if from.key != to.key {
         return format!("--key {}", field_argument(&to.key));
     }
-    let now = &from.key_form;
-    let then = &to.key_form;
+    let old_form = &from.key_form;
+    let new_form = &to.key_form;
     let mut arguments = Vec::new();
-    if now.encoding != then.encoding {
-        arguments.push(format!("--as {}", then.encoding.name()));
+    if old_form.encoding != new_form.encoding {
+        arguments.push(format!("--as {}", new_form.encoding.name()));
     }
-    if now.without_quotes != then.without_quotes {
+    if old_form.without_quotes != new_form.without_quotes {
         arguments.push(format!(
             "--quotes {}",
-            if then.without_quotes { "drop" } else { "keep" }
+            if new_form.without_quotes { "drop" } else { "keep" }
         ));
     }
-    if now.none != then.none {
+    if old_form.none != new_form.none {
         arguments.push(format!(
             "--null {}",
-            then.none
+            new_form
+                .none
                 .as_deref()
                 .map_or("none".to_owned(), |null| format!("'{null}'"))
         ));

@@ -59,7 +59,8 @@ impl FirstRecord {
 
 impl Reading {
     pub(super) fn of(guess: &Guess, import: &Import) -> Self {
-        let (layout, doubt) = (&guess.layout, guess.ambiguity.as_ref());
+        let layout = &guess.layout;
+        let ambiguity = guess.ambiguity.as_ref();
         let name = |field: &Field| field_name(&layout.format, field);
         Self {
             format: format_name(&layout.format),
@@ -79,9 +80,9 @@ impl Reading {
             timestamp_field: layout.timestamp.as_ref().map(name),
             partition_field: layout.partition.as_ref().map(name),
             unused_columns: unused_columns(guess),
-            ask: doubt.and_then(|doubt| doubt.question),
-            assumed: doubt.map(|doubt| doubt.assumed.clone()),
-            alternative: doubt.map(|doubt| arguments(layout, &doubt.layout)),
+            ask: ambiguity.and_then(|ambiguity| ambiguity.question),
+            assumed: ambiguity.map(|ambiguity| ambiguity.assumed.clone()),
+            alternative: ambiguity.map(|ambiguity| arguments(layout, &ambiguity.layout)),
             first_records: import
                 .first_records()
                 .iter()

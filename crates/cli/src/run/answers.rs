@@ -65,6 +65,7 @@ impl SummaryLine {
     }
 }
 
+/// Returns the result lines of one topic, in the order in which they are printed.
 pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<SummaryLine> {
     let by_partition = |of: fn(&Partition) -> u64| in_partitions(partitions.iter().map(|p| (p.partition, of(p))));
     let count_of = |delivery: DeliveryOutcome, about| {
@@ -78,6 +79,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
         count_of(DeliveryOutcome::StoredTwice, by_partition(|p| p.stored_twice)),
         count_of(DeliveryOutcome::Refused, about_refused(outcome)),
     ];
+
     // A group without any records is shown only if there is no other group.
     let is_idle = |group: &&Group| {
         group.processed == 0 && group.never_read == 0 && group.waits.as_ref().is_none_or(|waits| waits.longest_us == 0)
@@ -133,6 +135,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
         ));
         answers.extend(group.failed_commits.iter().map(|own| failed_commits(own, &of_group)));
     }
+
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
     answers.push(count_of(DeliveryOutcome::InDeadLetters, about_dead_letters(outcome)));
@@ -399,6 +402,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
             }),
             ..answer
         });
+
     let blocked_records = &outcome.blocked_by_copy;
     let about = "a retry record or dead letter cannot be written, so its offset is not committed";
     let blocked =
@@ -411,6 +415,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
             }),
             ..answer
         });
+
     let thrown = &outcome.calls_that_threw;
     let exceptions: Vec<String> = thrown
         .iter()
@@ -424,6 +429,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
         about: "the producers stopped there".to_owned(),
         each: Vec::new(),
     });
+
     let about_skipped = match outcome.skipped_but_processed {
         0 => "an application could not process them".to_owned(),
         processed => format!("an application could not process them; {processed} of them processed at another time"),
@@ -432,7 +438,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let waited = SummaryLine::time("send() blocked", (outcome.send_blocked_us, LONG_WAIT_US), about);
     [
         without_effect,
-        Some(waited).filter(|waited| !waited.is_quiet),
+        (!waited.is_quiet).then_some(waited),
         blocked,
         SummaryLine::if_any(
             "calls that threw",
@@ -535,6 +541,7 @@ fn in_partitions(counts: impl Iterator<Item = (u16, u64)>) -> String {
     text
 }
 
+/// Formats the first [`LISTED`] items, and says how many more there are.
 fn first<T>(all: &[T], line: impl Fn(&T) -> String) -> Vec<String> {
     let mut lines: Vec<String> = all.iter().take(LISTED).map(line).collect();
     if all.len() > LISTED {
@@ -546,8 +553,8 @@ fn first<T>(all: &[T], line: impl Fn(&T) -> String) -> Vec<String> {
 /// Writes the results as aligned lines. Problems have a mark and are bold; the other lines are dim.
 pub(super) fn listed(answers: &[SummaryLine]) -> String {
     let width = |of: fn(&SummaryLine) -> &String| answers.iter().map(|a| of(a).chars().count()).max().unwrap_or(0);
-    let names = width(|a| &a.name);
-    let values = width(|a| &a.value);
+    let name_width = width(|a| &a.name);
+    let value_width = width(|a| &a.value);
     let mut text = String::new();
     for answer in answers {
         let (mark, style) = if answer.is_quiet {
@@ -555,7 +562,7 @@ pub(super) fn listed(answers: &[SummaryLine]) -> String {
         } else {
             ('!', Style::new().bold().fg_color(Some(AnsiColor::Yellow.into())))
         };
-        let line = format!("{mark} {:<names$}  {:>values$}", answer.name, answer.value);
+        let line = format!("{mark} {:<name_width$}  {:>value_width$}", answer.name, answer.value);
         let about = if answer.about.is_empty() {
             String::new()
         } else {

@@ -28,7 +28,8 @@ impl EndedProcess {
         let mut all = Vec::new();
         for region in Region::ALL {
             let Some(world) = east.region(region) else { continue };
-            let name = east.region(Region::West).map(|_| region.name());
+            let has_two_regions = east.region(Region::West).is_some();
+            let name = has_two_regions.then(|| region.name());
             all.extend(world.fatal_errors().iter().map(|errors| Self::new(errors, world, name)));
         }
         all.sort_by_key(|ended| ended.at_us);

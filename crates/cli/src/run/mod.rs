@@ -82,13 +82,15 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
         }
         return crate::serve::replay(&args.file, args.json);
     }
+
     let (mut runs, link) = played::read(&args.file)?;
     let mut summary = play(&mut runs[0], link.as_ref(), args, args.trace.as_deref())?;
     if let Some(right) = runs.get_mut(1) {
         summary.right = Some(Box::new(play(right, link.as_ref(), args, None)?));
     }
     if let Some(task) = link.and_then(|link| link.origin?.task.clone()) {
-        (summary.title, summary.task) = (Some(task.title), Some(task.text));
+        summary.title = Some(task.title);
+        summary.task = Some(task.text);
     }
     let text = if args.json {
         serde_json::to_string_pretty(&summary).map_err(|error| Failure::stdout(error.into()))? + "\n"
@@ -113,6 +115,7 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
         .iter()
         .map(|(_, command)| check_nodes(command, &scenario.setup));
     all(possible.map(|checked| checked.map_err(|problem| problem.message)))?;
+
     let end = scenario.until_us.max(run.actions.last().map_or(0, |(at, _)| *at));
     let until = args.until.or(link.and_then(|link| link.at_us)).unwrap_or(end);
     let mut playing = Playing::new(run);
@@ -120,6 +123,7 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
         Some(path) => play_into(&mut playing, until, path)?,
         None => playing.run_until(until),
     }
+
     let mut summary = Summary::of(run, &playing.world);
     if args.until.is_none() && until < end {
         let end = format_seconds(end);
@@ -127,7 +131,9 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
             "this is the moment of the link; --until {end}s plays the whole run"
         ));
     }
-    summary.questions = (args.answers || link.is_some()).then(|| questions::of(run));
+    if args.answers || link.is_some() {
+        summary.questions = Some(questions::of(run));
+    }
     Ok(summary)
 }
 
@@ -161,12 +167,12 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
     let read = |action: &String| {
         let bad = |message: String| format!("--do {action}: {message}");
         let parts = action.split_once('=');
-        let (at, deed) = parts.ok_or_else(|| bad("expected TIME=ACTION, such as 12.5=crash:b3".to_owned()))?;
+        let (at, text) = parts.ok_or_else(|| bad("expected TIME=ACTION, such as 12.5=crash:b3".to_owned()))?;
         let at = parse_duration(at).map_err(|error| bad(error.to_string()))?;
         if at > LONGEST_US {
             return Err(bad("the time is later than a day".to_owned()));
         }
-        let command = parse_action_for(deed, &scenario.setup.broker_ids, scenario.setup.brokers)
+        let command = parse_action_for(text, &scenario.setup.broker_ids, scenario.setup.brokers)
             .map_err(|error| bad(error.to_string()))?;
         let checked = check_command(&command).and_then(|()| check_nodes(&command, &scenario.setup));
         checked.map_err(|problem| bad(problem.message))?;
@@ -178,7 +184,7 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
 
     let is_held = |at| {
         let mut commands = scenario.setup.commands.iter();
-        commands.any(|(held, command)| *command == Command::HoldScript && *held < at)
+        commands.any(|(held_at, command)| *command == Command::HoldScript && *held_at < at)
     };
     if let Some((action, _)) = actions.iter().zip(times).find(|(_, at)| is_held(*at)) {
         let message = format!("--do {action}: an earlier hold-script would leave it out");
@@ -188,19 +194,19 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
 }
 
 /// Returns all results, or all errors, one per line.
-fn all<T>(read: impl Iterator<Item = Result<T, String>>) -> Result<Vec<T>, Failure> {
-    let mut good = Vec::new();
-    let mut wrong = Vec::new();
-    for read in read {
-        match read {
-            Ok(read) => good.push(read),
-            Err(message) => wrong.push(message),
+fn all<T>(results: impl Iterator<Item = Result<T, String>>) -> Result<Vec<T>, Failure> {
+    let mut values = Vec::new();
+    let mut errors = Vec::new();
+    for result in results {
+        match result {
+            Ok(value) => values.push(value),
+            Err(message) => errors.push(message),
         }
     }
-    if wrong.is_empty() {
-        Ok(good)
+    if errors.is_empty() {
+        Ok(values)
     } else {
-        Err(Failure::BadInput(wrong.join("\n")))
+        Err(Failure::BadInput(errors.join("\n")))
     }
 }
 

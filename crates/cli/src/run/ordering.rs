@@ -25,23 +25,26 @@ impl Reordered {
     /// Splits a group's count of records that came after a later one of the same key by cause.
     pub(super) fn all_in(group: Focus) -> Vec<Self> {
         let reads = group.reads();
-        let in_topic: u64 = reads.subjects.iter().map(|subject| subject.late_in_topic).sum();
-        let moves = causes_of_moved_keys(group);
+        let late_in_topic: u64 = reads.subjects.iter().map(|subject| subject.late_in_topic).sum();
+        let causes_of_moves = causes_of_moved_keys(group);
         let subjects = reads.subjects.iter().zip(&group.writes().subjects);
-        let moved = subjects
-            .filter(|(_, writes)| writes.partitions() > 1 && !moves.is_empty())
+        let late_after_move = subjects
+            .filter(|(_, writes)| writes.partitions() > 1 && !causes_of_moves.is_empty())
             .map(|(reads, _)| reads.late_in_topic)
             .sum();
 
-        let mut in_partition = causes_within_a_partition(group);
+        let mut causes_in_partition = causes_within_a_partition(group);
         let effects = group.effects();
-        if in_partition == [DUPLICATES] && in_topic - moved > effects.repeated + effects.ignored {
-            in_partition.push("a rewind to records that were left out");
-            in_partition.extend((group.topic().producers > 1).then_some(ORDER_OF_WRITES));
+        // There are more late records than duplicates, so those cannot be the only cause.
+        if causes_in_partition == [DUPLICATES] && late_in_topic - late_after_move > effects.repeated + effects.ignored {
+            causes_in_partition.push("a rewind to records that were left out");
+            if group.topic().producers > 1 {
+                causes_in_partition.push(ORDER_OF_WRITES);
+            }
         }
-        let across_partitions = [moves.clone(), in_partition.clone()].concat();
-        if in_partition.is_empty() {
-            in_partition.push(if has_lost_a_partition(group) {
+        let causes_across_partitions = [causes_of_moves.clone(), causes_in_partition.clone()].concat();
+        if causes_in_partition.is_empty() {
+            causes_in_partition.push(if has_lost_a_partition(group) {
                 OLD_OWNER
             } else {
                 ORDER_OF_WRITES
@@ -50,8 +53,8 @@ impl Reordered {
 
         // Ordered retries only keep the order of one key in one partition.
         let mut with_retry_topics = applications(group).filter(|it| it.tiers() > 0);
-        let after_retry = if with_retry_topics.all(|it| it.keep_order) && !moves.is_empty() {
-            format!("a retry topic and {}", moves.join(" or "))
+        let after_retry = if with_retry_topics.all(|it| it.keep_order) && !causes_of_moves.is_empty() {
+            format!("a retry topic and {}", causes_of_moves.join(" or "))
         } else {
             "a retry topic".to_owned()
         };
@@ -59,8 +62,8 @@ impl Reordered {
         let counts = [
             (reads.late_after_retry, after_retry),
             (reads.late_after_redrive, "a redrive".to_owned()),
-            (moved, across_partitions.join(" or ")),
-            (in_topic - moved, in_partition.join(" or ")),
+            (late_after_move, causes_across_partitions.join(" or ")),
+            (late_in_topic - late_after_move, causes_in_partition.join(" or ")),
         ];
         counts
             .into_iter()

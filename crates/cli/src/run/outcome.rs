@@ -225,7 +225,10 @@ pub(super) struct FailedCommits {
 impl FailedCommits {
     fn of(group: Focus) -> Option<Self> {
         let reads = group.reads();
-        (reads.failed_commits() > 0).then(|| Self {
+        if reads.failed_commits() == 0 {
+            return None;
+        }
+        Some(Self {
             refused: reads.commits_refused,
             last_error: reads.last_commit_error.map(ErrorCode::name),
             timed_out: reads.commits_timed_out,
@@ -248,12 +251,13 @@ impl Outcome {
         let origin = focus.origin();
         let mut readings = Readings::new(origin);
         let mut read = |metric| readings.value(metric, None);
+
         // The share groups come last.
         let mut consumer_groups = focus.groups();
-        let shared: Vec<_> = (0..focus.topic().share_groups.len())
+        let share_outcomes: Vec<_> = (0..focus.topic().share_groups.len())
             .map(|index| focus.share_outcome(index))
             .collect();
-        let mut share_groups = shared.iter().enumerate();
+        let mut share_groups = share_outcomes.iter().enumerate();
         let group = |reads: &GroupReads| match consumer_groups.next() {
             Some(group) => Some(Group::of_consumer_group(reads, group)),
             None => share_groups.next().map(|(index, outcome)| Group {
@@ -264,28 +268,32 @@ impl Outcome {
         };
         let groups: Vec<Group> = focus.group_reads().iter().filter_map(group).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
+
         let partitions = origin.view().partitions.into_iter();
         let outages = partitions.filter_map(|row| Unwritable::of(origin, row.index));
         // If two outages are equally long, the first one is kept.
-        let longest = outages.reduce(|longest, next| {
+        let longest_outage = outages.reduce(|longest, next| {
             if next.lasted_us > longest.lasted_us {
                 next
             } else {
                 longest
             }
         });
+
         let ids = &focus.setup().broker_ids;
-        let is_first = focus.address(Scope::Topic).is_none();
+        let is_first_topic = focus.address(Scope::Topic).is_none();
         let not_done = || {
             focus
                 .not_done()
                 .iter()
                 .filter(|one| topic_of(&one.command, &focus) == focus.topic().name)
         };
-        let refused =
+        let count_refused =
             |all: &mut dyn Iterator<Item = &FailedCommand>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
-        let unlisted = focus.refused_requests() - refused(&mut focus.not_done().iter());
-        let thrown = focus.trace().counters().thrown.iter().filter(|_| is_first);
+        // The list of failed commands is bounded. The refusals that it lacks count under the first topic.
+        let unlisted = focus.refused_requests() - count_refused(&mut focus.not_done().iter());
+
+        let thrown = focus.trace().counters().thrown.iter();
         // A stream application has one set of counters for all its topics, so it is counted only under its first topic.
         let streams = || {
             focus
@@ -321,13 +329,13 @@ impl Outcome {
                     mirrored_twice: remote_ledger.outcomes.stored_twice,
                 }
             }),
-            longest_unwritable: longest,
+            longest_unwritable: longest_outage,
             slowest_acknowledgement: origin.writes().ledger.slowest_ack().map(|ack| Slowest {
                 partition: ack.partition,
                 waited_us: ack.waited_us(),
                 sent_us: ack.sent_us,
             }),
-            all_refused_requests: refused(&mut not_done()) + if is_first { unlisted } else { 0 },
+            all_refused_requests: count_refused(&mut not_done()) + if is_first_topic { unlisted } else { 0 },
             refused_requests: not_done().filter_map(|one| Request::of(one, ids)).collect(),
             actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
             dropped_before_send: read(Metric::DROPPED),
@@ -350,10 +358,14 @@ impl Outcome {
                 .groups()
                 .filter_map(Focus::redrive_client)
                 .any(|(_, client)| client.is_redriving()),
-            calls_that_threw: thrown
-                .map(|(&(call, exception), &times)| ThrownExceptionCount { call, exception, times })
-                .collect(),
-            fatal_errors: if is_first {
+            calls_that_threw: if is_first_topic {
+                thrown
+                    .map(|(&(call, exception), &times)| ThrownExceptionCount { call, exception, times })
+                    .collect()
+            } else {
+                Vec::new()
+            },
+            fatal_errors: if is_first_topic {
                 EndedProcess::all_in(&focus)
             } else {
                 Vec::new()
@@ -374,7 +386,13 @@ impl Outcome {
 /// first topic.
 fn topic_of<'w>(command: &Command, world: &'w World) -> &'w str {
     let (name, action) = command.split();
-    let named = |scope| name.filter(|_| action.fact().scope() == scope).map(str::to_owned);
+    let named = |scope| {
+        if action.fact().scope() == scope {
+            name.map(str::to_owned)
+        } else {
+            None
+        }
+    };
     let selection = Selection {
         topic: named(Scope::Topic),
         group: match action {
@@ -440,7 +458,11 @@ impl Request {
 
 impl Action {
     fn of(not_done: &FailedCommand, ids: &BrokerIds) -> Option<Self> {
-        not_done.error.is_none().then(|| Self {
+        // A command with an error code is listed as a `Request`.
+        if not_done.error.is_some() {
+            return None;
+        }
+        Some(Self {
             at_us: not_done.at_us,
             action: write_action_for(&not_done.command, ids).unwrap_or_default(),
             reason: not_done.why.to_string(),

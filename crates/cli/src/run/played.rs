@@ -1,7 +1,7 @@
 //! Loads and plays the input of `partitura run`: a scenario file, or the runs of a link.
 
 use crate::end::Failure;
-use crate::input::{fragment_of, read_link, read_scenario};
+use crate::input::{fragment_of_argument, read_link, read_scenario};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::Scenario;
@@ -18,7 +18,7 @@ pub(super) struct Run {
 /// Loads the runs of a link or a scenario file. A link that compares two runs yields both. A damaged link is an error
 /// that lists all its problems, because its results would describe a different run.
 pub(super) fn read(source: &Path) -> Result<(Vec<Run>, Option<Link>), Failure> {
-    let Some(fragment) = source.to_str().filter(|_| !source.exists()).and_then(fragment_of) else {
+    let Some(fragment) = fragment_of_argument(source) else {
         let scenario = read_scenario(source)?;
         return Ok((
             vec![Run {

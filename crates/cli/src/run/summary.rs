@@ -149,10 +149,15 @@ impl Topic {
                 partition.share_permille = (partition.records * 1_000 + all / 2) / all.max(1);
             }
         }
+
         let observables: BTreeMap<&str, u64> = Metric::of_run(focus).into_iter().collect();
         // Counting the stored records reads all logs, so it is done only once if it can be.
         let is_own_origin = std::ptr::eq(origin.world(), focus.world());
-        let stored = observables.get(Metric::STORED.name).filter(|_| is_own_origin);
+        let stored = if is_own_origin {
+            observables.get(Metric::STORED.name)
+        } else {
+            None
+        };
         let mut read = |metric| readings.value(metric, None);
         Self {
             topic: focus.topic().name.clone(),

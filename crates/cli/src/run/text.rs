@@ -45,6 +45,7 @@ fn printable(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
+/// Writes the totals of the run, and a section for each topic.
 fn metrics(summary: &Summary) -> String {
     let seconds = format_seconds(summary.until_us);
     let mut text = format!(
@@ -54,21 +55,23 @@ fn metrics(summary: &Summary) -> String {
     for note in &summary.notes {
         text.push_str(&format!("note: {note}\n"));
     }
-    let ended = [Metric::TRANSACTIONS_COMMITTED, Metric::TRANSACTIONS_ABORTED]
+
+    let [committed, aborted] = [Metric::TRANSACTIONS_COMMITTED, Metric::TRANSACTIONS_ABORTED]
         .map(|metric| summary.first.observables.get(metric.name).copied().unwrap_or(0));
     let transactions = [
-        ("transactions", (ended[0] + ended[1]).to_string()),
-        ("of them aborted", ended[1].to_string()),
+        ("transactions", (committed + aborted).to_string()),
+        ("of them aborted", aborted.to_string()),
     ];
-    let of_run = aligned(if ended == [0, 0] { &[] } else { &transactions })
+    let run_totals = aligned(if committed + aborted == 0 { &[] } else { &transactions })
         + &aligned(&[
             ("events", summary.events.to_string()),
             ("trace digest", summary.digest.clone()),
         ]);
-    let section = |topic: &Topic, more: &str| {
+
+    let section = |topic: &Topic, more_totals: &str| {
         let answers = listed(&answers(&topic.outcome, &topic.partitions));
         format!(
-            "\n{}{more}\n{}{}\n{}{answers}",
+            "\n{}{more_totals}\n{}{}\n{}{answers}",
             sums(topic),
             partitions(topic),
             first_group_note(topic),
@@ -76,9 +79,9 @@ fn metrics(summary: &Summary) -> String {
         )
     };
     if summary.more_topics.is_empty() {
-        return text + &section(&summary.first, &of_run);
+        return text + &section(&summary.first, &run_totals);
     }
-    text += &format!("\n{of_run}");
+    text += &format!("\n{run_totals}");
     for topic in [&summary.first].into_iter().chain(&summary.more_topics) {
         text += &format!("\n== topic {} ==\n{}", topic.topic, section(topic, ""));
     }
@@ -106,17 +109,13 @@ fn sums(summary: &Topic) -> String {
     let written = summary.written_by_applications;
     let is_shortened = summary.partitions.iter().map(|p| p.log_end).sum::<u64>() != summary.stored;
     // These explain why fewer or more records are consumed than acknowledged.
-    let rare = [
-        ("from applications", written, written > 0),
-        ("records in the log", summary.stored, is_shortened),
-    ];
-    let rare = rare.into_iter().filter(|(.., is_shown)| *is_shown);
+    if written > 0 {
+        sums.push(("from applications", written.to_string()));
+    }
+    if is_shortened {
+        sums.push(("records in the log", summary.stored.to_string()));
+    }
     aligned(&sums)
-        + &aligned(
-            &rare
-                .map(|(name, count, _)| (name, count.to_string()))
-                .collect::<Vec<_>>(),
-        )
 }
 
 /// Says which group the totals and the table are about, if the topic has several.

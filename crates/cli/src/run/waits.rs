@@ -37,9 +37,10 @@ impl From<GroupWaits> for Waits {
         let growing = |drain: &Drain| GrowingLag {
             partition: drain.partition,
             in_per_s: drain.in_per_s,
-            out_per_s: Number::from_f64(drain.out_per_s)
-                .filter(|_| drain.out_per_s.fract() > 0.0)
-                .unwrap_or_else(|| (drain.out_per_s as u64).into()),
+            out_per_s: match Number::from_f64(drain.out_per_s) {
+                Some(fraction) if drain.out_per_s.fract() > 0.0 => fraction,
+                _ => (drain.out_per_s as u64).into(),
+            },
         };
         let (still_waits_in, place) = waits.still_waits.unzip();
         Self {

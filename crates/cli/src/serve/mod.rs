@@ -95,6 +95,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
             folder.display()
         )));
     }
+
     let given = args.tls_cert.clone().zip(args.tls_key.clone());
     let given = given.map(|(chain, key)| Certificate::Given { chain, key });
     let verdict_file = args.verdict.as_deref().map(create).transpose()?;
@@ -116,10 +117,13 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         },
         command: args.command.clone(),
     };
+
     let on_ready = |ready: &ServerAddresses| {
         // Truncate the file, so that an old verdict is not mistaken for this run's. Truncation fails on a device, which
         // does not need it.
-        _ = verdict_file.as_ref().map(|file| file.set_len(0));
+        if let Some(file) = &verdict_file {
+            _ = file.set_len(0);
+        }
         greet(ready);
     };
     let served = partitura_serve::serve(options, on_ready).map_err(|error| Failure::BadInput(error.to_string()))?;
@@ -131,6 +135,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         // The command's output may end in the middle of a line.
         _ = writeln!(io::stdout());
     }
+
     let printed = print(&served.verdict, args.json);
     match served.status.filter(|status| !status.success()) {
         Some(status) => {

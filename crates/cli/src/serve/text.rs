@@ -69,6 +69,7 @@ fn line(name: &str, value: impl Display) -> String {
     format!("{name:<21}  {value}")
 }
 
+/// Lists the first [`NAMED`] records, and says how many of `all` are left out.
 fn named(records: &[ExternalRecordReport], all: u64) -> impl Iterator<Item = String> {
     let line = |record: &ExternalRecordReport| {
         let key = record

@@ -51,11 +51,11 @@ fn in_traces(fast: &World, plain: &World) -> Option<String> {
     if fast.trace().digest() == plain.trace().digest() {
         return None;
     }
-    let pairs = fast
+    let mut pairs = fast
         .trace()
         .since(0)
         .filter_map(|own| Some((own, plain.trace().get(own.id)?)));
-    let first = pairs.into_iter().find(|(own, other)| own != other);
+    let first = pairs.find(|(own, other)| own != other);
     Some(first.map_or_else(
         || "the traces differ".to_owned(),
         |(own, other)| format!("the trace has {own:?}, and without shortcuts {other:?}"),

@@ -33,7 +33,11 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
     commands.iter().for_each(|command| redeployed.command(command));
     redeployed.run_until(world.now());
     let is_done = !commands.is_empty() && redeployed.actions_without_effect() == world.actions_without_effect();
-    let difference = first_difference(&report(&redeployed), &before, &MAY_CHANGE).filter(|_| is_done);
+    let difference = if is_done {
+        first_difference(&report(&redeployed), &before, &MAY_CHANGE)
+    } else {
+        None
+    };
     let difference = difference.map(|difference| format!("{difference}, after {commands:?}"));
     let mut outcome = outcome(storm, &redeployed, INVARIANT, difference);
     outcome.coverage.entry(INVARIANT).or_default().applied = is_done.into();
@@ -46,6 +50,7 @@ fn has_committed_all(group: Focus) -> bool {
     let has_committed = |id: &String| {
         let mut owned = world.consumers_of(id).flat_map(|(_, consumer)| consumer.owned());
         let coordinator = world.group_named(id).map(|(_, group)| group);
+        // Without a commit, only a consumer that is still at offset 0 has nothing to commit.
         owned.all(|owned| {
             coordinator
                 .and_then(|group| group.committed(owned.partition))

@@ -57,13 +57,14 @@ pub(super) fn play_many(args: &Args) -> Result<(), Failure> {
     let Args { seeds, minutes, .. } = args;
     let began = Instant::now();
     let deadline = minutes.map(|minutes| began + Duration::from_secs(60 * minutes));
-    let next = AtomicU64::new(seeds.start);
+    let next_seed = AtomicU64::new(seeds.start);
     let sum = Mutex::new(Sum::default());
     let count = seeds.end - seeds.start;
     let threads = thread::available_parallelism().map_or(1, usize::from);
+
     let play = || {
         while deadline.is_none_or(|deadline| Instant::now() < deadline) {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
+            let seed = next_seed.fetch_add(1, Ordering::Relaxed);
             if seed >= seeds.end {
                 break;
             }
@@ -76,17 +77,19 @@ pub(super) fn play_many(args: &Args) -> Result<(), Failure> {
             }
         }
     };
+
     thread::scope(|scope| {
         let players: Vec<_> = (0..threads).map(|_| scope.spawn(play)).collect();
-        let mut told = began;
+        let mut last_progress = began;
         while !players.iter().all(thread::ScopedJoinHandle::is_finished) {
             thread::sleep(Duration::from_millis(50));
-            if told.elapsed() >= PROGRESS_INTERVAL {
-                told = Instant::now();
+            if last_progress.elapsed() >= PROGRESS_INTERVAL {
+                last_progress = Instant::now();
                 print_progress(&lock(&sum), count);
             }
         }
     });
+
     let mut sum = sum.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
     sum.failures.sort_by_key(|(violation, _)| violation.seed);
     io::stdout()

@@ -25,9 +25,9 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
     };
     let play = |storm: &Storm| args.play(storm);
     let out = args.out.as_deref();
-    let mut best = None;
+    let mut shrunk = None;
     if args.shrink {
-        best = shrink(&storm, play, TRIES, |smaller| {
+        shrunk = shrink(&storm, play, TRIES, |smaller| {
             eprintln!(
                 "{} faults, until {} s",
                 smaller.faults.len(),
@@ -35,8 +35,9 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
             );
         });
     }
-    let storm = best.clone().unwrap_or(storm);
+    let storm = shrunk.clone().unwrap_or(storm);
     let outcome = play(&storm);
+
     let mut text = describe(&storm, args.bug);
     // A panic can take the counts with it.
     if outcome.events > 0 {
@@ -58,7 +59,8 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
         }
     }
     io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)?;
-    if let Some(storm) = best.or_else(|| out.map(|_| storm)) {
+
+    if shrunk.is_some() || out.is_some() {
         write_scenario(&storm, outcome.violation.as_deref().map(|v| v.invariant), out)?;
     }
     if outcome.violation.is_some() {

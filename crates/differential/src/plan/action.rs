@@ -71,6 +71,7 @@ pub(super) fn script(dry_run: &DryRun) -> Vec<TimedAction> {
         if let Action::AddPartitions { topic, total, replicas } = &mut action
             && let Some(count) = partition_counts.get_mut(topic.as_str())
         {
+            // The new partitions get the replicas that they had in the simulation.
             let all = dry_run.replicas[topic.as_str()].iter().take((*total).into());
             *replicas = all.skip((*count).into()).cloned().collect();
             *count = (*count).max(*total);

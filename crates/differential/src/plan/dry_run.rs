@@ -48,6 +48,7 @@ impl DryRun {
         run
     }
 
+    /// Runs one step of the world, and records new partitions and the consumers that have started or were removed.
     fn step(&mut self) {
         let seen = self.world.trace().count();
         let version = self.world.image_version();

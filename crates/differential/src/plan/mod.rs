@@ -117,6 +117,7 @@ fn topics(setup: &Setup, dry_run: &DryRun) -> Vec<Topic> {
     let created = wanted.into_iter().filter_map(|(name, configs)| {
         let mut replicas = dry_run.replicas.get(&name)?.clone();
         if let Some(topic) = setup.find_topic(&name) {
+            // An action adds the further partitions later.
             replicas.truncate(setup.topics[topic].partitions.into());
         }
         let configs = configs

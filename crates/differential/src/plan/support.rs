@@ -83,6 +83,7 @@ pub(super) fn check(experiment: &Experiment) -> Result<(), Unsupported> {
     }
 }
 
+/// Lists the settings that differ from their defaults, and that the driver does not play.
 fn unsupported_settings(setup: &Setup) -> Vec<String> {
     let exported = exported_names(setup);
     let is_played = |setting: &'static Setting, value: &str| {

@@ -211,10 +211,12 @@ impl History {
         self.transactions.states.clear();
         self.numbering.committed.clear();
         self.offsets.committed.clear();
+
         let version = world.image_version();
         self.image_changed = version != self.image_version;
         self.image_version = version;
         self.has_resumed = false;
+
         self.note_deletions(world);
         self.note_events(world, seen);
         self.note_changes(world, touched);
@@ -241,6 +243,7 @@ impl History {
         }
     }
 
+    /// Passes the events after `seen` to the trackers, and commits the records that a high watermark has passed.
     fn note_events(&mut self, world: &World, seen: EventId) {
         // A process that was paused may have started or stopped leading within the step.
         let mut led_in: BTreeMap<(BrokerId, PartitionId), Option<LeaderEpoch>> = BTreeMap::new();
@@ -263,9 +266,15 @@ impl History {
                     led_in.insert((broker, partition), None);
                 }
                 Fact::HighWatermarkMoved { partition, to } => {
-                    let before = self.replicas.get(&(broker, partition)).filter(|before| before.leads);
-                    let led_in = led_in.get(&(broker, partition)).copied();
-                    if let Some(epoch) = led_in.unwrap_or(before.map(|before| before.epoch)) {
+                    let leader_epoch = match led_in.get(&(broker, partition)) {
+                        Some(epoch) => *epoch,
+                        // The broker still has the role that it had before this step.
+                        None => {
+                            let before = self.replicas.get(&(broker, partition));
+                            before.filter(|before| before.leads).map(|before| before.epoch)
+                        }
+                    };
+                    if let Some(epoch) = leader_epoch {
                         self.commit(world, (broker, partition), epoch, to);
                     }
                 }
@@ -277,8 +286,8 @@ impl History {
                         }
                     }
                     // Snapshots of the previous process do not apply to the next one.
-                    self.replicas.retain(|(of, _), _| *of != broker);
-                    led_in.retain(|(of, _), _| *of != broker);
+                    self.replicas.retain(|(host, _), _| *host != broker);
+                    led_in.retain(|(host, _), _| *host != broker);
                 }
                 _ => {}
             }
@@ -408,7 +417,9 @@ impl History {
         let Some(history) = self.partitions.get_mut(&id) else {
             return;
         };
-        if let Some(why) = history.loss().filter(|_| *history.topic == *TRANSACTIONS_TOPIC) {
+        if let Some(why) = history.loss()
+            && *history.topic == *TRANSACTIONS_TOPIC
+        {
             self.transactions.note_loss(id, why);
         }
         for entry in history.take_unread() {
@@ -421,6 +432,7 @@ impl History {
         }
     }
 
+    /// Takes a new snapshot of each replica on the `touched` brokers, and lists those that have changed.
     fn note_changes(&mut self, world: &World, touched: NodeSet) {
         let lives = |node: NodeId| touched.contains(node) && world.is_alive(node);
         for broker in world.brokers().filter(|b| lives(b.id().into())) {
@@ -443,6 +455,7 @@ impl History {
         }
     }
 
+    /// Updates the history of a partition after one of its replicas has changed.
     fn note_change(&mut self, world: &World, change: &ChangedReplica, seen: EventId) {
         let id = change.partition;
         let now = change.now;
@@ -463,6 +476,7 @@ impl History {
             )
         });
         partition.note_start(replica, world.now());
+
         if now.leads {
             let withdrawn = races::withdrawn(change, world.trace().since(seen));
             let known_at = || world.authoritative_image().offset;
@@ -483,21 +497,18 @@ impl History {
             }
             self.commit(world, (change.broker, id), now.epoch, now.high_watermark);
         }
+
         let Some(partition) = self.partitions.get_mut(&id) else {
             return;
         };
         partition.note_start(replica, world.now());
-        let known_to = change.before.map_or(0, |before| before.high_watermark);
         if !now.leads
-            && let Some(leader) = partition
-                .script
-                .log
-                .cleanup
-                .compact
-                .then(|| successor(world, id, now.epoch))
-                .flatten()
+            && partition.script.log.cleanup.compact
+            && let Some(leader) = successor(world, id, now.epoch)
         {
-            partition.note_divergence(replica, known_to, leader, world.now());
+            // A replica that is new or was restarted is checked from its start.
+            let checked_to = change.before.map_or(0, |before| before.high_watermark);
+            partition.note_divergence(replica, checked_to, leader, world.now());
         }
         if let Some(before) = change.before.filter(|before| before.end != now.end) {
             partition.note_replicated(replica, before.high_watermark, world.now());
@@ -519,41 +530,45 @@ impl History {
             let Some(state) = image.partitions.get(id) else {
                 continue;
             };
-            let topic = image.topics.get(&id.topic).and_then(|topic| topic.min_insync_replicas);
-            let wanted = topic.unwrap_or(self.min_isr).max(1);
+
+            // The controller limits `min.insync.replicas` to the replica count of the topic's first partition.
+            let topic_min_isr = image.topics.get(&id.topic).and_then(|topic| topic.min_insync_replicas);
+            let min_isr = topic_min_isr.unwrap_or(self.min_isr).max(1);
             let first = PartitionId { index: 0, ..*id };
-            let of_first = image
+            let replicas_of_first = image
                 .partitions
                 .get(&first)
                 .map_or(usize::MAX, |first| first.replicas.len());
-            let replicas = of_first.min(state.replicas.len());
-            let effective = wanted.min(u8::try_from(replicas).unwrap_or(u8::MAX));
-            partition.promise.lower(effective);
-            if partition.promise.is_as_new(effective) {
+            let replicas = replicas_of_first.min(state.replicas.len());
+            let effective_min_isr = min_isr.min(u8::try_from(replicas).unwrap_or(u8::MAX));
+            partition.promise.lower(effective_min_isr);
+            if partition.promise.is_as_new(effective_min_isr) {
                 continue;
             }
+
             // The broker's current incarnation must be registered with the controller. Losses of earlier incarnations
             // then no longer matter.
             let is_known = |broker: &Broker| {
                 let registered = image.brokers.get(&broker.id()).filter(|state| !state.fenced);
-                let heard = broker.image().offset >= partition.promise.known_at();
-                heard && registered.is_some_and(|state| broker.registered_epoch() == Some(state.epoch))
+                let has_metadata = broker.image().offset >= partition.promise.known_at();
+                has_metadata && registered.is_some_and(|state| broker.registered_epoch() == Some(state.epoch))
             };
-            let has_all = |id_of: &BrokerId| {
-                let broker = world.broker_of(*id_of).filter(|broker| is_known(broker));
+            let is_caught_up = |broker_id: &BrokerId| {
+                let broker = world.broker_of(*broker_id).filter(|broker| is_known(broker));
                 let replica = broker.and_then(|broker| broker.replica(*id));
-                !self.emptied.contains(&(*id_of, *id))
-                    && world.is_running((*id_of).into())
+                !self.emptied.contains(&(*broker_id, *id))
+                    && world.is_running((*broker_id).into())
                     && replica.is_some_and(|replica| partition.is_complete(replica))
             };
             // The leader must know the full ISR, too: a metadata record that it has not seen may be written but never
             // committed.
-            let leader = state
+            let leader_isr = state
                 .leader
                 .and_then(|leader| world.broker_of(leader)?.replica(*id)?.isr());
-            let is_known_in_full = leader.is_some_and(|isr| isr.len() == state.replicas.len());
-            if is_known_in_full && state.isr.len() == state.replicas.len() && state.replicas.iter().all(has_all) {
-                partition.promise.renew(effective);
+            let leader_has_full_isr = leader_isr.is_some_and(|isr| isr.len() == state.replicas.len());
+            if leader_has_full_isr && state.isr.len() == state.replicas.len() && state.replicas.iter().all(is_caught_up)
+            {
+                partition.promise.renew(effective_min_isr);
             }
         }
     }

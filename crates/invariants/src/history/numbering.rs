@@ -50,9 +50,11 @@ pub(crate) struct SequenceTracker {
 
 #[derive(Debug, Clone, Default)]
 struct ProducerHistory {
+    /// The producer id and epoch of the producer's last committed batch.
     numbers: Option<(ProducerId, ProducerEpoch)>,
     /// The base offset of the producer's last committed batch.
     last_offset: Offset,
+    /// Whether the batches of the current producer epoch are [`Follows::Unchecked`].
     unchecked: bool,
     /// The offsets of stored batches whose retry was rejected because the broker had forgotten them. Each excuses
     /// duplicates in the first producer epoch that begins after it. The rejection can come before the batch is
@@ -129,11 +131,12 @@ impl SequenceTracker {
                 ordinal,
                 ..
             } => {
-                let is_it = |entry: &LogEntry| (entry.batch.producer, entry.batch.ordinal) == (event.node, ordinal);
+                let is_failed_batch =
+                    |entry: &LogEntry| (entry.batch.producer, entry.batch.ordinal) == (event.node, ordinal);
                 let mut replicas = world.brokers().filter_map(|broker| broker.replica(partition));
                 let history = partitions.get(&partition);
-                if history.is_some_and(|history| history.committed().iter().any(is_it))
-                    || replicas.any(|replica| replica.log.entries_from(0).any(is_it))
+                if history.is_some_and(|history| history.committed().iter().any(is_failed_batch))
+                    || replicas.any(|replica| replica.log.entries_from(0).any(is_failed_batch))
                 {
                     self.producers.entry((partition, event.node)).or_default().was_too_old = true;
                 }
@@ -176,17 +179,20 @@ impl SequenceTracker {
             .into_iter()
             .flat_map(|replica| replica.log.entries_from(history.committed_end()));
         let all = history.committed().iter().chain(uncommitted);
-        let own: Vec<&LogEntry> = all.filter(|entry| entry.batch.producer == producer).collect();
-        let index = own.iter().rposition(|entry| entry.batch.ordinal == ordinal)?;
-        let offset = own[index].base_offset;
-        let later = &own[index + 1..];
-        let since = |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(0);
+        let batches: Vec<&LogEntry> = all.filter(|entry| entry.batch.producer == producer).collect();
+        let index = batches.iter().rposition(|entry| entry.batch.ordinal == ordinal)?;
+        let offset = batches[index].base_offset;
+        let later = &batches[index + 1..];
+
+        let offset_in = |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(0);
+        // A snapshot keeps only the last batch of a producer, and compaction can remove an earlier one.
         let is_replaced = |next: &&LogEntry| {
-            next.base_offset < since(&self.loaded_at)
+            next.base_offset < offset_in(&self.loaded_at)
                 || history.script.log.cleanup.compact && history.may_have_removed(offset, world.now())
         };
-        let is_forgotten =
-            later.len() >= BATCHES_KEPT || offset < since(&self.restarted_at) || later.first().is_some_and(is_replaced);
+        let is_forgotten = later.len() >= BATCHES_KEPT
+            || offset < offset_in(&self.restarted_at)
+            || later.first().is_some_and(is_replaced);
         is_forgotten.then_some(offset)
     }
 
@@ -202,6 +208,7 @@ impl SequenceTracker {
         }
     }
 
+    /// Returns how a committed batch follows the earlier ones of its producer, and remembers it as the last one.
     fn follows(&mut self, partition: PartitionId, entry: &LogEntry) -> Follows {
         let Some(sequence) = entry.batch.sequence() else {
             return Follows::Directly;
@@ -210,20 +217,24 @@ impl SequenceTracker {
         let knows_from = self.knows_from.get(&(partition, entry.leader_epoch));
         let is_unknown = known.numbers.is_some() && knows_from.is_some_and(|from| known.last_offset < *from);
         known.last_offset = entry.base_offset;
+
         let numbers = Some((sequence.producer_id, sequence.epoch));
         let mut may_repeat = false;
         if known.numbers == numbers {
             known.unchecked |= is_unknown;
         } else {
-            let later = known.refused.split_off(&entry.base_offset);
+            // The batch begins a new producer epoch, which uses up the rejections before it.
+            let refused_later = known.refused.split_off(&entry.base_offset);
             may_repeat = known.unchecked
                 || !known.refused.is_empty()
                 || known.was_too_old
                 || known.renumbered.contains(&entry.batch.ordinal);
             known.unchecked =
                 sequence.base != 0 && (is_unknown || known.numbers.is_none_or(|(id, _)| id != sequence.producer_id));
-            (known.numbers, known.refused) = (numbers, later);
+            known.numbers = numbers;
+            known.refused = refused_later;
         }
+
         match (known.unchecked, may_repeat) {
             (true, _) => Follows::Unchecked,
             (false, true) => Follows::InNewEpoch,

@@ -22,16 +22,19 @@ impl GroupOffsets {
     pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&TransactionPart>) {
         if entry.batch.transaction().is_none() {
             self.apply(entry);
-        } else if let Some(part) = ended.filter(|_| entry.batch.marker().is_some_and(|marker| marker.commit)) {
+        } else if let Some(part) = ended
+            && entry.batch.marker().is_some_and(|marker| marker.commit)
+        {
             part.batches.iter().for_each(|entry| self.apply(entry));
         }
     }
 
     fn apply(&mut self, entry: &LogEntry) {
         for (group, partition, offset) in offsets_in(entry) {
-            let latest = self.latest.entry((group.clone(), partition)).or_default();
-            if latest.0 <= entry.base_offset {
-                *latest = (entry.base_offset, offset.clone());
+            let (written_at, latest) = self.latest.entry((group.clone(), partition)).or_default();
+            if *written_at <= entry.base_offset {
+                *written_at = entry.base_offset;
+                latest.clone_from(&offset);
                 self.committed
                     .extend(offset.map(|committed| (group.clone(), partition, committed.offset)));
             }

@@ -196,8 +196,10 @@ impl PartitionHistory {
     /// compacted log.
     fn has_or_removed(&self, next: Option<&LogEntry>, entry: &LogEntry, replica: &Replica) -> bool {
         let is_reached = entry.end_offset() <= replica.log.end();
+        if is_reached && entry.end_offset() <= self.deleted_before {
+            return true;
+        }
         match next.filter(|next| next.base_offset < entry.end_offset()) {
-            _ if is_reached && entry.end_offset() <= self.deleted_before => true,
             Some(next) => is_same(next, entry),
             None => is_reached && self.script.log.cleanup.compact,
         }
@@ -228,16 +230,25 @@ impl PartitionHistory {
         if high_watermark <= end {
             return;
         }
-        let mut unseen = (leader.log.start() > end && self.loss().is_some()).then_some(end);
+
+        let has_deleted_unseen = leader.log.start() > end && self.loss().is_some();
+        // The first offset of which the leader no longer has the record.
+        let mut unseen = has_deleted_unseen.then_some(end);
         let new = leader.log.entries_from(end);
         for entry in new.take_while(|entry| entry.end_offset() <= high_watermark) {
             let batch = &entry.batch;
             let is_whole = batch.marker().is_some() || batch.len() == batch.offsets();
-            unseen = unseen.or((entry.base_offset > end || !is_whole).then_some(end));
+            if entry.base_offset > end || !is_whole {
+                unseen.get_or_insert(end);
+            }
             end = entry.end_offset();
             self.committed.push(entry.clone());
         }
-        if let Some(offset) = unseen.or((end < high_watermark).then_some(end)) {
+        if end < high_watermark {
+            unseen.get_or_insert(end);
+        }
+
+        if let Some(offset) = unseen {
             self.unseen.get_or_insert(offset);
             let log = &self.script.log;
             if was_paused && (log.cleanup.compact || log.retention.0.is_some() || log.retention_bytes.0.is_some()) {
@@ -256,7 +267,9 @@ impl PartitionHistory {
             new.take_while(|entry| entry.end_offset() <= to)
                 .any(|entry| !self.has(successor, entry))
         };
-        if let Some(why) = self.promise.waiver().filter(|_| successor.is_some_and(is_lost)) {
+        if let Some(why) = self.promise.waiver()
+            && successor.is_some_and(is_lost)
+        {
             self.lose(why);
         } else if self.loss().is_none() {
             self.commit(former, to, was_paused);
@@ -286,7 +299,8 @@ impl PartitionHistory {
     }
 
     fn lose(&mut self, why: Waiver) {
-        (self.cut, self.has_lost) = (true, true);
+        self.cut = true;
+        self.has_lost = true;
         self.promise.break_off(why);
     }
 
@@ -304,19 +318,22 @@ impl PartitionHistory {
             }
             return;
         }
+
+        // `delete-records` needs no other reason. After that offset, retention must allow each batch in turn.
         let mut allowed = self.deleted_before.max(self.asked_before.min(start));
         let size = |entry: &LogEntry| u64::from(entry.batch.size_bytes());
         let uncommitted = replica.log.entries_from(self.committed_end());
-        let committed: u64 = self
+        let bytes_in_history: u64 = self
             .committed_between(allowed, Offset::MAX)
             .chain(uncommitted)
             .map(size)
             .sum();
         // A former leader can have larger records than its successor has committed at their offsets.
-        let own = self
+        let in_replica = self
             .committed_between(allowed, start)
             .chain(replica.log.entries_from(start));
-        let mut bytes_after = committed.max(own.map(size).sum());
+        let mut bytes_after = bytes_in_history.max(in_replica.map(size).sum());
+
         for entry in self.committed_between(allowed, start) {
             bytes_after -= size(entry);
             if !self.removal.may_delete(entry, bytes_after, &self.script.log, now) {
@@ -357,11 +374,12 @@ impl PartitionHistory {
                 && stored_at(follower, marker.base_offset).is_none_or(|entry| entry.batch.marker().is_none())
                 && (self.removal.ended_by(marker).iter()).any(|offset| stored_at(follower, *offset).is_some())
         };
-        let has_missed = self.script.log.cleanup.compact && {
-            let mut replicated = self.committed_between(from, follower.log.end());
-            replicated.any(|entry| entry.batch.is_control() && is_missed(entry))
-        };
-        self.has_missed_marker |= has_missed;
+        if self.script.log.cleanup.compact {
+            let has_missed = self
+                .committed_between(from, follower.log.end())
+                .any(|entry| entry.batch.is_control() && is_missed(entry));
+            self.has_missed_marker |= has_missed;
+        }
     }
 }
 

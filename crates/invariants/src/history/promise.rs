@@ -49,10 +49,9 @@ impl DurabilityGuarantee {
 
     /// Returns the waiver under which the next leader may lack committed records, or `None` if it must have them all.
     pub(crate) fn waiver(&self) -> Option<Waiver> {
-        let few = self.eligible_leaders && self.killed.len() < u32::from(self.min_isr);
-        self.void
-            .or(self.disk_lost.filter(|_| !few))
-            .or(self.suspended.map(|(why, _)| why))
+        let survives_lost_disks = self.eligible_leaders && self.killed.len() < u32::from(self.min_isr);
+        let disk_lost = if survives_lost_disks { None } else { self.disk_lost };
+        self.void.or(disk_lost).or(self.suspended.map(|(why, _)| why))
     }
 
     /// The waiver, if any, that has ended the guarantee for good.

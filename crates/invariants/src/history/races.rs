@@ -13,8 +13,7 @@ use partitura_engine::trace::{Event, Fact};
 /// already have accepted. `events` are those of the step.
 pub(super) fn withdrawn<'a>(change: &ChangedReplica, events: impl Iterator<Item = &'a Event>) -> BrokerSet {
     let before = change.before.filter(|before| before.leads);
-    let pending = before.map_or_else(BrokerSet::default, |before| without(before.maximal, before.isr));
-    let mut pending = pending;
+    let mut pending = before.map_or_else(BrokerSet::default, |before| without(before.maximal, before.isr));
     let mut dropped = BrokerSet::default();
     // A paused process handles many inputs in one step, and may get several partition states.
     let mut is_same_state = before.is_some_and(|before| before.partition_epoch == change.now.partition_epoch);

@@ -32,9 +32,13 @@ impl History {
         let source = app.config().changelog.as_ref().or(config.topics.first());
         let is_short = self.topic(source.map_or("", |topic| topic)).any(|(id, history)| {
             let is_awaited = |store: &StateStore| store.partition.index == id.index && !store.is_restored;
-            let own = self.replicas.get(&(broker, id)).filter(|_| !has_learned(id));
-            own.is_some_and(|own| own.leads && own.epoch < history.epoch && own.end < history.committed_end())
-                && app.stores().iter().any(is_awaited)
+            let is_stale_leader = self.replicas.get(&(broker, id)).is_some_and(|replica| {
+                !has_learned(id)
+                    && replica.leads
+                    && replica.epoch < history.epoch
+                    && replica.end < history.committed_end()
+            });
+            is_stale_leader && app.stores().iter().any(is_awaited)
         });
         if is_short {
             self.short_restores.insert(config.group.clone());

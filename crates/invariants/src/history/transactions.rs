@@ -78,8 +78,10 @@ impl Transactions {
     /// Records a client that disconnects while `EndTxn` or `TxnOffsetCommit` is in flight. The broker may still handle
     /// the request, and only a new epoch for each transaction protects the next one from it (KIP-890).
     pub(super) fn note_event(&mut self, event: &Event) {
+        if self.bumps_epochs {
+            return;
+        }
         match event.fact {
-            _ if self.bumps_epochs => {}
             Fact::Sent(sent) if !sent.response && matches!(sent.api, Api::EndTxn | Api::TxnOffsetCommit) => {
                 self.awaited.insert(event.node, sent.to);
             }
@@ -106,6 +108,7 @@ impl Transactions {
                 self.note_state(partition, state);
             }
         }
+
         let producer_id = entry.batch.transaction()?;
         let Some(marker) = entry.batch.marker() else {
             let new = || TransactionPart {
@@ -118,6 +121,7 @@ impl Transactions {
             self.producer_ids.insert((entry.batch.producer, producer_id));
             return None;
         };
+
         let part = self.open.remove(&(partition, producer_id))?;
         // A coordinator resends a marker if it gets no response. The duplicate can arrive after the next transaction
         // has begun.

@@ -27,10 +27,12 @@ impl Invariant for Rule {
         for event in moment.events() {
             self.note(event, moment)?;
         }
+
         for change in moment.changes().filter(|change| change.became_leader()) {
             let Some(history) = moment.history.partition(change.partition) else {
                 continue;
             };
+            // A leader of an older epoch need not have records that were committed later.
             if change.now.epoch < history.epoch() || !moment.applies(history.promise().waiver()) {
                 continue;
             }
@@ -79,7 +81,8 @@ impl Rule {
             return Ok(());
         };
         let entry = history.committed_at(base_offset);
-        let is_committed = entry.is_some_and(|entry| is_it(entry.base_offset, &entry.batch, &batch));
+        let is_committed = entry.is_some_and(|entry| is_same_batch(entry.base_offset, &entry.batch, &batch));
+
         // A coordinator that has lost its log reuses a producer epoch. The leader then mistakes new batches for
         // duplicates.
         let waiver = (!moment.has_always(event.node, |config| config.acks == Acks::All))
@@ -92,6 +95,7 @@ impl Rule {
         if !moment.applies(waiver) {
             return Ok(());
         }
+
         self.acknowledged.entry(partition).or_default().push(batch);
         if is_committed {
             return Ok(());
@@ -108,7 +112,7 @@ impl Rule {
     }
 }
 
-fn is_it(base_offset: Offset, stored: &partitura_engine::log::Batch, wanted: &Acknowledged) -> bool {
+fn is_same_batch(base_offset: Offset, stored: &partitura_engine::log::Batch, wanted: &Acknowledged) -> bool {
     (base_offset, stored.producer, stored.ordinal) == (wanted.base_offset, wanted.producer, wanted.ordinal)
 }
 

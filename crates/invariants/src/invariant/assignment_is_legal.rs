@@ -20,19 +20,21 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     let groups = moment
         .touched_brokers()
         .flat_map(|broker| broker.coordinator().groups());
-    groups.into_iter().try_for_each(|group| look(group, moment))
+    groups.into_iter().try_for_each(|group| check_group(group, moment))
 }
 
-fn look(group: &Group, moment: &CheckContext) -> Result<(), InvariantError> {
+/// Checks that each assigned partition exists, belongs to a subscribed topic, and has one owner.
+fn check_group(group: &Group, moment: &CheckContext) -> Result<(), InvariantError> {
     let image = moment.world.authoritative_image();
     let mut seen: Vec<PartitionId> = Vec::new();
     for (node, _, assigned) in group.members() {
         let is_unknown = node == NodeId::User;
         let lost_member = || {
-            moment
-                .history
-                .group_loss(group.id(), moment.world)
-                .filter(|_| is_unknown)
+            if is_unknown {
+                moment.history.group_loss(group.id(), moment.world)
+            } else {
+                None
+            }
         };
         for partition in assigned.iter() {
             // A member keeps a partition of a deleted topic until the next assignment.

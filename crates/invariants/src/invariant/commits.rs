@@ -72,12 +72,11 @@ impl Commits {
                     },
                     NodeId::Broker(number),
                 ) => {
-                    let of_it =
-                        |group: &Group| (group.committed(partition) == Some(offset)).then_some((partition, offset));
                     let name = moment.world.dictionary().key_text(name);
                     for (broker, group) in coordinated(moment, number).filter(|(_, group)| group.id() == name) {
-                        let said = of_it(group).filter(|_| !self.is_late(moment, broker, group.id()));
-                        commits.extend(said.and_then(|said| self.take(moment, group.id(), said, event.id)));
+                        if group.committed(partition) == Some(offset) && !self.is_late(moment, broker, group.id()) {
+                            commits.extend(self.take(moment, group.id(), (partition, offset), event.id));
+                        }
                     }
                 }
                 (Fact::CoordinatorLoaded { .. }, NodeId::Broker(number)) => {
@@ -103,10 +102,14 @@ impl Commits {
     ) -> Option<Commit> {
         let last = self.known.insert((group.clone(), partition), (offset, event));
         let before = last.map(|(offset, _)| offset);
-        let requests = || requests_of(moment.world, event).into_iter();
+        if before == Some(offset) {
+            return None;
+        }
+
+        let requests = requests_of(moment.world, event).into_iter();
         let of_group = |asked: &CommitRequest| moment.world.group_of(asked.by) == Some(group);
-        (before != Some(offset)).then(|| Commit {
-            request: requests().filter(of_group).map(|asked| asked.event).max(),
+        Some(Commit {
+            request: requests.filter(of_group).map(|asked| asked.event).max(),
             group: group.clone(),
             partition,
             offset,
@@ -128,7 +131,7 @@ impl Commits {
         let back: Vec<(PartitionId, Offset)> = group.offsets().filter(is_back).collect();
         let commits = back
             .into_iter()
-            .filter_map(|said| self.take(moment, group.id(), said, event));
+            .filter_map(|rewind| self.take(moment, group.id(), rewind, event));
         commits.collect()
     }
 
@@ -163,7 +166,7 @@ impl Commits {
 pub(crate) fn overtaken(world: &World, event: EventId, last: EventId) -> bool {
     let asked = requests_of(world, event);
     let last = requests_of(world, last);
-    let is_before = |asked: &CommitRequest, last: &CommitRequest| asked.event < last.event && asked.of != last.of;
+    let is_before = |asked: &CommitRequest, last: &CommitRequest| asked.event < last.event && asked.to != last.to;
     asked.iter().any(|asked| last.iter().any(|last| is_before(asked, last)))
 }
 
@@ -172,7 +175,7 @@ pub(crate) fn overtaken(world: &World, event: EventId, last: EventId) -> bool {
 struct CommitRequest {
     event: EventId,
     by: NodeId,
-    of: NodeId,
+    to: NodeId,
 }
 
 /// The requests that may have caused a commit, newest first. If the commit waited for the high watermark, returns all
@@ -182,40 +185,56 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
     /// follower, the high watermark and the commit.
     const STEPS: usize = 12;
     let trace = world.trace();
-    let Some(told) = trace.get(commit) else {
+    let Some(committed) = trace.get(commit) else {
         return Vec::new();
     };
     let mut requests = Vec::new();
-    if let Fact::OffsetCommitted { partition, offset, .. } = told.fact
-        && let Some(Fact::HighWatermarkMoved { partition: log, to }) = trace.get(told.cause).map(|cause| cause.fact)
+    if let Fact::OffsetCommitted { partition, offset, .. } = committed.fact
+        && let Some(Fact::HighWatermarkMoved {
+            partition: offsets_log,
+            to,
+        }) = trace.get(committed.cause).map(|cause| cause.fact)
     {
-        let mut from = 0;
-        for event in trace.before(told.cause).rev().filter(|event| event.node == told.node) {
+        // Looks back for the appends that lie between the previous high watermark and this one.
+        let mut previous_high_watermark = 0;
+        for event in trace
+            .before(committed.cause)
+            .rev()
+            .filter(|event| event.node == committed.node)
+        {
             match event.fact {
-                Fact::HighWatermarkMoved { partition, to } if partition == log => from = from.max(to),
+                Fact::HighWatermarkMoved { partition, to } if partition == offsets_log => {
+                    previous_high_watermark = previous_high_watermark.max(to);
+                }
                 Fact::Appended {
                     partition: written,
                     base_offset,
                     ..
-                } if written == log => {
-                    if base_offset < from {
+                } if written == offsets_log => {
+                    if base_offset < previous_high_watermark {
                         break;
                     }
                     // The broker may have held the request behind another one of the same client.
                     let cause = trace.get(event.cause);
                     let held = cause.filter(|cause| matches!(cause.fact, Fact::RequestHeld { .. }));
                     let request = held.map_or(cause, |held| trace.get(held.cause));
-                    let asked = request.and_then(as_commit_request).filter(|_| base_offset < to);
-                    let says =
+                    // An event names only the first partition of its request.
+                    let may_name_offset =
                         |sent: &Sent| sent.more > 0 || (sent.partition, sent.offset) == (Some(partition), offset);
-                    requests.extend(asked.filter(|(_, sent)| says(sent)).map(|(asked, _)| asked));
+                    if base_offset < to
+                        && let Some((request, sent)) = request.and_then(as_commit_request)
+                        && may_name_offset(&sent)
+                    {
+                        requests.push(request);
+                    }
                 }
                 _ => {}
             }
         }
     }
+
     if requests.is_empty() {
-        let chain = std::iter::successors(Some(told), |event| trace.get(event.cause));
+        let chain = std::iter::successors(Some(committed), |event| trace.get(event.cause));
         requests.extend(chain.take(STEPS).find_map(as_commit_request).map(|(asked, _)| asked));
     }
     requests
@@ -225,8 +244,12 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
 fn as_commit_request(event: &Event) -> Option<(CommitRequest, Sent)> {
     match event.fact {
         Fact::Sent(sent) if sent.api == Api::OffsetCommit && !sent.response => {
-            let (event, by, of) = (event.id, event.node, sent.to);
-            Some((CommitRequest { event, by, of }, sent))
+            let request = CommitRequest {
+                event: event.id,
+                by: event.node,
+                to: sent.to,
+            };
+            Some((request, sent))
         }
         _ => None,
     }

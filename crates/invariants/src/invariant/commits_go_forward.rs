@@ -51,6 +51,8 @@ impl Rule {
             }
             return;
         }
+
+        // The new position, or `None` if it is the committed offset.
         let (partition, offset) = match event.fact {
             Fact::RecordProcessed { partition, offset, .. } if !self.processed_since.is_empty() => {
                 let key = (group.clone(), partition);
@@ -71,13 +73,14 @@ impl Rule {
             }
             Fact::PartitionPaused { partition, .. } | Fact::SoughtBack { partition, .. } => {
                 let processed = processed(group, event.node, moment);
-                match processed.into_iter().find(|(of, _)| *of == partition) {
+                match processed.into_iter().find(|(owned, _)| *owned == partition) {
                     None => return,
                     Some((_, offset)) => (partition, Some(offset)),
                 }
             }
             _ => return,
         };
+
         let key = (group.clone(), partition);
         if matches!(event.fact, Fact::LogTruncationDetected { .. }) {
             self.truncated.insert(key.clone());
@@ -113,13 +116,15 @@ impl Rule {
             self.left.remove(&key);
             return true;
         }
+
         // A commit that was requested before the last `seek()` does not use up the step back that the seek allows.
         let set_at = self.set_to.get(&key).map(|(_, event)| *event);
-        let is_older = commit.request.zip(set_at).is_some_and(|(asked, set)| asked < set);
-        let was_cut = goes_back && self.truncated.contains(&key);
-        if was_cut && !is_older {
+        let is_before_seek = commit.request.zip(set_at).is_some_and(|(asked, set)| asked < set);
+        let was_truncated = goes_back && self.truncated.contains(&key);
+        if was_truncated && !is_before_seek {
             self.truncated.remove(&key);
         }
+
         let was_put_back = self
             .put_back
             .get(&key)
@@ -127,11 +132,12 @@ impl Rule {
         if was_put_back {
             self.put_back.remove(&key);
         }
+
         // After one commit from the new position, that position allows no further step back.
-        if !is_older && from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from)) {
+        if !is_before_seek && from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from)) {
             self.from.remove(&key);
         }
-        !goes_back || was_cut || was_put_back || commit.overtaken || from.is_some()
+        !goes_back || was_truncated || was_put_back || commit.overtaken || from.is_some()
     }
 }
 

@@ -95,7 +95,9 @@ impl Invariant for Rule {
                 } => {
                     let reading = self.readings.entry((event.node, partition)).or_default();
                     if base_offset < reading.fetched {
-                        (reading.last, reading.resumed) = (None, None);
+                        // A repeated fetch follows a `seek()` back, which skips the validation.
+                        reading.last = None;
+                        reading.resumed = None;
                     }
                     reading.fetched = base_offset + u64::from(records);
                     reading.epoch = epoch_of(event.node, partition, moment);
@@ -196,9 +198,11 @@ fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment:
     let committed = moment.history.offsets().of(group, partition)?;
     let is_promised = detection(node, moment) == Some(TruncationDetection::Always)
         && moment.history.commit_waiver(group, moment.world).is_none();
-    committed
-        .leader_epoch
-        .filter(|_| is_promised && committed.offset == offset)
+    if is_promised && committed.offset == offset {
+        committed.leader_epoch
+    } else {
+        None
+    }
 }
 
 /// Leader epoch of the last fetched record.

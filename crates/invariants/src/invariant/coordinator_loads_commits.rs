@@ -19,14 +19,18 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         let Some(((history, broker), replica)) = history.zip(broker).zip(moment.replica(change.broker, log)) else {
             continue;
         };
+
+        // The offsets that the coordinator may have loaded although they are not committed yet.
         let uncommitted: Vec<_> = replica.log.entries_from(history.committed_end()).collect();
-        let ends = |id| (uncommitted.iter()).any(|entry| entry.batch.marker().is_some_and(|own| own.producer_id == id));
+        let has_uncommitted_marker =
+            |id| (uncommitted.iter()).any(|entry| entry.batch.marker().is_some_and(|own| own.producer_id == id));
         let open = moment.history.transactions().open();
-        let ended = open.filter(|part| part.partition == log && ends(part.producer_id));
-        let later: Vec<_> = (ended.flat_map(|part| &part.batches))
+        let ended = open.filter(|part| part.partition == log && has_uncommitted_marker(part.producer_id));
+        let not_yet_committed: Vec<_> = (ended.flat_map(|part| &part.batches))
             .chain(uncommitted.iter().copied())
             .flat_map(offsets_in)
             .collect();
+
         for (group, partition, committed) in moment.history.offsets().all() {
             if partition_of(group, OFFSETS_TOPIC, broker.image()) != Some(log) || !moment.applies(history.loss()) {
                 continue;
@@ -35,7 +39,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
                 .coordinator()
                 .group(group)
                 .and_then(|own| own.offset_and_metadata(partition));
-            if loaded != committed && !later.contains(&(group, partition, loaded.clone())) {
+            if loaded != committed && !not_yet_committed.contains(&(group, partition, loaded.clone())) {
                 return Err(InvariantError::new(format!(
                     "{} has loaded the offset {loaded:?} of {group} for {}, and {committed:?} is committed",
                     change.broker,

@@ -68,23 +68,24 @@ pub(super) fn results_in(part: &TransactionPart, moment: &CheckContext, focus: F
 pub(crate) fn waiver(input: PartitionId, history: &History, focus: Focus) -> Option<Waiver> {
     let setup = focus.setup();
     let group = focus.group();
+    // A result that is not hashed goes to the partition with its input's index, so only that one matters.
     let keeps_index =
         group.application.stream.operation == StreamOperation::None && !group.application.forwards_records();
-    let of_output = |output: TopicIndex| {
+    let output_waiver = |output: TopicIndex| {
         let partitions = || history.topic(&setup.topics[output].name);
         let is_hashed = !keeps_index || setup.source_name(focus.group, focus.topic, output).is_some();
         let index = usize::from(input.index) % partitions().count().max(1);
         let mut own = partitions().filter(|(id, _)| is_hashed || usize::from(id.index) == index);
         own.find_map(|(_, output)| output.loss())
     };
-    let of_role = |role| {
+    let side_topic_waiver = |role| {
         let topic = focus.topic_for(role);
         let of_topic = history.topic(&topic).find_map(|(_, own)| own.transaction_waiver());
         of_topic.or_else(|| history.commit_waiver(&group.name_for(role), focus.world()))
     };
     history
         .transaction_waiver(input)
-        .or_else(|| setup.outputs_of(focus.group).find_map(of_output))
+        .or_else(|| setup.outputs_of(focus.group).find_map(output_waiver))
         .or_else(|| history.commit_waiver(group.name(), focus.world()))
-        .or_else(|| group.side_roles().into_iter().find_map(of_role))
+        .or_else(|| group.side_roles().into_iter().find_map(side_topic_waiver))
 }

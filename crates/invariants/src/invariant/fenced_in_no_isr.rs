@@ -14,8 +14,12 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for (id, state) in image.partitions.iter() {
         moment.count();
         let fenced = |broker| image.brokers.get(broker).is_none_or(|state| state.fenced);
-        let in_isr = state.isr.iter().find(|broker| fenced(broker));
-        let in_isr = in_isr.filter(|_| !(last_may_stay && state.isr.len() == 1));
+        let may_stay = last_may_stay && state.isr.len() == 1;
+        let in_isr = if may_stay {
+            None
+        } else {
+            state.isr.iter().find(|broker| fenced(broker))
+        };
         let leads = state.leader.as_ref().filter(|leader| fenced(leader));
         if let Some(broker) = leads.or(in_isr) {
             let what = if leads.is_some() { "leads" } else { "is in the ISR of" };

@@ -36,16 +36,17 @@ impl Invariant for Rule {
                 && change.now.high_watermark > before.high_watermark;
             // Logs get a changed `min.insync.replicas` only after the rest of the metadata is applied
             // (`Broker::refresh_min_isr`).
-            let applies = |event: &Event| {
+            let is_metadata_update = |event: &Event| {
                 event.node == NodeId::from(change.broker) && matches!(event.fact, Fact::MetadataApplied { .. })
             };
-            if moment.events().any(applies) {
+            if moment.events().any(is_metadata_update) {
                 continue;
             }
             // If the ISR has changed in the same step, it may have been large enough when the high watermark advanced.
             if !moved || before.isr != change.now.isr {
                 continue;
             }
+
             let Some(broker) = moment.world.broker_of(change.broker) else {
                 continue;
             };

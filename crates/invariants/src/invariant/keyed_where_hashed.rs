@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 /// `partitioner.ignore.keys`, and for keys that were never sent to an explicit partition.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
+    /// The keys that were sent to an explicit partition.
     given: BTreeSet<KeyId>,
 }
 
@@ -50,22 +51,22 @@ impl Invariant for Rule {
                 ) if !self.given.contains(&key) => (partition, key, number),
                 _ => continue,
             };
+
             let focus = world.on_topic(world.topic_of(event.node).unwrap_or(TopicIndex::FIRST));
             let class = focus.partitioner_of(number);
-            let at_first = focus.topic().partitions.into();
+            let initial_count = focus.topic().partitions.into();
             let ignores_keys = focus.topic().producer.partitioner_ignore_keys;
             let text = world.dictionary().key_text(key);
-            let topic = world.authoritative_image().partitions.keys();
-            let now = topic.filter(|id| id.topic == partition.topic).count();
-            let now = u32::try_from(now).unwrap_or(u32::MAX).max(at_first);
-            let mut candidates =
-                (at_first..=now).filter_map(|count| partition_for_key(ignores_keys, &class, text, count));
-            let mut decides = false;
-            let right = candidates.any(|candidate| {
-                decides = true;
-                candidate == u32::from(partition.index)
-            });
-            if moment.applies((!decides).then_some(Waiver::Settings)) && !right {
+            let partition_ids = world.authoritative_image().partitions.keys();
+            let current_count = partition_ids.filter(|id| id.topic == partition.topic).count();
+            let current_count = u32::try_from(current_count).unwrap_or(u32::MAX).max(initial_count);
+
+            let mut candidates = (initial_count..=current_count)
+                .filter_map(|count| partition_for_key(ignores_keys, &class, text, count))
+                .peekable();
+            let hashes_keys = candidates.peek().is_some();
+            let is_expected = candidates.any(|candidate| candidate == u32::from(partition.index));
+            if moment.applies((!hashes_keys).then_some(Waiver::Settings)) && !is_expected {
                 let partition = world.names().partition(partition);
                 let message = format!(
                     "{} has put the key {text} into {partition}, where {class} does not",

@@ -22,6 +22,7 @@ pub(super) struct Rule {
     read: BTreeSet<(GroupId, PartitionId)>,
     /// The indexes of the original partitions that are exempt, because their records may be read again.
     disturbed: Intervals,
+    /// Whether a relay has failed, which ends the check.
     is_over: bool,
 }
 
@@ -77,20 +78,20 @@ impl GroupInvariant for Rule {
                     }
                 }
                 (Fact::RecordProcessed { partition, offset, .. }, _) => {
-                    let Some((key, index, first)) = origin(moment, partition, offset) else {
+                    let Some((key, index, original_offset)) = origin(moment, partition, offset) else {
                         continue;
                     };
-                    let last = self.last.entry((index, key)).or_insert(first);
+                    let last = self.last.entry((index, key)).or_insert(original_offset);
                     let is_disturbed = self.disturbed.contains(index.into());
-                    if moment.applies(is_disturbed.then_some(Waiver::ReadAgain)) && first < *last {
+                    if moment.applies(is_disturbed.then_some(Waiver::ReadAgain)) && original_offset < *last {
                         let text = moment.world.dictionary().key_text(key);
                         let message = format!(
-                            "the record of {text} at offset {first} of partition {index} is processed after the one \
-                             at {last}"
+                            "the record of {text} at offset {original_offset} of partition {index} is processed \
+                             after the one at {last}"
                         );
                         return Err(InvariantError::at(event.id, message));
                     }
-                    *last = first.max(*last);
+                    *last = original_offset.max(*last);
                 }
                 _ => {}
             }

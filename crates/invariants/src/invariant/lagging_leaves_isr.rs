@@ -38,22 +38,26 @@ impl Invariant for Rule {
         }
         let running = moment.touched_brokers();
         for broker in running.filter(|broker| moment.world.is_running(broker.id().into())) {
-            let me = broker.id();
+            let leader = broker.id();
             for (id, replica) in broker.replicas() {
-                let lagging = replica.lagging_member(me, now, self.lag_time_max_us);
-                // A partition has one ISR proposal in flight at a time, and the next one waits for the response.
-                let Some(lagging) = lagging.filter(|_| !broker.has_proposed(id)) else {
-                    self.behind.remove(&(me, id));
+                let Some(lagging) = replica.lagging_member(leader, now, self.lag_time_max_us) else {
+                    self.behind.remove(&(leader, id));
                     continue;
                 };
+                // A partition has one ISR proposal in flight at a time, and the next one waits for the response.
+                if broker.has_proposed(id) {
+                    self.behind.remove(&(leader, id));
+                    continue;
+                }
+
                 moment.count();
-                let (who, since) = *self.behind.entry((me, id)).or_insert((lagging, now));
-                if who != lagging {
-                    self.behind.insert((me, id), (lagging, now));
+                let (known_lagging, since) = *self.behind.entry((leader, id)).or_insert((lagging, now));
+                if known_lagging != lagging {
+                    self.behind.insert((leader, id), (lagging, now));
                 } else if now - since > self.lag_time_max_us / 2 + 1_000 {
                     let partition = moment.name_of(id);
                     return Err(InvariantError::new(format!(
-                        "{lagging} is behind in {partition} for more than {} ms, and {me} has it in its ISR",
+                        "{lagging} is behind in {partition} for more than {} ms, and {leader} has it in its ISR",
                         (self.lag_time_max_us + now - since) / 1000,
                     )));
                 }

@@ -27,19 +27,25 @@ impl Invariant for Rule {
                 continue;
             };
             if history.was_cut() {
-                let of_partition = self.matched.iter_mut().filter(|((_, of), _)| *of == id);
+                let of_partition = self.matched.iter_mut().filter(|((_, partition), _)| *partition == id);
                 of_partition.for_each(|(_, matched)| *matched = None);
             }
             let Some(replica) = moment.replica(broker, id) else {
                 continue;
             };
-            let void = history.loss().is_some();
-            let matched = self.matched.entry((broker, id)).or_insert((!void).then_some(0));
+
+            let may_have_lost = history.loss().is_some();
+            let matched = self
+                .matched
+                .entry((broker, id))
+                .or_insert((!may_have_lost).then_some(0));
             let is_new_epoch = change.before.is_none_or(|before| before.epoch != change.now.epoch);
-            if void && (is_new_epoch || change.now.epoch < history.epoch()) {
+            if may_have_lost && (is_new_epoch || change.now.epoch < history.epoch()) {
                 *matched = None;
             }
-            moment.applies(history.loss().filter(|_| matched.is_none()));
+            let waiver = if matched.is_none() { history.loss() } else { None };
+            moment.applies(waiver);
+
             // Checks only new records, and those that replaced truncated ones.
             let from = matched.unwrap_or(0).min(replica.log.end());
             match mismatch(history, replica, from) {

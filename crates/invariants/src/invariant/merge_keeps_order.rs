@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 /// nothing**: each processed record was released, is still buffered, or was a duplicate. Holds with `order.repair`.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
+    /// The sequence numbers of each subject that have reached the merge step.
     came: BTreeMap<KeyId, Intervals>,
     processed: u64,
 }
@@ -31,6 +32,8 @@ impl GroupInvariant for Rule {
             return Ok(());
         }
         moment.count();
+
+        // Nothing is lost.
         if let Some(metrics) = reads.merge_metrics(moment.world.now()) {
             let accounted = metrics.released + metrics.held + metrics.duplicates;
             if accounted != self.processed {
@@ -41,6 +44,8 @@ impl GroupInvariant for Rule {
                 return Err(InvariantError::new(message));
             }
         }
+
+        // Nothing is released early.
         for event in moment.events() {
             let Fact::RecordProcessed { subject, .. } = event.fact else {
                 continue;
@@ -48,16 +53,20 @@ impl GroupInvariant for Rule {
             if !focus.is_of_group(event) {
                 continue;
             }
-            let Some((done, given_up)) = reads.merged_about(subject) else {
+            let Some((released_to, given_up)) = reads.merged_about(subject) else {
                 continue;
             };
-            let all = 1..done.saturating_add(1);
-            let came = self.came.get(&subject).into_iter().flat_map(|came| came.common(&all));
+            let sequences = 1..released_to.saturating_add(1);
+            let came = self
+                .came
+                .get(&subject)
+                .into_iter()
+                .flat_map(|came| came.common(&sequences));
             let came: u64 = came.map(|stretch| u64::from(stretch.end - stretch.start)).sum();
-            if came + given_up != u64::from(done) {
+            if came + given_up != u64::from(released_to) {
                 let name = moment.world.dictionary().key_text(subject);
                 let message = format!(
-                    "the merge step has let go all about {name} up to number {done}: {came} of them came, and \
+                    "the merge step has let go all about {name} up to number {released_to}: {came} of them came, and \
                      {given_up} were given up"
                 );
                 return Err(InvariantError::at(event.id, message));

@@ -36,15 +36,16 @@ impl Invariant for Rule {
 }
 
 impl Rule {
+    /// Compares a controller's log with the committed records, and adds those that it is the first to commit.
     fn compare(&mut self, controller: &Controller) -> Result<(), InvariantError> {
         let log = controller.metadata_log();
         let number = controller.number();
-        let (seen, led) = self.matched.get(&number).copied().unwrap_or_default();
-        let below = usize::try_from(controller.high_watermark())
+        let (matched_to, last_led_epoch) = self.matched.get(&number).copied().unwrap_or_default();
+        let high_watermark = usize::try_from(controller.high_watermark())
             .unwrap_or(usize::MAX)
             .min(log.len());
         // After a restart the high watermark starts at 0, and the log is checked again.
-        for (index, entry) in log.iter().enumerate().take(below).skip(seen) {
+        for (index, entry) in log.iter().enumerate().take(high_watermark).skip(matched_to) {
             match self.committed.get(index) {
                 None => {
                     self.committed.push(identity(entry));
@@ -59,8 +60,9 @@ impl Rule {
                 }
             }
         }
-        let leads = controller.role() == QuorumRole::Leader && controller.epoch() != led;
-        if leads {
+
+        let is_new_leader = controller.role() == QuorumRole::Leader && controller.epoch() != last_led_epoch;
+        if is_new_leader {
             let agreed = self
                 .committed
                 .iter()
@@ -81,8 +83,13 @@ impl Rule {
                 )));
             }
         }
-        let led = if leads { controller.epoch() } else { led };
-        self.matched.insert(number, (below, led));
+
+        let last_led_epoch = if is_new_leader {
+            controller.epoch()
+        } else {
+            last_led_epoch
+        };
+        self.matched.insert(number, (high_watermark, last_led_epoch));
         Ok(())
     }
 }

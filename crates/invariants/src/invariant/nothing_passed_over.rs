@@ -60,7 +60,7 @@ impl Rule {
     /// Marks the records of the consumer's open transaction as handled if it commits, and discards them otherwise.
     fn end_transaction(&mut self, consumer: u8, commits: bool, moment: &CheckContext) {
         let work = self.in_transaction.remove(&consumer).unwrap_or_default();
-        if let Some(group) = moment.world.group_of(NodeId::Consumer(consumer)).filter(|_| commits) {
+        if commits && let Some(group) = moment.world.group_of(NodeId::Consumer(consumer)) {
             for (partition, offset) in work {
                 self.mark(group, partition, offset, offset + 1);
             }
@@ -77,7 +77,7 @@ impl Rule {
         (u64::from(reached) < offset).then_some(reached.into())
     }
 
-    fn look(&self, commit: &Commit, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn check_commit(&self, commit: &Commit, moment: &CheckContext) -> Result<(), InvariantError> {
         let partition = commit.partition;
         let offset = commit.offset;
         let Some(gap) = self.gap(&commit.group, partition, offset) else {
@@ -123,7 +123,10 @@ impl Invariant for Rule {
                 }
                 Fact::RecordStoredOn { subject, sequence, .. } => {
                     let from = self.from.get_mut(&(event.node, subject, sequence));
-                    if let Some((partition, offset)) = from.filter(|from| !from.is_empty()).map(|from| from.remove(0)) {
+                    if let Some(from) = from
+                        && !from.is_empty()
+                    {
+                        let (partition, offset) = from.remove(0);
                         self.finish((event.node, group), partition, offset, moment);
                     }
                 }
@@ -148,6 +151,7 @@ impl Invariant for Rule {
                 _ => {}
             }
         }
+
         for commit in self.commits.of_step(moment) {
             // MirrorMaker commits what the group has processed in the other region. The end of a storm compares both.
             let remote_topic = moment.world.remote_topic().and_then(Focus::topic_id);
@@ -157,7 +161,7 @@ impl Invariant for Rule {
             if !moment.applies(waiver.or_else(|| moment.history.member_waiver(&commit.group, moment.world))) {
                 continue;
             }
-            let Err(broken) = self.look(&commit, moment) else {
+            let Err(broken) = self.check_commit(&commit, moment) else {
                 continue;
             };
             if !commit.was_reset {

@@ -61,14 +61,19 @@ impl Process {
 }
 
 impl Rule {
+    /// Checks that a finished record is the next one of its consumer, and moves on to the one after it.
     fn end(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) -> Result<(), String> {
         let key = (node, partition);
+        // Passes over the offsets that have no record for the application.
         for (next, gaps) in [(&mut self.in_hand, &self.gaps_in_hand), (&mut self.next, &self.gaps)] {
             let Some(next) = next.get_mut(&key) else { continue };
-            while let Some(to) = gaps.get(&(node, partition, *next)).filter(|_| *next < offset) {
+            while let Some(to) = gaps.get(&(node, partition, *next))
+                && *next < offset
+            {
                 *next = *to;
             }
         }
+
         if let Some(in_hand) = self.in_hand.get_mut(&(node, partition)).filter(|next| **next == offset) {
             *in_hand += 1;
             return Ok(());
@@ -104,6 +109,7 @@ impl Rule {
         self.in_hand.retain(|(of, _), _| *of != node);
     }
 
+    /// Follows the position of a consumer that finishes records in order, and checks each record that it finishes.
     fn note(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
         match fact {
             Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {
@@ -213,6 +219,7 @@ impl Rule {
         found.is_some_and(|found| (found.subject, found.sequence) == record)
     }
 
+    /// Checks that a record which is reported as stored in a retry topic or the DLQ is there.
     fn stored(moment: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
         let Fact::RecordStoredOn {
             partition,

@@ -80,6 +80,7 @@ impl Rule {
         self.members.retain(|(of, _)| of != group);
     }
 
+    /// Records that the event's consumer was given a partition in a generation, and checks that it is the only owner.
     fn note(&mut self, event: &Event, given: (PartitionId, u32), moment: &CheckContext) -> Result<(), InvariantError> {
         let (partition, generation) = given;
         let Some(group) = moment.world.group_of(event.node) else {
@@ -87,10 +88,13 @@ impl Rule {
         };
         self.members.insert((group.clone(), event.node));
         let before = self.owners.insert((group.clone(), partition), (generation, event.node));
-        let before = before.filter(|(of, owner)| *of == generation && *owner != event.node);
-        let still = || self.still_owns(moment, group, given, event.node);
-        let applies = moment.applies(moment.history.group_loss(group, moment.world));
-        let Some(other) = before.map(|(_, owner)| owner).or_else(still).filter(|_| applies) else {
+        let earlier_owner = before
+            .filter(|(given_in, owner)| *given_in == generation && *owner != event.node)
+            .map(|(_, owner)| owner);
+        if !moment.applies(moment.history.group_loss(group, moment.world)) {
+            return Ok(());
+        }
+        let Some(other) = earlier_owner.or_else(|| self.still_owns(moment, group, given, event.node)) else {
             return Ok(());
         };
         let name = moment.name_of(partition);

@@ -34,13 +34,13 @@ impl Invariant for Rule {
             let lists = self.applied.entry(broker.id()).or_default();
             let acls = &broker.image().acls;
             if lists.last().is_none_or(|(last, _)| last != acls) {
-                lists
-                    .last_mut()
-                    .into_iter()
-                    .for_each(|last| last.1 = moment.world.now());
+                if let Some((_, until_us)) = lists.last_mut() {
+                    *until_us = moment.world.now();
+                }
                 lists.push((acls.clone(), Micros::MAX));
             }
         }
+
         for event in moment.events() {
             if let Some(access) = self.access_in(event, moment)
                 && let Some(user) = user_of(access.client, moment.world)
@@ -75,6 +75,7 @@ struct Access {
 }
 
 impl Rule {
+    /// Returns the write or read that the event shows, if any. Also pairs each fetch response with its request.
     fn access_in(&mut self, event: &Event, moment: &CheckContext) -> Option<Access> {
         let read = |(broker, since_us), client, partition| Access {
             broker,
@@ -109,7 +110,10 @@ impl Rule {
                         BrokerId(broker),
                         self.pending_fetches.get_mut(&(client, BrokerId(broker)))?.pop_front()?,
                     );
-                    let partition = sent.partition.filter(|_| sent.records > 0)?;
+                    if sent.records == 0 {
+                        return None;
+                    }
+                    let partition = sent.partition?;
                     self.responses.insert(event.id, answer);
                     (sent.error == ErrorCode::None).then(|| read(answer, client, partition))
                 }
@@ -153,9 +157,9 @@ fn allows(acls: &[Acl], user: &str, operation: AclOperation, topic: &str, world:
         acl.resource_type == ResourceType::Topic && is_named
     });
     let is_open = world.setup().broker.allows_everyone && on_topic.clone().next().is_none();
-    let mut own = on_topic
+    let mut matching = on_topic
         .filter(|acl| [user, "*"].contains(&acl.user()) && [operation, AclOperation::All].contains(&acl.operation));
-    is_open || own.clone().next().is_some() && own.all(|acl| !acl.is_deny)
+    is_open || (matching.clone().next().is_some() && matching.all(|acl| !acl.is_deny))
 }
 
 #[cfg(test)]

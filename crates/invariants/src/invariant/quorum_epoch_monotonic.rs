@@ -39,12 +39,15 @@ impl Rule {
                 "ctrl{number} follows in epoch {epoch}, which it has led"
             )));
         }
-        match (role == QuorumRole::Leader).then(|| *self.leaders.entry(epoch).or_insert(number)) {
-            Some(other) if other != number => Err(InvariantError::new(format!(
-                "ctrl{other} and ctrl{number} lead the quorum in epoch {epoch}"
-            ))),
-            _ => Ok(()),
+        if role == QuorumRole::Leader {
+            let other = *self.leaders.entry(epoch).or_insert(number);
+            if other != number {
+                return Err(InvariantError::new(format!(
+                    "ctrl{other} and ctrl{number} lead the quorum in epoch {epoch}"
+                )));
+            }
         }
+        Ok(())
     }
 }
 

@@ -72,6 +72,7 @@ fn is_finished(stage: usize, focus: Focus, has: impl Fn(Written) -> bool) -> boo
 }
 
 impl Rule {
+    /// Records which inputs need no result: those that the policy, a reset or a `seek()` has skipped.
     fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
         let group = focus.group();
         let skips = group.application.policy != FailurePolicy::Stop && !group.application.has_dead_letters();
@@ -80,20 +81,14 @@ impl Rule {
                 Fact::RecordSkipped { subject, sequence, .. } if skips && focus.is_of_group(event) => {
                     self.skipped.insert((subject, sequence));
                 }
-                Fact::PositionSet { partition, offset, .. } if focus.is_of_group(event) => {
+                Fact::PositionSet { partition, offset, why } if focus.is_of_group(event) => {
                     let consumer = moment
                         .world
                         .consumer_app(event.node.number())
                         .map(ConsumerApp::consumer);
-                    let may_skip = consumer
-                        .is_some_and(|own| own.config().auto_offset_reset == Some(OffsetSpec::Latest))
-                        && matches!(
-                            event.fact,
-                            Fact::PositionSet {
-                                why: PositionWhy::Reset | PositionWhy::Seek,
-                                ..
-                            }
-                        );
+                    let starts_at_latest =
+                        consumer.is_some_and(|own| own.config().auto_offset_reset == Some(OffsetSpec::Latest));
+                    let may_skip = starts_at_latest && matches!(why, PositionWhy::Reset | PositionWhy::Seek);
                     if may_skip || moment.history.script().has_moved(group.name()) {
                         let next = self.next.entry(partition).or_default();
                         *next = offset.max(*next);
@@ -104,6 +99,7 @@ impl Rule {
         }
     }
 
+    /// Adds the input records that a commit of `offset` has passed to those that are owed a result.
     fn note_commit(&mut self, partition: PartitionId, offset: Offset, moment: &CheckContext, focus: Focus) {
         let next = self.next.entry(partition).or_default();
         let from = std::mem::replace(next, offset.max(*next));
@@ -127,6 +123,7 @@ impl GroupInvariant for Rule {
         if transactions.ended.is_empty() && commits.is_empty() {
             return Ok(());
         }
+
         for (part, _) in transactions.ended.iter().filter(|(_, marker)| marker.commit) {
             self.committed.extend(written_in(part, moment, focus));
         }
@@ -138,6 +135,7 @@ impl GroupInvariant for Rule {
                 self.note_commit(*partition, *offset, moment, focus);
             }
         }
+
         for (partition, offset, record) in std::mem::take(&mut self.owed) {
             let stage = stage(partition, moment, focus).map_or(0, |(stage, _)| stage);
             let is_committed = |written| self.committed.contains(&(written, record));
@@ -147,6 +145,7 @@ impl GroupInvariant for Rule {
             };
             let has_result = self.skipped.contains(&record) || is_finished(stage, focus, is_committed);
             let waiver = waiver(partition, moment.history, focus);
+            // The result is in an open transaction, so the record is checked again later.
             if !has_result && waiver.is_none() && is_finished(stage, focus, |own| is_committed(own) || is_open(own)) {
                 self.owed.push((partition, offset, record));
                 continue;

@@ -33,6 +33,7 @@ pub(super) struct Rule {
 }
 
 impl Rule {
+    /// Records the events after which a record may have another result: a reset that goes back, and a repeated redrive.
     fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
         for event in moment.events() {
             match event.fact {
@@ -57,7 +58,9 @@ impl Rule {
                     ..
                 } if focus.group().application.redrives_to() != ConsumerRole::Main && focus.concerns(event) => {
                     let is_first = self.redriven.insert((partition, offset));
-                    *self.redriven_again.entry((subject, sequence)).or_default() += usize::from(!is_first);
+                    if !is_first {
+                        *self.redriven_again.entry((subject, sequence)).or_default() += 1;
+                    }
                 }
                 _ => {}
             }
@@ -75,6 +78,7 @@ impl Rule {
         }
     }
 
+    /// Counts a committed result, and checks that its record has no more results than readable occurrences.
     fn count_result(
         &mut self,
         (output, record): (TopicIndex, RecordId),
@@ -90,6 +94,7 @@ impl Rule {
             })
         };
         let inputs = occurrences.iter().filter(is_read).count() + self.redriven_again.get(&record).unwrap_or(&0);
+
         let waiver_of_occurrence = |(id, _): &(PartitionId, Offset)| {
             waiver(*id, moment.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
         };
@@ -97,6 +102,7 @@ impl Rule {
             [] => moment.history.topic_loss(&focus.topic().name),
             _ => occurrences.iter().find_map(waiver_of_occurrence),
         };
+
         let results = self.results.entry((output, record)).or_default();
         *results += 1;
         if moment.applies(waiver) && *results > inputs {

@@ -11,20 +11,24 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             continue;
         };
         let name = || moment.name_of(change.partition);
-        if let Some(offset) = history.unseen().filter(|_| history.loss().is_none()) {
+        if let Some(offset) = history.unseen()
+            && history.loss().is_none()
+        {
             let message = format!("{}@{offset} was removed before it was committed", name());
             return Err(InvariantError::new(message));
         }
+
         let has_moved = change.now.start > change.before.map_or(0, |before| before.start);
-        let kept = history.deleted_before();
+        let deletable_before = history.deleted_before();
         // A broker that has not learnt of the deletion finds the topic's segments gone from the remote store.
         let deleted = moment
             .history
             .is_deleted(change.partition)
             .then_some(Waiver::DeletedTopic);
-        if has_moved && moment.applies(history.transaction_waiver().or(deleted)) && change.now.start > kept {
+        if has_moved && moment.applies(history.transaction_waiver().or(deleted)) && change.now.start > deletable_before
+        {
             return Err(InvariantError::new(format!(
-                "{} starts at {} at {}, and no setting or action allows it to delete offset {kept}",
+                "{} starts at {} at {}, and no setting or action allows it to delete offset {deletable_before}",
                 name(),
                 change.now.start,
                 change.broker

@@ -69,11 +69,16 @@ impl GroupInvariant for Rule {
                 .partition(partition)
                 .and_then(|own| own.committed_at(offset));
             let is_redriven = entry.is_some_and(|entry| !matches!(entry.batch.producer, NodeId::Producer(_)));
-            let Some((producer, key, sent)) = (!is_redriven).then(|| self.sent.remove(&record)).flatten() else {
+            if is_redriven {
+                continue;
+            }
+            let Some((producer, key, sent)) = self.sent.remove(&record) else {
                 continue;
             };
+
             let last = self.last.entry((partition, producer, key)).or_insert((sent, offset));
-            let is_late = sent < last.0;
+            let (last_sent, last_offset) = *last;
+            let is_late = sent < last_sent;
             // A consumer that has lost its partition still processes the records that it has polled. The next owner may
             // have found those records removed. And the group sees a record late if only its duplicate is left.
             let is_removed = || {
@@ -92,9 +97,8 @@ impl GroupInvariant for Rule {
                 let name = moment.name_of(partition);
                 let key = moment.world.dictionary().key_text(key);
                 let message = format!(
-                    "{group} handles the record of {key} at {name}@{offset} after the one at {}, which {producer} sent \
-                     later",
-                    last.1
+                    "{group} handles the record of {key} at {name}@{offset} after the one at {last_offset}, which \
+                     {producer} sent later"
                 );
                 return Err(InvariantError::at(event.id, message));
             }

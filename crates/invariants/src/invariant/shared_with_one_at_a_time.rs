@@ -37,6 +37,7 @@ impl Rule {
         }
     }
 
+    /// Applies a step of a share partition to each of its records, and checks those that are acquired.
     fn note(&mut self, event: &Event, fact: ShareFact, moment: &CheckContext) -> Result<(), String> {
         let NodeId::ShareConsumer(number) = fact.member else {
             return Ok(()); // The record was acquired under an earlier leader.

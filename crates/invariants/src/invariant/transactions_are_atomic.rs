@@ -22,11 +22,13 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             )));
         }
     }
+
     let completed = transactions
         .states
         .iter()
         .filter(|state| matches!(state.state, CompleteCommit | CompleteAbort));
     for state in completed {
+        // With `transaction.version` 2, the coordinator has already bumped the epoch when it completes a transaction.
         let last_epoch = state.epoch.saturating_sub(transactions.may_bump_epochs().into());
         let mut open = transactions.open();
         let open = open.find(|part| part.producer_id == state.producer_id && part.epoch() <= last_epoch);

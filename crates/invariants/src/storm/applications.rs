@@ -61,13 +61,10 @@ impl Applications {
             return;
         }
         setup.stormy_group_mut().consumer.protocol = Protocol::Consumer;
+        // The settings of classic groups do not apply to the consumer protocol.
         for (name, _) in OF_CLASSIC_GROUPS {
-            let put_back = Setting::find(name).map(|setting| setting.apply(&setting.default(), setup));
-            debug_assert_eq!(
-                put_back,
-                Some(Ok(())),
-                "invariant storm-is-within-the-settings is broken"
-            );
+            let reset = Setting::find(name).map(|setting| setting.apply(&setting.default(), setup));
+            debug_assert_eq!(reset, Some(Ok(())), "invariant storm-is-within-the-settings is broken");
         }
         setup.stormy_group_mut().consumer.remote_assignor =
             draw.one_of(&[None, Some(ServerAssignor::Uniform), Some(ServerAssignor::Range)]);
@@ -156,6 +153,7 @@ impl Applications {
         self.draw.between(3_000_000, calm_us - 3_000_000)
     }
 
+    /// Makes processing fail for a while, or redrives the dead letters. Some failures last until the storm is over.
     fn add_failure(&mut self, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let at = self.moment(calm_us);
         let until = at + self.draw.millis(200, 2_900);
@@ -201,6 +199,7 @@ impl Applications {
         rules
     }
 
+    /// Lets a consumer seek, or empties a group for two seconds to reset its offsets or to delete it.
     fn add_rewind(&mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let at = self.moment(calm_us);
         let partition = self.draw.below(3) as u16;
@@ -214,6 +213,7 @@ impl Applications {
             let consumer = self.draw.small(1, consumers(setup));
             return faults.push((at, Command::Seek { consumer, to }));
         }
+
         let to = match self.draw.below(4) {
             0 => ResetTo::All(OffsetSpec::Earliest),
             1 => ResetTo::All(OffsetSpec::Latest),
@@ -241,6 +241,7 @@ impl Applications {
         faults.push((at + 2_000_000, resize(members)));
     }
 
+    /// Crashes or pauses a consumer, and brings it back.
     fn add_death(&mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let at = self.moment(calm_us);
         let until = at + self.draw.millis(0, 2_900);
@@ -278,7 +279,7 @@ pub(super) fn consumers_of(group: &GroupSetup) -> u8 {
 /// Returns the commands that end all faults of applications, so that every record can be processed.
 pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command> {
     let mut relief = Vec::new();
-    let mut kills = false;
+    let mut may_end_consumers = false;
     for (_, command) in faults {
         let (name, command) = command.split();
         let ends = match command {
@@ -287,11 +288,11 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
             Command::SinkDelay(1..) => Command::SinkDelay(0),
             Command::FailurePercent(1..) => Command::FailurePercent(0),
             Command::Poison(rules) if !rules.is_empty() => {
-                kills |= rules.iter().any(|rule| rule.crash);
+                may_end_consumers |= rules.iter().any(|rule| rule.crash);
                 Command::Poison(Vec::new())
             }
             _ => {
-                kills |= super::permissions::ending(command).is_some();
+                may_end_consumers |= super::permissions::ending(command).is_some();
                 continue;
             }
         };
@@ -300,7 +301,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
             relief.push(ends);
         }
     }
-    if kills {
+    if may_end_consumers {
         // Restart the consumers that a poison record has crashed, or that have stopped after a denied request.
         let sharers = setup.share_consumer_count();
         let killed = (1..=consumers(setup) + MAX_ADDED_CONSUMERS).map(NodeId::Consumer);

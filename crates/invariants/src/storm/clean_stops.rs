@@ -32,16 +32,17 @@ pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String>
 /// back, but the next owner of their partition starts after them.
 fn max_skipped_by_failed_commits(focus: Focus) -> u64 {
     let reads = focus.reads();
-    let ahead = focus
+    let committing_first = focus
         .group_so_far()
         .filter(|group| group.application.commit == CommitStrategy::BeforeProcessing);
-    let poll = ahead.map(|group| group.consumer.max_poll_records).max();
+    let max_poll_records = committing_first.map(|group| group.consumer.max_poll_records).max();
     // A member that has been removed may not learn that its commit has failed.
     let spans = focus.history().into_iter().flat_map(GroupHistory::spans);
     let removals = spans.filter(|span| span.end == SpanEnd::Lost).count() as u64;
-    (reads.commits_refused + reads.commits_timed_out + removals) * poll.map_or(0, u64::from)
+    (reads.commits_refused + reads.commits_timed_out + removals) * max_poll_records.map_or(0, u64::from)
 }
 
+/// Returns the waiver, if any, under which a clean stop may lose records or leave them unread.
 fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let history = checker.history();
     let script = history.script();

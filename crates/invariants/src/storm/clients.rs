@@ -92,15 +92,17 @@ fn one_transactional_id(setup: &Setup) -> Vec<String> {
     let mut topics = setup
         .topic_indexes()
         .filter(|topic| !setup.topics[*topic].producer.transactional_id.is_empty());
-    let Some(first) = topics.next() else { return Vec::new() };
-    let last = setup.producers_of(topics.next_back().unwrap_or(first)).end - 1;
-    if last <= setup.producers_of(first).start {
+    let Some(first_topic) = topics.next() else {
+        return Vec::new();
+    };
+    let last_producer = setup.producers_of(topics.next_back().unwrap_or(first_topic)).end - 1;
+    if last_producer <= setup.producers_of(first_topic).start {
         return Vec::new();
     }
-    let id = &setup.topics[first].producer.transactional_id;
+    let id = &setup.topics[first_topic].producer.transactional_id;
     vec![
-        format!("transactional-id:p{last}:{id}-1"),
-        format!("transactional-id:p{last}:{id}-own"),
+        format!("transactional-id:p{last_producer}:{id}-1"),
+        format!("transactional-id:p{last_producer}:{id}-own"),
     ]
 }
 

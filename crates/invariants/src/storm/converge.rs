@@ -38,7 +38,8 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             broker.id, broker.process, broker.unfenced
         ));
     }
-    let replicated = image
+
+    let replication_problem = image
         .partitions
         .iter()
         .filter(|(id, _)| {
@@ -46,7 +47,8 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             checker.applies("replicas-catch-up", waiver)
         })
         .find_map(|(id, state)| unreplicated(*id, state, world));
-    let unfinished = |topic: Focus| {
+
+    let topic_problem = |topic: Focus| {
         if is_deleted(topic, checker) {
             return undeleted(topic, checker);
         }
@@ -56,11 +58,14 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             .or_else(|| {
                 topic.groups().filter(catches_up).find_map(|focus| {
                     let by_position = judges_by_position(focus, checker);
-                    unread(focus, &view, by_position)
+                    let backlog = unread(focus, &view, by_position)
                         // The last offset of a transaction is its marker.
-                        .or_else(|| unretried(focus, by_position || focus.group().application.has_transactions()))
-                        .filter(|_| !is_incomplete(focus, checker))
-                        .or_else(|| unmerged(focus))
+                        .or_else(|| unretried(focus, by_position || focus.group().application.has_transactions()));
+                    if backlog.is_some() && !is_incomplete(focus, checker) {
+                        backlog
+                    } else {
+                        unmerged(focus)
+                    }
                 })
             })
             .or_else(|| unshared(topic))
@@ -70,8 +75,9 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             .or_else(|| unbalanced_share_group(topic, checker))
             .or_else(|| miscounted_share_group(topic, checker))
     };
-    replicated
-        .or_else(|| world.topics().find_map(unfinished))
+
+    replication_problem
+        .or_else(|| world.topics().find_map(topic_problem))
         .or_else(|| open_transaction(world, checker))
         .or_else(|| unsettled(world, checker))
 }
@@ -115,13 +121,21 @@ pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver>
     hanging_transaction(focus, checker)
         .or_else(|| input_ends_in_a_gap(focus, checker))
         .or_else(|| {
+            if !follows_in_vain {
+                return None;
+            }
             let history = checker.history();
             let group = focus.group().name();
             let read_again = history.script().has_interrupted(group).then_some(Waiver::ReadAgain);
-            let why = history.topic_loss(&focus.topic().name).or(read_again);
-            why.filter(|_| follows_in_vain)
+            history.topic_loss(&focus.topic().name).or(read_again)
         })
-        .or_else(|| checker.history().topic_loss(SCHEMAS_TOPIC).filter(|_| waits_for_schema))
+        .or_else(|| {
+            if waits_for_schema {
+                checker.history().topic_loss(SCHEMAS_TOPIC)
+            } else {
+                None
+            }
+        })
 }
 
 /// Returns the waiver, if any, under which a leader's log has no batch from `from` to its end. No fetch passes those
@@ -131,7 +145,11 @@ fn gap_at_the_end(leader: &Replica, from: Offset, history: &PartitionHistory) ->
     let log = &leader.log;
     let has_gap = (log.start()..log.end()).contains(&from) && log.entries_between(from, log.end()).next().is_none();
     let is_compacted = history.script().log.cleanup.compact;
-    history.loss().filter(|_| leader.is_leader() && has_gap && is_compacted)
+    if leader.is_leader() && has_gap && is_compacted {
+        history.loss()
+    } else {
+        None
+    }
 }
 
 /// Returns the waiver, if any, under which a group may never reach the end of its input or changelog, because that log
@@ -143,8 +161,10 @@ fn input_ends_in_a_gap(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
         let history = checker.history().partition(id)?;
-        let waiver = gap_at_the_end(replica, replica.log.end().checked_sub(1)?, history);
-        waiver.filter(|_| topics.contains(&Some(history.topic())))
+        if !topics.contains(&Some(history.topic())) {
+            return None;
+        }
+        gap_at_the_end(replica, replica.log.end().checked_sub(1)?, history)
     })
 }
 
@@ -163,8 +183,8 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let group = focus.group();
     let history = checker.history();
     let application = &group.application;
-    let offsets = Vec::from_iter(logs_of(focus));
-    let beside: Vec<String> = group
+    let offsets_logs = Vec::from_iter(logs_of(focus));
+    let side_topics: Vec<String> = group
         .side_roles()
         .into_iter()
         .map(|role| focus.topic_for(role))
@@ -172,18 +192,20 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let changelog = focus.setup().changelog_of(focus.group);
     let waits_for = |id: PartitionId, partition: &PartitionHistory| {
         partition.topic() == focus.topic().name && (group.reads_committed() || application.stream.is_stateful())
-            || application.has_output() && offsets.contains(&id)
-            || beside.iter().any(|topic| topic == partition.topic())
+            || application.has_output() && offsets_logs.contains(&id)
+            || side_topics.iter().any(|topic| topic == partition.topic())
             || changelog.as_deref() == Some(partition.topic())
     };
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
         let partition = history.partition(id).filter(|partition| waits_for(id, partition))?;
-        let is_held = replica.log.last_stable(replica.high_watermark) < replica.high_watermark;
+        let has_open_transaction = replica.log.last_stable(replica.high_watermark) < replica.high_watermark;
+        if !has_open_transaction {
+            return None;
+        }
         let mut open = history.transactions().open().filter(|part| part.partition == id);
         (partition.transaction_waiver())
             .or_else(|| open.find_map(|part| history.transactions().coordinator_loss(part.producer_id)))
-            .filter(|_| is_held)
     })
 }
 
@@ -193,6 +215,7 @@ fn open_transaction(world: &World, checker: &Checker) -> Option<String> {
     if let Some((id, state)) = world.transactions().find(|(_, state)| is_open(state)) {
         return Some(format!("the transaction of {id} is {}", state.state.name()));
     }
+    // Each transaction that has ended counts as a check.
     for _ in world.transactions() {
         checker.applies("transactions-end", None);
     }
@@ -250,6 +273,7 @@ fn ends_inside_a_batch(id: PartitionId, world: &World, checker: &Checker) -> Opt
         .then_some(Waiver::CutInsideBatch)
 }
 
+/// Describes the problem if the partition lacks a leader, or a replica is out of sync or behind it.
 fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Option<String> {
     let name = world.names().partition(id);
     let Some(leader) = state.leader else {
@@ -264,8 +288,9 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
             state.replicas, state.isr, state.adding, state.removing
         ));
     }
+
     let replica = |broker| world.broker_of(broker).and_then(|b| b.replica(id));
-    let Some(first) = replica(leader).filter(|r| r.is_leader() && r.leader_epoch == state.leader_epoch) else {
+    let Some(leader_replica) = replica(leader).filter(|r| r.is_leader() && r.leader_epoch == state.leader_epoch) else {
         return Some(format!("{leader} does not know that it leads {name}"));
     };
     for broker in state.replicas.iter() {
@@ -274,12 +299,14 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
         };
         // With `enable.auto.commit` consumers commit all the time, even the same offsets.
         let offsets = world.authoritative_image().topic(OFFSETS_TOPIC);
-        let is_written = world.setup().groups.iter().any(|group| group.consumer.auto_commit)
+        let is_still_written = world.setup().groups.iter().any(|group| group.consumer.auto_commit)
             && offsets.is_some_and(|(topic, _)| topic == id.topic);
-        if !is_written && (other.log.end(), other.high_watermark) != (first.log.end(), first.log.end()) {
+        if !is_still_written
+            && (other.log.end(), other.high_watermark) != (leader_replica.log.end(), leader_replica.log.end())
+        {
             return Some(format!(
                 "{name} ends at {} at its leader {leader}, and at {broker} at {}, with a high watermark of {}",
-                first.log.end(),
+                leader_replica.log.end(),
                 other.log.end(),
                 other.high_watermark
             ));
@@ -288,6 +315,7 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
     None
 }
 
+/// Describes the first producer that still has records to send.
 fn unsent(view: &ClusterView) -> Option<String> {
     let busy = view
         .producers

@@ -117,11 +117,14 @@ pub(super) fn storm(seed: u64, always_fails: bool) -> Storm {
     consumers(&mut setup, &mut draw);
     membership(&mut setup);
     workload(&mut setup, &mut draw);
+
+    // Each feature has a random stream of its own, but reads the setup so far. So their order matters.
     let keys = Keys::draw(seed, &mut setup);
     let groups = Groups::draw(seed, &mut setup);
     let applications = Applications::draw(seed, always_fails, &mut setup);
     let sharing = Sharing::draw(seed, &mut setup);
     let mut setup = expressible(&setup);
+
     let calm_us = draw.millis(14_000, 26_000);
     let mut faults = faults::draw(&setup, theme, calm_us, &mut draw);
     if let Some(keys) = keys {
@@ -136,6 +139,7 @@ pub(super) fn storm(seed: u64, always_fails: bool) -> Storm {
     if let Some(sharing) = sharing {
         sharing.add_faults(&setup, calm_us, &mut faults);
     }
+
     logs::add(&mut setup, calm_us, &mut faults);
     topics::add(&mut setup, calm_us, &mut faults);
     systems::add(&mut setup, calm_us, &mut faults);
@@ -177,6 +181,7 @@ fn expressible(setup: &Setup) -> Setup {
     written
 }
 
+/// Draws the servers, the replication of the main topic, and how leaders are elected.
 fn cluster(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     setup.brokers = match theme {
         Theme::Mixed => draw.small(1, 5),
@@ -187,6 +192,7 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
         _ => draw.one_of(&[1, 1, 3]),
     };
     setup.combined = setup.brokers >= setup.controllers && draw.percent(30);
+
     let racks = if draw.percent(25) {
         draw.small(1, setup.brokers)
     } else {
@@ -197,6 +203,7 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
             .map(|n| char::from(b'a' + n % racks).to_string())
             .collect();
     }
+
     setup.stormy_topic_mut().partitions = draw.between(1, 3) as u16;
     setup.stormy_topic_mut().replication_factor = match draw.below(10) {
         0 => draw.small(1, setup.brokers),
@@ -211,6 +218,7 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     };
     setup.broker.min_insync_replicas = min_isr;
     setup.controller.min_insync_replicas = min_isr;
+
     setup.controller.eligible_leader_replicas = draw.percent(75);
     setup.controller.unclean_leader_election = draw.percent(8);
     setup.controller.auto_leader_rebalance = draw.percent(60);
@@ -232,6 +240,7 @@ fn timing(setup: &mut Setup, draw: &mut StormRng) {
     if draw.percent(30) {
         broker.replica_fetch_max_bytes = draw.between(200, 5_000) as u32;
     }
+
     let controller = &mut setup.controller;
     controller.broker_session_timeout_us = setup.broker.session_timeout_us;
     controller.election_timeout_us = draw.millis(300, 1_000);
@@ -240,6 +249,7 @@ fn timing(setup: &mut Setup, draw: &mut StormRng) {
     controller.request_timeout_us = draw.millis(600, 2_000);
     controller.leader_imbalance_check_interval_us = draw.between(2, 10) * 1_000_000;
     controller.unclean_election_interval_us = draw.between(1, 5) * 1_000_000;
+
     let latency = draw.one_of(&[500, 500, 2_000, 10_000]);
     let jitter = draw.one_of(&[100, 1_000, 5_000]);
     for link in [

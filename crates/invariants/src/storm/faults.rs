@@ -66,10 +66,11 @@ struct Faults<'a> {
     partitions: u16,
 }
 
+/// Draws the faults before `calm_us`, sorted by time. The theme decides how often each kind is drawn.
 pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let weights = weights(theme);
-    let sum: u32 = weights.iter().map(|(_, weight)| weight).sum();
-    let pace = draw.one_of(&[400, 1_000, 2_500]);
+    let total_weight: u32 = weights.iter().map(|(_, weight)| weight).sum();
+    let pace_ms = draw.one_of(&[400, 1_000, 2_500]);
     let mut at = draw.millis(2_000, 5_000);
     let mut faults = Faults {
         setup,
@@ -78,14 +79,15 @@ pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut Stor
         partitions: setup.stormy_topic().partitions,
     };
     while at < calm_us {
-        let mut drawn = faults.draw.below(sum);
+        // A weighted choice: each kind takes as many of the numbers as its weight.
+        let mut drawn = faults.draw.below(total_weight);
         let kind = weights.iter().find(|(_, weight)| {
             let found = drawn < *weight;
             drawn = drawn.saturating_sub(*weight);
             found
         });
         faults.add(at, kind.map_or(Kind::Crash, |(kind, _)| *kind));
-        at += faults.draw.millis(50, 2 * pace);
+        at += faults.draw.millis(50, 2 * pace_ms);
     }
     let mut list = faults.list;
     list.sort_by_key(|(at, _)| *at);
@@ -237,7 +239,7 @@ impl Faults<'_> {
     /// Restarts the brokers in turn, each when the one before comes back. That leads to short
     /// epochs and diverging logs.
     fn rolling_restart(&mut self, at: Micros) {
-        let mut when = at;
+        let mut down_at = at;
         let first = self.draw.small(1, self.setup.brokers);
         let rounds = self.draw.small(2, 4);
         let (down, up) = self.draw.one_of(&[
@@ -247,11 +249,11 @@ impl Faults<'_> {
         ]);
         for round in 0..rounds {
             let node = NodeId::Broker((first - 1 + round) % self.setup.brokers + 1);
-            self.process(when, node, down);
-            let gone = self.duration_us();
-            self.process(when + gone, node, up);
+            self.process(down_at, node, down);
+            let down_for_us = self.duration_us();
+            self.process(down_at + down_for_us, node, up);
             let overlap = self.draw.millis(0, 300);
-            when += (gone + self.draw.millis(0, 300)).saturating_sub(overlap);
+            down_at += (down_for_us + self.draw.millis(0, 300)).saturating_sub(overlap);
         }
     }
 

@@ -27,6 +27,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         return;
     }
     brokers(setup, &mut draw);
+
     let first_consumer = consumers(setup) + 1;
     let policies = draw.one_of(&[
         ["delete", "compact"],
@@ -46,6 +47,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if draw.percent(25) && setup.stormy_topic().producer.is_idempotent() {
         transactions(target::TOPIC, setup, &mut draw);
     }
+
     for _ in 0..draw.small(1, 6) {
         let at = draw.between(3_000_000, calm_us - 3_000_000);
         let consumer = draw.small(first_consumer, consumers(setup));

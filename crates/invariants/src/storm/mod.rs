@@ -144,6 +144,7 @@ impl Storm {
         setup
             .commands
             .extend(self.relief().into_iter().map(|command| (self.calm_us, command)));
+
         // A process that was still shutting down when the faults ended has stopped by these later times.
         for later in Self::STARTED_AGAIN_US {
             // A request fails while there is no active controller, so quotas are lifted again, too.
@@ -159,16 +160,18 @@ impl Storm {
                 .commands
                 .extend(commands.map(|command| (self.calm_us + later, command)));
         }
+
         let redrives = applications::redrives(&setup);
         for later in Self::REDRIVEN_AFTER_US {
             let timed = redrives.iter().map(|command| (self.calm_us + later, command.clone()));
             setup.commands.extend(timed);
         }
+
         // After a change of `min.insync.replicas` a partition may have no eligible leader. Then an administrator has
         // to force an election.
         for topic in setup.topic_indexes() {
-            let configures = |(_, command): (Micros, &Command)| matches!(command, Command::MinInsyncReplicas(_));
-            if setup.commands_for(topic).any(configures) {
+            let sets_min_isr = |(_, command): (Micros, &Command)| matches!(command, Command::MinInsyncReplicas(_));
+            if setup.commands_for(topic).any(sets_min_isr) {
                 let elect = setup.addressed(Command::ElectLeaders { unclean: true }, topic.0);
                 setup
                     .commands
@@ -205,9 +208,9 @@ impl Storm {
         let mut lifted = Vec::new();
         lifted.extend(clients::quotas_lifted(&self.faults));
         lifted.extend(permissions::relief(&self.faults));
-        let limits = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::SendLimits(_));
+        let sets_limits = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::SendLimits(_));
         for (index, topic) in setup.topics.iter().enumerate() {
-            if !topic.workload.limits.is_empty() || self.faults.iter().any(limits) {
+            if !topic.workload.limits.is_empty() || self.faults.iter().any(sets_limits) {
                 lifted.push(setup.addressed(Command::SendLimits(Vec::new()), index));
             }
         }
@@ -216,9 +219,9 @@ impl Storm {
             (QuotaType::Fetch, setup.broker.consumer_byte_rate),
         ];
         for (quota, rate) in from_start {
-            let altered =
+            let sets_quota =
                 |(_, command): &(Micros, Command)| matches!(command, Command::ClientQuota(of, _) if *of == quota);
-            if rate > 0 || self.faults.iter().any(altered) {
+            if rate > 0 || self.faults.iter().any(sets_quota) {
                 lifted.push(Command::ClientQuota(quota, 0));
             }
         }
@@ -229,10 +232,10 @@ impl Storm {
     /// they come back, too.
     fn processes(&self, faults: &[ProcessFault]) -> Vec<Command> {
         let setup = &self.calm_setup;
-        let own = if setup.combined { 0 } else { setup.controllers };
-        let nodes = (1..=own).map(NodeId::Controller);
+        let separate_controllers = if setup.combined { 0 } else { setup.controllers };
+        let nodes = (1..=separate_controllers).map(NodeId::Controller);
         let nodes = nodes.chain(machines::brokers(setup, &self.faults).map(NodeId::from));
-        let to = |node| faults.iter().map(move |fault| Command::Process { node, fault: *fault });
-        nodes.flat_map(to).collect()
+        let commands_for = |node| faults.iter().map(move |fault| Command::Process { node, fault: *fault });
+        nodes.flat_map(commands_for).collect()
     }
 }

@@ -39,7 +39,8 @@ pub(super) fn commit_each_record(setup: &mut Setup) {
     let mut changed = setup.clone();
     changed.broker.groups.offsets_topic_segment_bytes = Setup::default().broker.groups.offsets_topic_segment_bytes;
     let group = changed.stormy_group_mut();
-    (group.consumer.auto_commit, group.application.commit) = (false, CommitStrategy::EachRecord);
+    group.consumer.auto_commit = false;
+    group.application.commit = CommitStrategy::EachRecord;
     if validate(&changed).is_ok() {
         *setup = changed;
     }

@@ -28,9 +28,14 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         let at = draw.between(500_000, calm_us - 1_000_000);
         let fault = fault(&draw.one_of(&permissions), &mut draw);
         let until = at + draw.millis(50, 8_000);
-        let end = ending(&fault).filter(|_| until < calm_us);
+        let end = ending(&fault);
         faults.push((at, fault));
-        faults.extend(end.map(|end| (until, end)));
+        // A permission that is still revoked at `calm_us` is restored by `relief`.
+        if until < calm_us
+            && let Some(end) = end
+        {
+            faults.push((until, end));
+        }
     }
     faults.sort_by_key(|(at, _)| *at);
 }
@@ -67,10 +72,13 @@ pub(super) fn ending(fault: &Command) -> Option<Command> {
         return None;
     };
     if let Some(user) = resource.0.strip_prefix("users/") {
-        return Some(password(user, &format!("={}", Login::PASSWORD))).filter(|end| end != fault);
+        let restore = password(user, &format!("={}", Login::PASSWORD));
+        return (restore != *fault).then_some(restore);
     }
     let acl = value.acl(&resource.0).ok()?;
-    (acl.is_deny == (*call == AdminCall::CreateAcl)).then(|| Command::for_acl(&acl, !acl.is_deny))
+    // Creating a deny ACL revokes a permission, and so does deleting an allow ACL.
+    let revokes = acl.is_deny == (*call == AdminCall::CreateAcl);
+    revokes.then(|| Command::for_acl(&acl, !acl.is_deny))
 }
 
 /// Whether the action changes an ACL of a topic.

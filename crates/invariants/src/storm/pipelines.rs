@@ -35,8 +35,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         return;
     }
     logs::brokers(setup, &mut draw);
-    let first = consumers(setup) + 1;
-    let own = if draw.percent(60) {
+    let first_consumer = consumers(setup) + 1;
+    let application_faults = if draw.percent(60) {
         writers(setup, &mut draw)
     } else {
         salted_count(setup, &mut draw)
@@ -44,9 +44,9 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     for _ in 0..draw.small(2, 8) {
         let at = draw.between(3_000_000, calm_us - 3_000_000);
         let actions = if draw.percent(45) {
-            draw.one_of(&own)
+            draw.one_of(&application_faults)
         } else {
-            draw_fault(draw.small(first, consumers(setup)), setup, &mut draw)
+            draw_fault(draw.small(first_consumer, consumers(setup)), setup, &mut draw)
         };
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));

@@ -81,68 +81,79 @@ pub fn play(storm: &Storm) -> StormOutcome {
     outcome
 }
 
+/// Steps the world and checks each step. After the faults, checks regularly whether the cluster has recovered, and acts
+/// as its administrator meanwhile.
 fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(), Box<Violation>> {
     let mut inputs = 0u64;
-    let mut look_at = storm.calm_us + LOOK_EVERY_US;
-    let mut help_at = Some(storm.calm_us + Storm::FORCED_ELECTION_AFTER_US);
-    // The work done so far, and the time when it last changed.
-    let mut work = (0, storm.calm_us);
+    let mut check_at = storm.calm_us + LOOK_EVERY_US;
+    let mut rebalance_at = Some(storm.calm_us + Storm::FORCED_ELECTION_AFTER_US);
+    let mut work_done = 0;
+    let mut last_progress_at = storm.calm_us;
     let mut redrives = 0;
     let mut seen = 0;
     let mut throttled_until = 0;
     // `send()` handles one record after the other, and may block for `max.block.ms` with each.
-    let blocks = storm
+    let send_blocks_us = storm
         .calm_setup
         .topics
         .iter()
         .map(|topic| topic.producer.max_block_us + LOOK_EVERY_US);
-    let at_work_for = blocks.fold(AT_WORK_FOR_US, Micros::max);
+    let max_idle_us = send_blocks_us.fold(AT_WORK_FOR_US, Micros::max);
+
     while world
         .next_event_at()
-        .is_some_and(|at| at <= storm.until_us.max(work.1.max(throttled_until) + at_work_for))
+        .is_some_and(|at| at <= storm.until_us.max(last_progress_at.max(throttled_until) + max_idle_us))
     {
-        if world.next_event_at().is_some_and(|at| at > look_at) {
+        if world.next_event_at().is_some_and(|at| at > check_at) {
             if converge::unconverged(world, checker).is_none() {
                 return Ok(());
             }
-            if look_at > storm.calm_us + Storm::STARTED_AGAIN_US[2] {
+
+            if check_at > storm.calm_us + Storm::STARTED_AGAIN_US[2] {
                 for command in logs::restarts(world, seen) {
-                    world.schedule(look_at, command);
+                    world.schedule(check_at, command);
                 }
             }
             throttled_until = clients::throttled_until(world, seen, storm).max(throttled_until);
             // A slow disk shows no progress until it has written a whole fetch.
             let queues = world.first().view().brokers.into_iter().map(|broker| broker.queue_us);
             if let Some(queue_us @ 1..) = queues.max() {
-                throttled_until = throttled_until.max(look_at + queue_us);
+                throttled_until = throttled_until.max(check_at + queue_us);
             }
             seen = world.trace().count();
-            if look_at == storm.calm_us + SECOND_REBALANCE_AFTER_US {
-                for (at, command) in unowned_partitions::second_rebalance_commands(world, look_at) {
+
+            if check_at == storm.calm_us + SECOND_REBALANCE_AFTER_US {
+                for (at, command) in unowned_partitions::second_rebalance_commands(world, check_at) {
                     world.schedule(at, command);
                 }
             }
+
             let done = converge::work_done(world);
-            if done != work.0 {
-                work = (done, look_at);
+            if done != work_done {
+                work_done = done;
+                last_progress_at = check_at;
             } else if redrives < MAX_REDRIVES
-                && look_at > storm.calm_us + Storm::LAST_REDRIVEN_AFTER_US
-                && look_at == work.1 + REDRIVEN_AGAIN_US
+                && check_at > storm.calm_us + Storm::LAST_REDRIVEN_AFTER_US
+                && check_at == last_progress_at + REDRIVEN_AGAIN_US
             {
                 redrives += 1;
                 // This includes the records that became dead letters since the last redrive.
                 for command in applications::redrives(world.setup()) {
-                    world.schedule(look_at, command);
+                    world.schedule(check_at, command);
                 }
             }
-            look_at += LOOK_EVERY_US;
+            check_at += LOOK_EVERY_US;
         }
-        if let Some(now) = help_at.filter(|help_at| world.next_event_at().is_some_and(|at| at > *help_at)) {
-            help_at = None;
+
+        if let Some(now) =
+            rebalance_at.filter(|rebalance_at| world.next_event_at().is_some_and(|at| at > *rebalance_at))
+        {
+            rebalance_at = None;
             for (at, command) in unowned_partitions::rebalance_commands(storm, world, now) {
                 world.schedule(at, command);
             }
         }
+
         checker.step(world)?;
         inputs += 1;
         if inputs > MAX_INPUTS {
@@ -150,11 +161,12 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
             return Err(Box::new(Violation::from_broken("time-goes-on", broken, world)));
         }
     }
+
     match converge::unconverged(world, checker) {
         None => Ok(()),
-        Some(what) => Err(Box::new(Violation::from_broken(
+        Some(problem) => Err(Box::new(Violation::from_broken(
             "all-is-well-again",
-            InvariantError::new(what),
+            InvariantError::new(problem),
             world,
         ))),
     }

@@ -73,7 +73,8 @@ pub(super) fn add(storm: &mut Storm) {
             5 | 6 => redeploy(&mut deployed, Scope::Topic, topic.0, at, &mut draw),
             _ => scale_producers(&deployed, topic, at, &mut draw),
         };
-        if kind < 5 {
+        let affects_consumers = kind < 5;
+        if affects_consumers {
             storm.faults.extend(slow_down(&deployed, group, at, &mut draw));
         }
         storm.faults.extend(faults);
@@ -102,7 +103,8 @@ pub(super) fn kill_producers(storm: &mut Storm) {
 
 /// Returns a time shortly after another fault, when retries, backoffs and rebalances are likely, or else any time.
 fn moment(storm: &Storm, draw: &mut StormRng) -> Micros {
-    let (first_us, last_us) = (4_000_000, storm.calm_us - 3_000_000);
+    let first_us = 4_000_000;
+    let last_us = storm.calm_us - 3_000_000;
     if storm.faults.is_empty() || draw.percent(40) {
         return draw.between(first_us, last_us);
     }
@@ -148,6 +150,7 @@ fn consumers_of(setup: &Setup, group: GroupIndex) -> std::ops::Range<u8> {
     first..first + count(group)
 }
 
+/// Makes the group's consumers slow from shortly before `until` to shortly after it.
 fn slow_down(setup: &Setup, group: GroupIndex, until: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let slow_us = draw.millis(20, 150);
     let slow = |consumer| {

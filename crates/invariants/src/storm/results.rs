@@ -39,6 +39,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     if !application.has_output() || application.stream.is_stateful() || skips || !is_at_work(focus) {
         return None;
     }
+
     let inputs = || history.topic(&focus.topic().name);
     let why = inputs().find_map(|(id, _)| waiver(id, history, focus));
     // A retry group that starts at `latest` skips the records that came before its first position.
@@ -50,13 +51,15 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     if !checker.applies("results-are-complete", why) {
         return None;
     }
+
     let mut exempt = deleted_after_failure(focus, history);
     if refuses_redrives(focus) {
         let dlq = focus.topic_for(ConsumerRole::DeadLetter);
         let letters = batches(&dlq, history).flat_map(|entry| entry.batch.records());
         exempt.extend(letters.map(|record| (record.subject, record.sequence)));
     }
-    let mut first = None;
+
+    let mut first_results = None;
     for output in setup.outputs_of(focus.group) {
         let group = focus.group().name();
         let topic = &setup.topics[output].name;
@@ -79,7 +82,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
                 "{group} has written no result of {subject}#{sequence} to {topic}"
             ));
         }
-        if application.has_transactions() && *first.get_or_insert_with(|| results.clone()) != results {
+        if application.has_transactions() && *first_results.get_or_insert_with(|| results.clone()) != results {
             return Some(format!(
                 "{group} has committed other results to {topic} than to its first output"
             ));
@@ -136,13 +139,14 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     let application = &merge.group().application;
     let history = checker.history();
     let setup = merge.setup();
-    let count_at = |group| merge.world().on(setup.topics_of(group)[0], group);
-    let counts = || setup.writers_of(merge.topic).map(count_at);
+    let counter_of = |group| merge.world().on(setup.topics_of(group)[0], group);
+    let counters = || setup.writers_of(merge.topic).map(counter_of);
     let is_merge = application.stream.operation == StreamOperation::Merge;
-    if !is_merge || !counts().chain([merge]).all(|step| has_consumer(Some(step))) {
+    if !is_merge || !counters().chain([merge]).all(|step| has_consumer(Some(step))) {
         return None;
     }
-    let of_step = |step: Focus| {
+
+    let waiver_of_step = |step: Focus| {
         let outputs = step.group().application.output_topics();
         let topics = outputs.chain([step.topic().name.as_str()]);
         (topics.flat_map(|topic| history.topic(topic)))
@@ -152,35 +156,41 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
             .or_else(|| catch_up_waiver(step, checker))
             .or_else(|| removal(step, history))
     };
-    let is_promised = merge.group().reads_committed() && counts().all(|own| own.group().application.has_transactions());
+    let is_promised =
+        merge.group().reads_committed() && counters().all(|own| own.group().application.has_transactions());
     let why = (!is_promised).then_some(Waiver::Settings);
     if !checker.applies(
         "totals-are-exact",
-        why.or_else(|| counts().chain([merge]).find_map(of_step)),
+        why.or_else(|| counters().chain([merge]).find_map(waiver_of_step)),
     ) {
         return None;
     }
+
     let name = merge.group().name();
     let windows = Windows::new(&setup.stream_of(merge.group));
     let mut expected = Totals::new();
-    counts().for_each(|count| add_records(count, windows, history, &mut expected));
+    counters().for_each(|count| add_records(count, windows, history, &mut expected));
     let running = merge
         .own_apps()
         .filter(|(number, _)| merge.is_alive(NodeId::Consumer(*number)));
     let stores = running.flat_map(|(_, app)| app.stores());
-    let own: Totals = stores.flat_map(|store| store.counts.clone()).collect();
-    if let Some(key) = own
+    let merged: Totals = stores.flat_map(|store| store.counts.clone()).collect();
+    if let Some(key) = merged
         .keys()
         .chain(expected.keys())
-        .find(|key| own.get(key) != expected.get(key))
+        .find(|key| merged.get(key) != expected.get(key))
     {
         let subject = merge.world().dictionary().key_text(key.1);
-        let [own, expected] = [&own, &expected].map(|totals| totals.get(key).copied().unwrap_or(0));
+        let [merged, expected] = [&merged, &expected].map(|totals| totals.get(key).copied().unwrap_or(0));
         return Some(format!(
-            "{name} has other totals than its counts have records: {own} and {expected} for {subject}"
+            "{name} has other totals than its counts have records: {merged} and {expected} for {subject}"
         ));
     }
-    let mut outputs = application.output_topics().filter(|_| application.has_transactions());
+
+    if !application.has_transactions() {
+        return None;
+    }
+    let mut outputs = application.output_topics();
     let wrong = outputs.find(|topic| last_totals(topic, windows, history) != expected)?;
     Some(format!(
         "the last totals that {name} has committed to {wrong} are wrong"

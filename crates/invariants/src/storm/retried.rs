@@ -9,11 +9,12 @@ use partitura_engine::sim::{Focus, World};
 use partitura_engine::wire::OffsetSpec;
 
 /// Describes the first unfinished work in a group's retry topics and dead-letter topic, or returns `None` if they are
-/// drained. Assumes that all records can be processed by now.
-pub(super) fn unretried(focus: Focus, reads_count: bool) -> Option<String> {
+/// drained. Assumes that all records can be processed by now. With `by_position`, a partition that was processed to
+/// its end counts as drained, whatever is committed.
+pub(super) fn unretried(focus: Focus, by_position: bool) -> Option<String> {
     let group = focus.group();
     let mut tiers = (1..=group.application.tiers()).map(ConsumerRole::Retry);
-    let unread = tiers.find_map(|role| unread_beside(&focus, &group.name_for(role), reads_count));
+    let unread = tiers.find_map(|role| unread_beside(&focus, &group.name_for(role), by_position));
     unread.or_else(|| {
         let letters = focus.retries().dead;
         let can_redrive = focus.redrive_client().is_some() && !refuses_redrives(focus);
@@ -33,19 +34,19 @@ pub(super) fn refuses_redrives(focus: Focus) -> bool {
 
 /// Describes the records that the group of a retry topic has not finished, or returns `None` if there are
 /// none. Ignores consumers that are gone: a consumer whose `poll()` threw does not come back.
-fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String> {
-    let beside = |(_, app): &(u8, &ConsumerApp)| app.role() != ConsumerRole::Main;
-    let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(beside).collect();
-    let there: Vec<&(u8, &ConsumerApp)> = all
+fn unread_beside(world: &World, group: &str, by_position: bool) -> Option<String> {
+    let reads_side_topic = |(_, app): &(u8, &ConsumerApp)| app.role() != ConsumerRole::Main;
+    let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(reads_side_topic).collect();
+    let alive: Vec<&(u8, &ConsumerApp)> = all
         .iter()
         .filter(|(number, _)| world.is_alive(NodeId::Consumer(*number)))
         .collect();
-    let (_, first) = there.first()?;
+    let (_, first) = alive.first()?;
     let (topic, partitions) = partitions_of(world, first.consumer().config().topics.first()?)?;
     for index in 0..partitions {
         let id = topic.partition_at(index);
         let end = end_of(world, id);
-        let mut owners = there
+        let mut owners = alive
             .iter()
             .flat_map(|(_, app)| app.consumer().owned())
             .filter(|owned| owned.partition == id);
@@ -55,7 +56,8 @@ fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String
         let committed = world.group_named(group).and_then(|(_, group)| group.committed(id));
         // A group has nothing to commit for records that were deleted before it read them.
         let start = leader_of(world, id).map_or(0, |replica| replica.log.start());
-        if owned.processed < end || !reads_count && committed.unwrap_or(0).max(start) < end {
+        let is_committed = committed.unwrap_or(0).max(start) >= end;
+        if owned.processed < end || (!by_position && !is_committed) {
             return Some(format!(
                 "{group} has processed up to {} of {end} in partition {index}, and committed {committed:?}",
                 owned.processed
@@ -78,6 +80,7 @@ fn end_of(world: &World, id: PartitionId) -> Offset {
     leader_of(world, id).map_or(0, |replica| replica.high_watermark)
 }
 
+/// Describes the first share group of the topic that has unfinished records, or has never read a partition.
 pub(super) fn unshared(focus: Focus) -> Option<String> {
     let world = focus.world();
     let from_start = world.setup().broker.sharing.auto_offset_reset == OffsetSpec::Earliest;
@@ -95,7 +98,7 @@ pub(super) fn unshared(focus: Focus) -> Option<String> {
         let is_read = |index| group.partitions.iter().any(|partition| partition.partition == index);
         let has_some = |index: &u16| end_of(world, topic.partition_at(*index)) > 0;
         let unread = (0..partitions).filter(has_some).find(|index| !is_read(*index));
-        if let Some(index) = unread.filter(|_| from_start) {
+        if from_start && let Some(index) = unread {
             return Some(format!("the share group {} has never read partition {index}", group.id));
         }
     }

@@ -41,12 +41,13 @@ pub(super) fn add(setup: &mut Setup) {
             set(setup, &name, "retry.producer", &format!("max.request.size:{TOO_SMALL}"));
         }
     }
+
     for group in setup.groups.iter_mut() {
         let application = &mut group.application;
         let is_plain = !application.has_output() && application.stream.operation == StreamOperation::None;
         let may_get_letters = application.policy == FailurePolicy::Stop && is_plain && group.consumer.topics.len() < 2;
         let has_poison = !group.downstream.poison.is_empty();
-        application.retries_poison =
-            !((application.forwards_records() || may_get_letters && has_poison) && draw.percent(25));
+        let may_forward_poison = application.forwards_records() || (may_get_letters && has_poison);
+        application.retries_poison = !(may_forward_poison && draw.percent(25));
     }
 }

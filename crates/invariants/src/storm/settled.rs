@@ -13,15 +13,13 @@ use partitura_engine::sim::{Focus, ProcessState, World};
 /// Describes the first violated guarantee of the systems around Kafka, or returns `None` if all hold. A guarantee about
 /// records is waived if Kafka may have lost records of a topic that it depends on.
 pub(super) fn unsettled(world: &World, checker: &Checker) -> Option<String> {
+    if world.rolling().is_some_and(|rolling| !rolling.is_done) {
+        return Some("the rolling restart has not ended".to_owned());
+    }
     let mut groups = world.topics().flat_map(Focus::groups);
-    let is_rolling = world.rolling().is_some_and(|rolling| !rolling.is_done);
-    is_rolling
-        .then(|| "the rolling restart has not ended".to_owned())
-        .or_else(|| {
-            System::OTHER_BROKERS
-                .into_iter()
-                .find_map(|product| undelivered(world, product))
-        })
+    System::OTHER_BROKERS
+        .into_iter()
+        .find_map(|product| undelivered(world, product))
         .or_else(|| disagreement(world, checker))
         .or_else(|| unmirrored(world, checker))
         .or_else(|| {
@@ -64,25 +62,27 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
         .or_else(|| history.group_loss(source.group().name(), world));
     [Region::East, Region::West].into_iter().find_map(|region| {
         let waiver = waiver.or_else(|| {
-            let (source, target) = (world.region(region)?, world.region(region.other())?);
+            let source = world.region(region)?;
+            let target = world.region(region.other())?;
             (refuses_old_records(target) || refuses_future_records(source, target)).then_some(Waiver::Settings)
         });
         if !checker.applies("mirror-copies-all", waiver) {
             return None;
         }
-        let is_all_processed = has_consumer(world.mirrored()) && !commits_polled_records(source.group());
-        let missing = (
-            world.mirrored_from(region)?.not_mirrored,
-            world.unprocessed_from(region).filter(|_| is_all_processed).unwrap_or(0),
-        );
-        (missing != (0, 0)).then(|| {
-            format!(
-                "{} records of {} are not copied, and {} not processed",
-                missing.0,
-                region.name(),
-                missing.1
-            )
-        })
+        let must_process_all = has_consumer(world.mirrored()) && !commits_polled_records(source.group());
+        let not_mirrored = world.mirrored_from(region)?.not_mirrored;
+        let unprocessed = if must_process_all {
+            world.unprocessed_from(region).unwrap_or(0)
+        } else {
+            0
+        };
+        if not_mirrored == 0 && unprocessed == 0 {
+            return None;
+        }
+        let name = region.name();
+        Some(format!(
+            "{not_mirrored} records of {name} are not copied, and {unprocessed} not processed"
+        ))
     })
 }
 
@@ -134,14 +134,11 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     // Kafka Streams drops a record without a key (see the recording `count-without-key`).
     let is_dropped = |(_, record): &(_, &Record)| application.stream.is_kafka_streams() && record.key.is_none();
     let to_count = |log: &Log| {
-        log.end()
-            - log
-                .entries_from(0)
-                .flat_map(LogEntry::records)
-                .filter(is_dropped)
-                .count() as u64
+        let dropped = log.entries_from(0).flat_map(LogEntry::records).filter(is_dropped);
+        log.end() - dropped.count() as u64
     };
     let records: u64 = focus.longest_logs().map(|replica| to_count(replica.log())).sum();
+
     let changelog = focus.world().setup().changelog_of(focus.group);
     let is_promised = changelog.is_none() || application.guarantee == Guarantee::ExactlyOnce;
     let history = checker.history();

@@ -34,6 +34,8 @@ fn compare_never_read(focus: Focus, groups: &[ShareGroupView]) -> Result<(), Str
     expect("never read, on the page", on_page, in_report as usize)
 }
 
+/// Compares each class of the `shown` balance with a count of its records. A record counts only in the first class that
+/// it fits.
 fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Checker) -> Result<(), String> {
     let history = checker
         .history()

@@ -105,6 +105,7 @@ impl Search<'_> {
         }
     }
 
+    /// Tries one simplification of the setup after the other, and keeps each with which the storm still fails.
     fn smaller_setup(&mut self) {
         let default = Setup::default();
         let plain = default.clone();
@@ -144,7 +145,10 @@ impl Search<'_> {
             topic.producer.partitioner_availability_timeout_us = 0;
         });
         self.topics(|topic| topic.producer.buffer_memory = producer.buffer_memory);
-        self.setup(|setup| (setup.broker.records_per_s, setup.broker.bytes_per_s) = (0, 0));
+        self.setup(|setup| {
+            setup.broker.records_per_s = 0;
+            setup.broker.bytes_per_s = 0;
+        });
         self.setup(|setup| setup.broker.producer_byte_rate = 0);
         self.setup(|setup| setup.broker.consumer_byte_rate = 0);
 
@@ -182,6 +186,7 @@ impl Search<'_> {
         self.setup(|setup| setup.groups.iter_mut().for_each(change));
     }
 
+    /// Tries the storm without its last broker and the faults that name it. Returns whether it still fails.
     fn fewer_brokers(&mut self) -> bool {
         let last = self.best.calm_setup.brokers;
         let mentioned = |node: &NodeId| matches!(node, NodeId::Broker(n) if *n == last);

@@ -94,6 +94,7 @@ fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut StormRng) -> Vec<
     ]
 }
 
+/// Adds a service that writes to its database and to a topic. Returns its possible faults.
 fn service(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let mut possible_faults = topic_and_group(TOPIC, setup, draw);
     set(setup, TOPIC, "rate", &0);
@@ -130,12 +131,13 @@ fn service(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     possible_faults
 }
 
+/// Adds a stream application that counts or joins records. Returns its possible faults.
 fn stream(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
-    let mut own = StormRng::named(setup.seed, "storm stream operations");
-    if own.percent(20) {
+    let mut own_draw = StormRng::named(setup.seed, "storm stream operations");
+    if own_draw.percent(20) {
         return join(setup, draw);
     }
-    let first = consumers(setup) + 1;
+    let first_consumer = consumers(setup) + 1;
     let mut possible_faults = topic_and_group(TOPIC, setup, draw);
     set(setup, GROUP, "stream.operation", &"count");
     set(setup, GROUP, "restore.ms", &draw.one_of(&[0, 5]));
@@ -146,14 +148,19 @@ fn stream(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
         same_partitions(CHANGELOG, setup);
         set(setup, CHANGELOG, "cleanup.policy", &"compact");
         set(setup, CHANGELOG, "segment.ms", &draw.between(300, 4_000));
-        set(setup, GROUP, "state.restore", &own.one_of(&["changelog", "internal"]));
+        set(
+            setup,
+            GROUP,
+            "state.restore",
+            &own_draw.one_of(&["changelog", "internal"]),
+        );
         set(setup, GROUP, "output.topic", &CHANGELOG);
         let guarantee = draw.one_of(&["exactly_once_v2", "exactly_once_v2", "at_least_once"]);
         set(setup, GROUP, "processing.guarantee", &guarantee);
-        possible_faults.push(format!("crash-after:c{first}:send start:c{first}"));
-    } else if own.percent(50) {
+        possible_faults.push(format!("crash-after:c{first_consumer}:send start:c{first_consumer}"));
+    } else if own_draw.percent(50) {
         // No window closes, so each record must be counted.
-        set(setup, GROUP, "window.size.ms", &own.between(500, 5_000));
+        set(setup, GROUP, "window.size.ms", &own_draw.between(500, 5_000));
         set(setup, GROUP, "window.grace.ms", &3_600_000);
     }
     possible_faults
@@ -226,6 +233,7 @@ fn other_brokers(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     vec!["crash:pulsar".to_owned(), "heal".to_owned()]
 }
 
+/// Adds a second region, with mirroring in both directions. Returns its possible faults.
 fn regions(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let remote_topic = format!("west.{TOPIC}");
     let mut possible_faults = topic_and_group(&format!("{TOPIC},{remote_topic}"), setup, draw);

@@ -18,8 +18,9 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if !draw.percent(PERCENT) {
         return;
     }
+    setup.controller.has_remote_store = true;
     let broker = &mut setup.broker;
-    (broker.has_remote_store, setup.controller.has_remote_store) = (true, true);
+    broker.has_remote_store = true;
     broker.remote_task_interval_us = draw.millis(200, 3_000);
     broker.remote_read_us = draw.millis(1, 50);
     broker.follows_from_last_tiered = draw.percent(30);
@@ -30,6 +31,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
             tier(topic, setup, &mut draw);
         }
     }
+
     for _ in 0..draw.small(1, 4) {
         let at = draw.between(2_000_000, calm_us - 6_000_000);
         let (fault, end) = if draw.percent(25) {
@@ -65,6 +67,10 @@ fn tier(topic: TopicIndex, setup: &mut Setup, draw: &mut StormRng) {
 
 /// Returns the commands that end the faults of the remote store.
 pub(super) fn relief(setup: &Setup) -> impl Iterator<Item = Command> {
-    let ends = [Command::StoreWorks, Command::SlowStore(setup.broker.remote_read_us)];
-    ends.into_iter().filter(|_| setup.broker.has_remote_store)
+    let ends = if setup.broker.has_remote_store {
+        vec![Command::StoreWorks, Command::SlowStore(setup.broker.remote_read_us)]
+    } else {
+        Vec::new()
+    };
+    ends.into_iter()
 }

@@ -42,15 +42,15 @@ pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> V
             .into_iter()
             .map(|restart| (now, restart)),
     );
-    let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
-    let hides = |(_, command): &(Micros, Command)| super::permissions::may_hide_topic(command);
+    let adds_partitions = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
+    let may_hide_topic = |(_, command): &(Micros, Command)| super::permissions::may_hide_topic(command);
     let mut stuck = groups_with_unowned_partitions(world);
     for group in &storm.calm_setup.groups {
         let is_static = !group.consumer.instance_id.is_empty();
-        if storm.faults.iter().any(adds) || is_static && storm.faults.iter().any(hides) {
+        if storm.faults.iter().any(adds_partitions) || is_static && storm.faults.iter().any(may_hide_topic) {
             commands.push((now, one_more(group.name(), world)));
         }
-        if is_static && storm.faults.iter().any(hides) {
+        if is_static && storm.faults.iter().any(may_hide_topic) {
             let has_nothing = |name: &String| {
                 world
                     .consumers_of(name)
@@ -78,10 +78,10 @@ pub(super) fn second_rebalance_commands(world: &World, now: Micros) -> Vec<(Micr
 fn rebalance(groups: Vec<String>, world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
     for group in groups {
-        let beside = world
+        let side_consumer = world
             .consumer_apps_of(&group)
             .find(|(_, app)| app.role() != ConsumerRole::Main);
-        let Some((number, app)) = beside else {
+        let Some((number, app)) = side_consumer else {
             commands.push((now, one_more(&group, world)));
             continue;
         };
@@ -122,14 +122,14 @@ fn lacks_an_owner(group: &GroupView, world: &World) -> bool {
     let Some(group) = group.filter(|group| group.state() == GroupStateName::Stable) else {
         return false;
     };
-    let given = |id| group.members().any(|(.., share)| share.contains(&id));
+    let is_assigned = |id| group.members().any(|(.., assigned)| assigned.contains(&id));
     let image = world.authoritative_image();
     let names = world
         .consumers_of(&id)
         .take(1)
         .flat_map(|(_, consumer)| &consumer.config().topics);
     let mut topics = names.filter_map(|name| image.topic(name));
-    topics.any(|(topic, _)| image.partitions_of(topic).any(|(id, _)| !given(id)))
+    topics.any(|(topic, _)| image.partitions_of(topic).any(|(id, _)| !is_assigned(id)))
 }
 
 /// Whether a static member has returned since the group last became stable. Other group states do not count, because a

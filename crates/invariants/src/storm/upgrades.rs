@@ -23,10 +23,12 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     }
     // A client would exit at once if the cluster lacked its protocol.
     let has = |protocol| setup.groups.iter().any(|group| group.consumer.protocol == protocol);
-    let releases: &[&str] = match () {
-        () if setup.share_consumer_count() > 0 || has(Protocol::Streams) => &["4.2", "4.4"],
-        () if has(Protocol::Consumer) => &["4.0"],
-        () => &["3.9", "3.9", "4.0"],
+    let releases: &[&str] = if setup.share_consumer_count() > 0 || has(Protocol::Streams) {
+        &["4.2", "4.4"]
+    } else if has(Protocol::Consumer) {
+        &["4.0"]
+    } else {
+        &["3.9", "3.9", "4.0"]
     };
     let release = draw.one_of(releases);
     set_for_run(setup, "release.version", &release);
@@ -36,6 +38,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if draw.percent(50) {
         setup.controller.own_min_insync_replicas = setup.broker.min_insync_replicas;
     }
+
     if setup.version < KafkaVersion::V4_4 && draw.percent(70) {
         for node in nodes(setup) {
             let version = KafkaVersion::V4_4;
@@ -63,9 +66,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
 
 /// Returns one node per server process: each broker, and each controller that does not share a broker's process.
 fn nodes(setup: &Setup) -> Vec<NodeId> {
-    let controllers = (1..=setup.controllers)
-        .filter(|_| !setup.combined)
-        .map(NodeId::Controller);
+    let separate_controllers = if setup.combined { 0 } else { setup.controllers };
+    let controllers = (1..=separate_controllers).map(NodeId::Controller);
     (1..=setup.brokers).map(NodeId::Broker).chain(controllers).collect()
 }
 

@@ -169,29 +169,29 @@ impl Report {
         partitioner: Partitioner,
     ) -> Self {
         let keys = &import.keys;
-        let of_file = placed.map(|placed| placed.partitions);
-        let numbers = ReportParams {
+        let partitions_in_file = placed.map(|placed| placed.partitions);
+        let params = ReportParams {
             now: args
                 .partitions
-                .map_or(of_file.unwrap_or(DEFAULT_PARTITIONS), |asked| asked.now),
+                .map_or(partitions_in_file.unwrap_or(DEFAULT_PARTITIONS), |asked| asked.now),
             then: args.partitions.and_then(|asked| asked.then),
             max_keys: args.max_keys(),
         };
-        let name = |at: KeyIndex| keys.key(at).to_owned();
-        let computed = shares(keys, numbers.now);
-        let in_file = import.key_partitions.shares(keys, numbers.now);
-        let whole = keys.total().weight;
-        let top = keys.top(numbers.max_keys).into_iter().map(|at| {
-            let Tally { rows, weight } = keys.tally(at);
+        let name = |index: KeyIndex| keys.key(index).to_owned();
+        let computed = shares(keys, params.now);
+        let in_file = import.key_partitions.shares(keys, params.now);
+        let total_weight = keys.total().weight;
+        let top = keys.top(params.max_keys).into_iter().map(|index| {
+            let Tally { rows, weight } = keys.tally(index);
             Key {
-                key: name(at),
+                key: name(index),
                 rows,
                 weight: Some(decimal(weight)),
-                share_permille: (weight * 1000).checked_div(whole).unwrap_or(0) as u32,
-                partition: keys.partition(at, numbers.now),
-                partitions_in_file: import.key_partitions.of(at).collect(),
-                in_more_partitions: import.key_partitions.has_more(at),
-                partition_then: numbers.then.map(|then| keys.partition(at, then)),
+                share_permille: (weight * 1000).checked_div(total_weight).unwrap_or(0) as u32,
+                partition: keys.partition(index, params.now),
+                partitions_in_file: import.key_partitions.of(index).collect(),
+                in_more_partitions: import.key_partitions.has_more(index),
+                partition_then: params.then.map(|then| keys.partition(index, then)),
             }
         });
         let schema_ids = schema_ids(keys);
@@ -223,10 +223,10 @@ impl Report {
                 .collect(),
             bad_shown: import.bad.shown().iter().map(bad_row).collect(),
             keys: keys.len(),
-            partitions: numbers.now,
+            partitions: params.now,
             top: top.collect(),
             placed_by: placed.and_then(InferredPartitioning::client).map(ClientHash::name),
-            placed_partitions: of_file,
+            placed_partitions: partitions_in_file,
             placed: placed.map(InferredPartitioning::sentence),
             sample_warning: SampleBias::find(import, placed)
                 .map(|bias| format!("{}\n  {DUMP_COMMAND}", bias.warning())),
@@ -252,9 +252,9 @@ impl Report {
                 _ => partitioner.sentence(keys),
             },
             computed: Spread::of(&computed),
-            then: numbers.then.map(|then| RepartitionReport::of(import, numbers, then)),
-            salted: args.salt.map(|shards| Salt::of(import, args, numbers.now, shards)),
-            clients: clients(import, numbers.now),
+            then: params.then.map(|then| RepartitionReport::of(import, params, then)),
+            salted: args.salt.map(|shards| Salt::of(import, args, params.now, shards)),
+            clients: clients(import, params.now),
         }
     }
 }
@@ -280,15 +280,15 @@ impl Spread {
 }
 
 impl RepartitionReport {
-    fn of(import: &Import, numbers: ReportParams, to: u32) -> Self {
+    fn of(import: &Import, params: ReportParams, to: u32) -> Self {
         let keys = &import.keys;
-        let from = numbers.now;
+        let from = params.now;
         let moved = moved(keys, from, to);
         let key_partitions = keys
             .top(keys.len())
             .into_iter()
-            .map(|at| (at, keys.partition(at, from), keys.partition(at, to)));
-        let moves = key_partitions.filter(|(_, from, to)| from != to).take(numbers.max_keys);
+            .map(|index| (index, keys.partition(index, from), keys.partition(index, to)));
+        let moves = key_partitions.filter(|(_, from, to)| from != to).take(params.max_keys);
         Self {
             spread: Spread::of(&shares(keys, to)),
             moved_keys: moved.keys,
@@ -297,8 +297,8 @@ impl RepartitionReport {
             expected_permille: moved.expected_permille,
             only_into_new: moved.only_into_new(),
             moves: moves
-                .map(|(at, from, to)| Move {
-                    key: keys.key(at).to_owned(),
+                .map(|(index, from, to)| Move {
+                    key: keys.key(index).to_owned(),
                     from,
                     to,
                 })

@@ -45,7 +45,11 @@ impl Report {
     /// Returns the table of the heaviest keys. If the file has partitions, they are in a further column.
     fn top_keys(&self) -> String {
         let head = ["key", "rows", "weight", "share", "partition", "in the file"];
-        let columns = head.len() - usize::from(self.in_file.is_empty());
+        let columns = if self.in_file.is_empty() {
+            head.len() - 1
+        } else {
+            head.len()
+        };
         let rows = self.top.iter().map(|key| {
             let in_file: Vec<String> = key.partitions_in_file.iter().map(u32::to_string).collect();
             let row = [
@@ -101,7 +105,7 @@ impl Report {
 impl Spread {
     fn table(&self) -> String {
         let head = ["partition", "keys", "rows", "weight", "share", "share of bytes"];
-        let columns = head.len() - usize::from(!self.has_byte_skew);
+        let columns = if self.has_byte_skew { head.len() } else { head.len() - 1 };
         let all_bytes: u64 = self.partitions.iter().map(|load| load.value_bytes).sum();
         let rows = self.partitions.iter().map(|load| {
             let row = [

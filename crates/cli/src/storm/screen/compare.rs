@@ -153,6 +153,7 @@ impl Comparison {
         self.within(name, shown, counted..=counted);
     }
 
+    /// Records a mismatch, unless the `shown` number is within the `counted` range. Keeps only the first for each name.
     fn within(&mut self, name: &'static str, shown: u64, counted: RangeInclusive<u64>) {
         self.coverage.entry(name).or_default().applied += u64::from(*counted.start() > 0);
         if !counted.contains(&shown) && !self.mismatches.iter().any(|known| known.starts_with(name)) {
@@ -162,6 +163,7 @@ impl Comparison {
         }
     }
 
+    /// Checks the report of `partitura run`.
     fn report(&mut self, moment: &Moment) {
         let Moment { focus, events, .. } = moment;
         let outcome = Outcome::of(*focus);
@@ -213,6 +215,7 @@ impl Comparison {
         }
     }
 
+    /// Checks the lines of the panel *Result*.
     fn result(&mut self, moment: &Moment) {
         let values = metrics(moment.focus);
         let line = |metric| {
@@ -241,6 +244,7 @@ impl Comparison {
         self.within("Result: lost after a failure", line(Metric::LOST_IN_RETRY), min..=max);
     }
 
+    /// Checks the menu of the DLQ, and the list of attempts of each dead letter in it.
     fn dead_letters(&mut self, moment: &Moment) {
         let listed = moment.listed_dead_letters();
         let dead = moment.waiting(ConsumerRole::DeadLetter);
@@ -251,7 +255,7 @@ impl Comparison {
         let tries_each_topic = applications()
             .all(|it| it.policy == FailurePolicy::RetryTopics && it.retries_poison && !it.shares_retry_topics);
         let topics = || applications().map(|it| u64::from(it.tiers()) + 1);
-        let expected = topics().min().unwrap_or(0)..=topics().max().unwrap_or(0);
+        let expected_attempts = topics().min().unwrap_or(0)..=topics().max().unwrap_or(0);
 
         for id in listed {
             let list = moment.attempts(id);
@@ -261,13 +265,14 @@ impl Comparison {
                 self.within(
                     "attempts: header of a dead letter",
                     letter.headers.attempt.into(),
-                    expected.clone(),
+                    expected_attempts.clone(),
                 );
             }
             self.failed_attempts(moment, id, &list);
         }
     }
 
+    /// Checks that each stuck record is shown as blocking, and that its partition is marked.
     fn blocking_records(&mut self, moment: &Moment) {
         for record in moment.stuck_records() {
             let list = moment.attempts(record.id);
@@ -315,6 +320,7 @@ impl Comparison {
         }
     }
 
+    /// Draws *Flow*, and checks the counters and tiles of the retry topics and the DLQ.
     fn flow(&mut self, moment: &Moment) {
         let Some(view) = DrawnView::of(ViewId::Flow) else {
             return;
@@ -368,6 +374,7 @@ impl Comparison {
         }
     }
 
+    /// Checks that the headline warns while the counts show a problem.
     fn headline(&mut self, moment: &Moment) {
         let line = StatusLine::from_playback(moment.playback, Side::Left, &moment.shown.symptoms);
         let is_alarming = line.is_some_and(|line| matches!(line.tone, HeadlineTone::Bad | HeadlineTone::Warn));

@@ -166,6 +166,7 @@ impl EventCounts {
         }
     }
 
+    /// Updates the records that are failing. `has_workers` is whether the application processes records in parallel.
     fn track_failures(&mut self, event: &Event, has_workers: bool) {
         let node = event.node;
         let is_at =

@@ -45,6 +45,7 @@ fn read_topic(focus: Focus, role: ConsumerRole, events: &EventCounts) -> Option<
 }
 
 impl TopicBacklog {
+    /// Adds the unfinished records of one partition. Returns `None` if it is not clear yet where the group continues.
     fn add_partition(
         &mut self,
         focus: Focus,
@@ -58,23 +59,26 @@ impl TopicBacklog {
         let committed = commit.as_ref().map(|commit| resume_offset(commit, log));
         // After a truncation, the offsets in the metadata belong to other records.
         let commit = commit.filter(|commit| Some(commit.offset) == committed);
-        let position = match positions(focus, &group, id)[..] {
-            _ if role == ConsumerRole::DeadLetter => None,
+
+        let position = if role == ConsumerRole::DeadLetter {
+            None
+        } else {
             // Until the first commit, the next reset decides which records the group gets.
-            _ if committed.is_none()
-                && log.end() > 0
-                && role != ConsumerRole::Main
-                && focus.group().application.retries_start_at_latest =>
-            {
+            let starts_at_latest = role != ConsumerRole::Main && focus.group().application.retries_start_at_latest;
+            if starts_at_latest && committed.is_none() && log.end() > 0 {
                 return None;
             }
-            // The owner has skipped records by a reset, and has not committed that. Its pending seek decides the rest.
-            [None] if committed.is_some() && events.resets.get(&id).copied() > committed => return None,
-            [] | [None] => None,
-            [Some(position)] if position <= log.end() => Some(position),
-            // Two consumers claim the partition, or its owner has not noticed a truncation yet.
-            _ => return None,
+            match positions(focus, &group, id)[..] {
+                // The owner has skipped records by a reset, and has not committed that. Its pending seek decides the
+                // rest.
+                [None] if committed.is_some() && events.resets.get(&id).copied() > committed => return None,
+                [] | [None] => None,
+                [Some(position)] if position <= log.end() => Some(position),
+                // Two consumers claim the partition, or its owner has not noticed a truncation yet.
+                _ => return None,
+            }
         };
+
         // A redrive seeks to the dead letters that it wants, so an earlier reset does not limit it.
         let reset = match role {
             ConsumerRole::DeadLetter => None,
@@ -98,6 +102,7 @@ impl TopicBacklog {
                 if offset < first_waiting {
                     continue;
                 }
+                // Only the partition's first waiting record says how overdue it is.
                 if self.waiting == waiting_before
                     && let Some(headers) = entry.batch.headers().get(index)
                 {

@@ -36,7 +36,7 @@ fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus
             focus.process_state(node) == ProcessState::Running && owned.any(|owned| owned.partition == id)
         })
     };
-    let is_so = |id: PartitionId| match verb {
+    let is_affected = |id: PartitionId| match verb {
         "has no leader" | "have no leader" => Some(leader(focus, id).is_none()),
         "cannot be written" => {
             let sent_us = evidence.acknowledged_send_us.get(&id.index);
@@ -48,7 +48,7 @@ fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus
     };
     let mut affected = Vec::new();
     for id in partitions(focus) {
-        if is_so(id)? {
+        if is_affected(id)? {
             affected.push(u64::from(id.index));
         }
     }
@@ -111,6 +111,7 @@ fn is_at_a_cut(focus: Focus, node: NodeId) -> bool {
     cuts.iter().any(|cut| cut.from.contains(node) || cut.to.contains(node))
 }
 
+/// Checks a badge about the cluster as a whole. `words` has `#` in place of each of the `numbers`.
 fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
     let brokers = || (1..=focus.setup().brokers).map(NodeId::Broker);
     let down = brokers().filter(|node| !focus.is_running(*node)).count() as u64;
@@ -147,6 +148,7 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
     })
 }
 
+/// Checks a badge about producers or consumers. `words` has `#` in place of each of the `numbers`.
 fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -> Option<bool> {
     let group = focus.group().name();
     // A consumer that is closing reads nothing any more.

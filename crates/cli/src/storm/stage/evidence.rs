@@ -114,6 +114,7 @@ impl Evidence {
         self.lags.push_back((focus.now(), self.read_lags(focus)));
     }
 
+    /// Records an event of a command or a producer.
     fn count_write(&mut self, event: &Event, focus: Focus) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == focus.topic_id();
         match event.fact {
@@ -170,6 +171,7 @@ impl Evidence {
         sends.drain(..sends.len().min(records as usize)).next_back()
     }
 
+    /// Records an event of one of the shown group's consumers, which has this `role`.
     fn count_read(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
         match event.fact {
             Fact::PositionSet { partition, .. } => _ = self.readers.insert(partition, event.node),

@@ -26,6 +26,7 @@ pub(super) fn holds(text: &str, evidence: &Evidence, focus: Focus) -> Option<boo
     }
     let commands = evidence.commands.iter().rev();
     let verdicts = Vec::from_iter(commands.filter_map(|command| facts.of_command(text, command.split().1)));
+    // It is enough that the headline is true of one command.
     verdicts.into_iter().max()
 }
 
@@ -121,12 +122,13 @@ impl Facts<'_> {
         Some((dictionary.find_key(&name), words, numbers))
     }
 
+    /// Checks a headline about a hot key.
     fn hot_key(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let (key, words, numbers) = self.about_key(text, None)?;
         let sent = &evidence.since.sent;
-        let of_key = |index: u64| sent.get(&(key?, index as u16, false)).copied();
-        let is_hot_in = |index: u64| 2 * of_key(index).unwrap_or(0) > sent.values().sum();
+        let sent_with_key = |index: u64| sent.get(&(key?, index as u16, false)).copied();
+        let is_hot_in = |index: u64| 2 * sent_with_key(index).unwrap_or(0) > sent.values().sum();
         match (&*words, &numbers[..]) {
             ("The key KEY now gets # % of the records", &[share]) => {
                 let now = focus.distribution();
@@ -138,7 +140,7 @@ impl Facts<'_> {
                 // The key alone must be more than the consumer can handle, and nothing else may stop that.
                 let elapsed_us = focus.now() - evidence.before.at_us;
                 let owner = self.owner(index as u16);
-                let work_us = owner.map_or(0, |app| of_key(index).unwrap_or(0) * app.processing_us());
+                let work_us = owner.map_or(0, |app| sent_with_key(index).unwrap_or(0) * app.processing_us());
                 let is_read = !evidence.is_failing(focus, index as u16) && !focus.is_sink_down();
                 Some(is_hot_in(index) && evidence.falls_behind(index as u16) && work_us > elapsed_us && is_read)
             }
@@ -159,6 +161,7 @@ impl Facts<'_> {
         partitions(self.focus).find(|id| u64::from(id.index) == index)
     }
 
+    /// Checks a headline about salting the key `only`, or else the workload's first key.
     fn salt(&self, text: &str, only: Option<&String>) -> Option<bool> {
         let evidence = self.evidence;
         let (key, words, numbers) = self.about_key(text, only)?;
@@ -189,6 +192,7 @@ impl Facts<'_> {
         }
     }
 
+    /// Checks a headline about scaling the group to `count` consumers.
     fn consumers(&self, text: &str, count: u8) -> Option<bool> {
         let focus = self.focus;
         let [before, count] = [self.evidence.before.consumers, count].map(u64::from);
@@ -213,6 +217,7 @@ impl Facts<'_> {
         })
     }
 
+    /// Checks a headline about a broker that `fault` has taken down.
     fn outage(&self, text: &str, broker: BrokerId, fault: ProcessFault) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let verb = match fault {
@@ -261,6 +266,7 @@ impl Facts<'_> {
         Some(is_true && !focus.is_running(broker.into()))
     }
 
+    /// Checks a headline about a broker that was started again.
     fn restart(&self, text: &str, broker: BrokerId) -> Option<bool> {
         let focus = self.focus;
         let rest = text.strip_prefix(&format!("Broker {} ", focus.names().brokers.of(broker)))?;
@@ -332,6 +338,7 @@ impl Facts<'_> {
         Some(is_true && application.policy == FailurePolicy::RetryTopics)
     }
 
+    /// Checks a headline about fixing the bug that made poison pills fail.
     fn fix(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let dead_letters = || {

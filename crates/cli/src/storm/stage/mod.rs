@@ -115,6 +115,7 @@ impl Session {
         while self.now() < end_us {
             let mut times = self.playback.run().plan().actions.iter().map(|action| action.at_us);
             let action_us = times.find(|at_us| *at_us > self.now()).unwrap_or(Micros::MAX);
+            // The run stops one microsecond before an action, to record the state that the action finds.
             if action_us == self.now() + 1 {
                 self.evidence.before_action(self.playback.run().focus());
                 self.go_to(action_us);
