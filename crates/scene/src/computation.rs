@@ -36,20 +36,24 @@ pub(crate) fn lines(focus: Focus, view: &ClusterView, about: Option<KeyId>) -> V
         NodeId::Producer(number) => focus.partitioner_of(number),
         _ => PartitionerClass::default(),
     };
-    let ignores = class.is_built_in() && setup.partitioner_ignore_keys;
+    let ignores_keys = class.is_built_in() && setup.partitioner_ignore_keys;
     let sent = Sent {
         last,
         partitions: known_partitions(view).into(),
         texts: focus.dictionary(),
     };
-    match last.key.filter(|_| !ignores) {
-        Some(_) => about
-            .and_then(|subject| key_of(subject, view, focus.key_rule()))
-            .and_then(|key| sent.as_if(key, &class))
-            .unwrap_or(sent)
-            .with_key(&class),
-        None => sent.without_key(&class, if ignores { IGNORED } else { "no key" }),
+
+    if ignores_keys {
+        return sent.without_key(&class, IGNORED);
     }
+    if last.key.is_none() {
+        return sent.without_key(&class, "no key");
+    }
+    about
+        .and_then(|subject| key_of(subject, view, focus.key_rule()))
+        .and_then(|key| sent.as_if(key, &class))
+        .unwrap_or(sent)
+        .with_key(&class)
 }
 
 /// Returns the key that records about `subject` are sent with. A salted or compound key differs from the subject, so it
@@ -83,8 +87,11 @@ impl Sent<'_> {
             let part = class.part_of(self.texts.key_text(key));
             u16::try_from(class.by_key().hash()?.partition(part.as_bytes(), self.partitions)?).ok()
         };
-        let follows = partition_of(self.last.key?) == Some(self.last.partition);
-        let partition = partition_of(key).filter(|_| follows)?;
+        let is_placed_by_hash = partition_of(self.last.key?) == Some(self.last.partition);
+        if !is_placed_by_hash {
+            return None;
+        }
+        let partition = partition_of(key)?;
         let last = LastSentView {
             key: Some(key),
             partition,
@@ -101,6 +108,7 @@ impl Sent<'_> {
         format!("→ P{} for this batch", self.last.partition)
     }
 
+    /// Returns the lines for a record whose partition does not depend on a key. `why` begins the first line.
     fn without_key(&self, class: &PartitionerClass, why: &str) -> Vec<String> {
         let (how, stays) = match class.without_key() {
             Keyless::StickyByBatchSize => ("sticky partitioner", true),
@@ -132,10 +140,11 @@ impl Sent<'_> {
     /// Returns the lines that show the hash of `part`, the handling of its sign, and the modulo. `None` if the result
     /// is not the record's partition.
     fn hashed(&self, rule: KeyHash, part: &str, key: &str) -> Option<Vec<String>> {
-        let found = rule.partition(part.as_bytes(), self.partitions)?;
-        if found != u32::from(self.last.partition) {
+        let partition = rule.partition(part.as_bytes(), self.partitions)?;
+        if partition != u32::from(self.last.partition) {
             return None;
         }
+
         let hash = rule.algorithm.hash(part.as_bytes());
         let is_negative = hash > i32::MAX as u32;
         let number = match rule.sign {
@@ -148,16 +157,17 @@ impl Sent<'_> {
             Sign::Absolute if is_negative => "without its sign ",
             _ => "",
         };
+
         let shown = shortened(part, MAX_LETTERS);
-        let of = if part == key { "" } else { " of the key" };
+        let of_key = if part == key { "" } else { " of the key" };
         // The SHA-1 hash is divided as a whole. Its 49 digits would not help the reader.
-        let (number, divided) = match rule.algorithm {
+        let (number, dividend) = match rule.algorithm {
             Algorithm::Sha1 => ("160 bits".to_owned(), "the hash".to_owned()),
             _ => (number, grouped(rule.sign.of(hash).into())),
         };
         Some(vec![
-            format!("{}(\"{shown}\"{of}) = {number}", rule.algorithm.name()),
-            format!("{sign}{divided} mod {} = {found} {}", self.partitions, self.to()),
+            format!("{}(\"{shown}\"{of_key}) = {number}", rule.algorithm.name()),
+            format!("{sign}{dividend} mod {} = {partition} {}", self.partitions, self.to()),
         ])
     }
 }

@@ -18,6 +18,7 @@ pub fn line(when: DrainTime) -> Option<String> {
     drain_text(when, "done in ", 2)
 }
 
+/// Formats a time after the words `before`. If the lag never drains, `length` is the index of its text in `never`.
 fn drain_text(when: DrainTime, before: &str, length: usize) -> Option<String> {
     match when {
         DrainTime::Empty => None,

@@ -11,15 +11,20 @@ const MAX_BEAT_US: Micros = 10_000;
 
 /// Shows the old leader in `view` for each partition whose failover was less than `beat_us` ago.
 pub(crate) fn hold_back_new_leaders(view: &mut ClusterView, run: &Run, beat_us: Micros) {
-    for partition in view.partitions.iter_mut().filter(|_| beat_us <= MAX_BEAT_US) {
+    if beat_us > MAX_BEAT_US {
+        return;
+    }
+    for partition in &mut view.partitions {
         let Some(change) = run.projections().leader_change(partition.index) else {
             continue;
         };
-        if run.now() < change.at_us + beat_us && !partition.isr.contains(&change.from) {
+        let is_recent = run.now() < change.at_us + beat_us;
+        // An old leader that is in the ISR has not failed, or has recovered.
+        if is_recent && !partition.isr.contains(&change.from) {
             let new_leader = partition.leader.replace(change.from);
             let mut replicas = view.replicas.iter_mut();
             if let Some(replica) =
-                replicas.find(|one| (one.partition, Some(one.broker)) == (partition.index, new_leader))
+                replicas.find(|one| one.partition == partition.index && Some(one.broker) == new_leader)
             {
                 replica.is_leader = false;
             }

@@ -48,14 +48,14 @@ impl Palette {
         let mut ranks = vec![None; texts.key_count()];
         let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();
         // Highlighted keys come first only if the colours run out. So lessons with the same keys have the same colours.
-        let first = if keys.len() > Colour::COUNT {
+        let coloured_first = if keys.len() > Colour::COUNT {
             &highlighted_keys[..]
         } else {
             &[]
         };
-        let mut next_colour = first.len();
+        let mut next_colour = coloured_first.len();
         for (key, label) in keys.iter().zip(labels(&names)) {
-            let rank = first.iter().position(|other| other == key).unwrap_or_else(|| {
+            let rank = coloured_first.iter().position(|other| other == key).unwrap_or_else(|| {
                 next_colour += 1;
                 next_colour - 1
             });
@@ -140,14 +140,18 @@ fn labels(keys: &[&str]) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut spare = (0..).map(letters);
     let label = |key: &&str| {
+        if *key == NO_KEY {
+            return String::new();
+        }
         let number = &key[key.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
-        let own = match number.parse() {
-            _ if *key == NO_KEY => return String::new(),
-            _ if number.is_empty() => [initials(key, 1), initials(key, 2)],
-            Ok(number @ 1..=26) => [Some(letters(number - 1)), initials(key, 1)],
-            _ => [None, None],
+        let candidates = if number.is_empty() {
+            [initials(key, 1), initials(key, 2)]
+        } else if let Ok(number @ 1..=26) = number.parse::<usize>() {
+            [Some(letters(number - 1)), initials(key, 1)]
+        } else {
+            [None, None]
         };
-        let mut all = own.into_iter().flatten().chain(&mut spare);
+        let mut all = candidates.into_iter().flatten().chain(&mut spare);
         all.find(|label| taken.insert(label.clone())).unwrap_or_default()
     };
     keys.iter().map(label).collect()
@@ -198,8 +202,10 @@ pub(crate) const NO_RECORD: u32 = u32::MAX;
 
 /// Returns the record that a tile represents. `None` if it represents several records, or a key that the user typed.
 pub fn record_of(tile: &Tile) -> Option<RecordId> {
-    let is_one = tile.id.subject != NO_RECORD && tile.look != RecordLook::Typed;
-    let subject = is_one.then(|| KeyId::from_index(tile.id.subject))??;
+    if tile.id.subject == NO_RECORD || tile.look == RecordLook::Typed {
+        return None;
+    }
+    let subject = KeyId::from_index(tile.id.subject)?;
     Some((subject, tile.id.sequence))
 }
 

@@ -19,11 +19,18 @@ pub(crate) fn needed(world: &World) -> Vec<Acl> {
 /// Returns the ACLs that a consumer needs, excluding those of its application; empty if it is gone or has no user. Any
 /// member of a classic group can become its leader, and must then describe the topics of all members.
 pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
-    let is_there = |number: u8| world.is_alive(NodeId::Consumer(number));
-    let consumer = world.consumer(number).filter(|_| is_there(number));
-    let Some((config, login)) = consumer.and_then(|own| Some((own.config(), own.config().login.as_ref()?))) else {
+    let is_alive = |number: u8| world.is_alive(NodeId::Consumer(number));
+    if !is_alive(number) {
+        return Vec::new();
+    }
+    let Some(consumer) = world.consumer(number) else {
         return Vec::new();
     };
+    let config = consumer.config();
+    let Some(login) = &config.login else {
+        return Vec::new();
+    };
+
     let allow = |operation, kind, name: &str| Acl::allow(&login.user, operation, kind, name);
     let mut all = Vec::new();
     all.extend(
@@ -33,8 +40,12 @@ pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
             .map(|name| allow(AclOperation::Read, ResourceType::Topic, name)),
     );
     all.push(allow(AclOperation::Read, ResourceType::Group, &config.group));
+    if config.protocol != Protocol::Classic {
+        return all;
+    }
+
     let members = world.consumers_of(&config.group);
-    for (_, other) in members.filter(|(other, _)| config.protocol == Protocol::Classic && is_there(*other)) {
+    for (_, other) in members.filter(|(other, _)| is_alive(*other)) {
         let foreign = other
             .config()
             .topics

@@ -16,9 +16,11 @@ pub(crate) fn usual_rate(focus: Focus) -> f64 {
 
 /// Returns the records that a partition's log gets in a second. Those that wait in the producers do not count.
 pub(crate) fn stored_per_s(partition: &PartitionView) -> f64 {
-    partition
-        .unavailable_since_us
-        .map_or(partition.in_per_s.into(), |_| 0.0)
+    if partition.unavailable_since_us.is_some() {
+        0.0
+    } else {
+        partition.in_per_s.into()
+    }
 }
 
 /// Formats a rate, such as `600/s`. It is rounded to two significant digits, because it is a measurement.
@@ -34,11 +36,15 @@ pub(crate) fn record_flow(run: &Run, party: Party, partition: PartitionId) -> Op
 /// Returns the share of its time that the consumer `number` of `group` spends processing, from 0 to 1. `None` if
 /// processing takes no time. Every view shows this value.
 pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
+    // A backlog is long if it has more than this many records, and its oldest one has waited for this long.
     const LONG_BACKLOG: u64 = 9;
     const LONG_BACKLOG_US: u64 = 400_000;
     let world = group.world();
     let app = world.consumer_app(number)?;
-    let each_us = Some(app.processing_us()).filter(|us| *us > 0)?;
+    let processing_us = app.processing_us();
+    if processing_us == 0 {
+        return None;
+    }
     let workers = app.config().application.workers;
 
     // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
@@ -58,7 +64,7 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     if is_working && owned().any(|own| own.has_position && is_behind(own.partition, own.processed)) {
         return Some(1.0);
     }
-    Some((per_s * each_us as f64 / 1e6 / f64::from(workers)).min(1.0))
+    Some((per_s * processing_us as f64 / 1e6 / f64::from(workers)).min(1.0))
 }
 
 /// Returns the records of a partition that the group processes in a second: the rate out that the views and the headline

@@ -25,9 +25,11 @@ impl Session {
         let active = focus
             .controllers()
             .find(|one| Some(one.number()) == view.active_controller);
-        let heard_us = active
-            .and_then(|active| active.heard_us(broker.id))
-            .filter(|_| broker.unfenced);
+        let heard_us = if broker.unfenced {
+            active.and_then(|active| active.heard_us(broker.id))
+        } else {
+            None
+        };
         let silence_us = heard_us.map(|heard_us| view.now_us.saturating_sub(heard_us));
         let setup = focus.setup();
         let runs = ProcessStatus::from(broker.process).runs();
@@ -35,18 +37,23 @@ impl Session {
         // The controller checks the sessions eight times per timeout, so a session can reach 0 shortly before its
         // broker is fenced.
         let left_us = silence_us.map_or(0, |silence| timeout_us.saturating_sub(silence));
+        // A heartbeat is late once it is overdue by half an interval.
         let is_late = silence_us.is_some_and(|silence| silence > setup.broker.heartbeat_interval_us * 3 / 2);
         let reaches = |number| !is_cut(view, broker.id.into(), NodeId::Controller(number));
         let is_heard = runs && view.active_controller.is_some_and(reaches);
+
+        let state = if !broker.unfenced {
+            SessionState::Over
+        } else if view.active_controller.is_none() || !focus.controllers_have_majority() {
+            // No countdown could end in an election.
+            SessionState::Unwatched
+        } else if is_late || !is_heard {
+            SessionState::Expiring
+        } else {
+            SessionState::Alive
+        };
         Self {
-            state: match view.active_controller {
-                _ if !broker.unfenced => SessionState::Over,
-                None => SessionState::Unwatched,
-                // No countdown could end in an election.
-                Some(_) if !focus.controllers_have_majority() => SessionState::Unwatched,
-                Some(_) if is_late || !is_heard => SessionState::Expiring,
-                Some(_) => SessionState::Alive,
-            },
+            state,
             left_us,
             left: left_us as f64 / timeout_us.max(1) as f64,
             silence_us,

@@ -61,9 +61,9 @@ impl ShownRun {
         hold_back_new_leaders(&mut view, run, playback.beat_us());
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
-        let step = playback
-            .step()
-            .filter(|_| may_point && !playback.has_left_lesson() && !playback.mode().is_stage());
+
+        let shows_highlights = may_point && !playback.has_left_lesson() && !playback.mode().is_stage();
+        let step = if shows_highlights { playback.step() } else { None };
         // A step's highlights apply only to the step's own topic.
         let step = step.filter(|step| focus.focus(&step.selection).topic().name == focus.topic().name);
         let drafted = playback.drafted_step();
@@ -78,6 +78,7 @@ impl ShownRun {
         } else {
             Cow::from(targets)
         };
+
         let made_for = (
             playback.run_number(),
             focus.dictionary().key_count(),
@@ -92,9 +93,12 @@ impl ShownRun {
             is_marking: drafted.is_some_and(|step| step.is_marking),
             ..resolve_highlights(targets, &view, &focus.topic().producer, (focus.dictionary(), &palette))
         };
+
         let mut other_symptoms = before.other_symptoms.borrow().clone();
-        let is_same_run = playback.is_playing() && made_for.0 == before.made_for.0;
-        other_symptoms.retain(|_, (at_us, _)| is_same_run && (*at_us..*at_us + OTHER_SYMPTOMS_US).contains(&run.now()));
+        let (run_number_before, ..) = before.made_for;
+        let same_run_plays = playback.is_playing() && playback.run_number() == run_number_before;
+        other_symptoms
+            .retain(|_, (at_us, _)| same_run_plays && (*at_us..*at_us + OTHER_SYMPTOMS_US).contains(&run.now()));
         Self {
             is_asking: playback.is_asking(),
             other_symptoms: RefCell::new(other_symptoms),

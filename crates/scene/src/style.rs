@@ -74,7 +74,7 @@ impl<'a> Style<'a> {
             control_used_us: playback.control_use().map(|used| used.at_us),
             own_record,
             hides_results: playback.is_asking()
-                || playback.situation().is_some() && playback.awaited_button().is_some(),
+                || (playback.situation().is_some() && playback.awaited_button().is_some()),
             hides_losses: playback.has_only_earlier_losses(),
             speed: playback.speed_now().virtual_per_wall(),
             is_at_rest: playback.has_clip_ended(),

@@ -50,10 +50,12 @@ impl TopicBar {
             let is_shown = topic.topic == shown.topic;
             let symptoms = shown_run.marked_symptoms_of(run, if is_shown { shown } else { topic });
             let name = &topic.topic().name;
-            let short = Some(shortened_among(name, &names, LABEL)).filter(|short| *short != shortened(name, LABEL));
+            let short = shortened_among(name, &names, LABEL);
+            // The button cuts a long name off by itself, which is enough if its start tells it from the others.
+            let is_cut_at_end = short == shortened(name, LABEL);
             TopicEntry {
                 name: name.clone(),
-                label: short.unwrap_or_else(|| name.clone()),
+                label: if is_cut_at_end { name.clone() } else { short },
                 is_internal: topic.framework().is_some(),
                 is_shown,
                 mark: SymptomMark::from_topic(&symptoms),
@@ -67,12 +69,19 @@ impl TopicBar {
         let mut others = Vec::new();
         let is_crowded = buttons.len() > MAX_BUTTONS;
         sort_by_key(&mut buttons, |entry| {
-            let severity = entry.mark.as_ref().filter(|_| is_crowded).map(|mark| mark.severity);
+            let severity = if is_crowded {
+                entry.mark.as_ref().map(|mark| mark.severity)
+            } else {
+                None
+            };
             (entry.is_internal, severity.is_none(), severity)
         });
         if is_crowded {
+            // The index of the last topic with a button. One more slot opens the list of the others.
             let last = MAX_BUTTONS - 2;
-            if let Some(shown) = buttons.iter().position(|entry| entry.is_shown).filter(|at| *at > last) {
+            if let Some(shown) = buttons.iter().position(|entry| entry.is_shown)
+                && shown > last
+            {
                 buttons[last..=shown].rotate_right(1);
             }
             others = buttons.split_off(last + 1);
@@ -82,9 +91,11 @@ impl TopicBar {
 
     /// Summarises the topics without a button: `8 more topics, 2 with a problem`. `None` if there are none.
     pub fn summary(&self) -> Option<String> {
+        if self.others.is_empty() {
+            return None;
+        }
         let more = counted(self.others.len() as u64, "more topic");
         match self.others.iter().filter(|entry| entry.mark.is_some()).count() {
-            _ if self.others.is_empty() => None,
             0 => Some(more),
             affected => Some(format!("{more}, {affected} with a problem")),
         }

@@ -33,6 +33,15 @@ impl Lamp {
 
     fn new(metric: AlertMetric, focus: Focus, view: &ClusterView) -> Self {
         let alert = focus.alerts().iter().find(|alert| alert.metric == metric).copied();
+        if alert.is_none() {
+            return Self {
+                metric,
+                alert,
+                partitions: Vec::new(),
+                brokers: Vec::new(),
+            };
+        }
+
         let is_counted = |row: &&PartitionView| match metric {
             AlertMetric::UnderReplicated => row.under_replicated && !row.offline,
             AlertMetric::AtMinIsr => row.at_min_isr && !row.offline,
@@ -41,9 +50,9 @@ impl Lamp {
             AlertMetric::Lag => row.lag >= focus.setup().systems.alert_lag,
             AlertMetric::Disk => false,
         };
-        let rows = view.partitions.iter().filter(is_counted).filter(|_| alert.is_some());
-        let is_meant = |id: &BrokerId| match metric {
-            AlertMetric::Disk => alert.is_some() && focus.disk_percent(*id) >= Some(AlertMetric::DISK_LIMIT_PERCENT),
+        let rows = view.partitions.iter().filter(is_counted);
+        let is_affected = |id: &BrokerId| match metric {
+            AlertMetric::Disk => focus.disk_percent(*id) >= Some(AlertMetric::DISK_LIMIT_PERCENT),
             AlertMetric::Lag => false,
             _ => rows
                 .clone()
@@ -52,7 +61,12 @@ impl Lamp {
         Self {
             metric,
             alert,
-            brokers: view.brokers.iter().map(|broker| broker.id).filter(is_meant).collect(),
+            brokers: view
+                .brokers
+                .iter()
+                .map(|broker| broker.id)
+                .filter(is_affected)
+                .collect(),
             partitions: rows.map(|row| row.index).collect(),
         }
     }
@@ -88,8 +102,8 @@ impl Lamp {
             AlertMetric::Lag => "records behind",
             AlertMetric::Disk => "% is used",
         };
-        let said = |alert: Alert| format!("{} {meaning}", grouped(alert.value));
-        self.alert.map_or_else(|| "quiet".to_owned(), said)
+        let describe = |alert: Alert| format!("{} {meaning}", grouped(alert.value));
+        self.alert.map_or_else(|| "quiet".to_owned(), describe)
     }
 
     /// Returns a sentence about the alert for the picture's description; `None` unless the alert fires.

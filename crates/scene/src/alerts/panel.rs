@@ -49,6 +49,7 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], bounds: Rect, wires_
     sheet.keep_clear(bounds);
 }
 
+/// Draws a wire along `points` and on to `end`, with a dot at its start.
 fn wire(points: &[Point], end: Point, ink: Ink) -> Vec<Shape> {
     let (Some(first), Some(last)) = (points.first(), points.last()) else {
         return Vec::new();
@@ -83,51 +84,58 @@ fn frame_with_lamp(frame: Rect, lit: Option<Ink>) -> Vec<Shape> {
 fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
     let radius = size * 0.21;
     let foot = centre.y + size * 0.28;
-    let heart = Point::new(centre.x, centre.y + size * 0.04);
-    let mut dome = PathData::lines(&[(heart.x - radius, foot), (heart.x - radius, heart.y)]);
+    let dome_centre = Point::new(centre.x, centre.y + size * 0.04);
+    let mut dome = PathData::lines(&[(dome_centre.x - radius, foot), (dome_centre.x - radius, dome_centre.y)]);
     dome.arc_to(
         (radius, radius),
         Sweep::Clockwise,
-        Point::new(heart.x + radius, heart.y),
+        Point::new(dome_centre.x + radius, dome_centre.y),
     )
-    .line_to(heart.x + radius, foot)
+    .line_to(dome_centre.x + radius, foot)
     .close();
     let paint = lit.map_or(Ink::Cell.fill().edged(Ink::Edge, 1.2), Ink::fill);
-    let foot = Rect::new(heart.x - radius * 1.35, foot, radius * 2.7, size * 0.09);
-    let mut shapes = vec![paint.path(dome), Ink::Edge.fill().rect(foot, 1.5)];
+    let base = Rect::new(dome_centre.x - radius * 1.35, foot, radius * 2.7, size * 0.09);
+    let mut shapes = vec![paint.path(dome), Ink::Edge.fill().rect(base, 1.5)];
     if let Some(ink) = lit {
         let mut rays = PathData::default();
         for angle in [0.0, 0.25, 0.5, 0.75, 1.0].map(|part| part * PI) {
-            let at = |reach: f64| (heart.x + reach * angle.cos(), heart.y - reach * angle.sin());
-            rays.add_lines(&[at(size * 0.3), at(size * 0.43)]);
+            let ray_point = |distance: f64| {
+                (
+                    dome_centre.x + distance * angle.cos(),
+                    dome_centre.y - distance * angle.sin(),
+                )
+            };
+            rays.add_lines(&[ray_point(size * 0.3), ray_point(size * 0.43)]);
         }
         shapes.push(ink.stroke((size * 0.05).max(1.5)).path(rays));
     }
     shapes
 }
 
+/// Returns the texts in a lamp's frame: its name and, as far as there is space, its state and a link to the cause.
 fn captions(lamp: &Lamp, frame: Rect, font: f64) -> Vec<Label> {
-    let (name_tone, state_tone) = match lamp.alert {
+    let (name_ink, state_ink) = match lamp.alert {
         Some(_) => (Ink::Text, severity_ink(lamp.severity())),
         None => (Ink::Soft, Ink::Faint),
     };
-    let name = |label: Label, width: f64| {
-        let [long, medium, short] = lamp.names().map(|name| label.clone().text(name).ink(name_tone));
+    let fitting_name = |label: Label, width: f64| {
+        let [long, medium, short] = lamp.names().map(|name| label.clone().text(name).ink(name_ink));
         long.or(medium.or(short, width), width)
     };
     if frame.w < WIDE_FRAME {
         let below = text_at(frame.centre().x, frame.bottom() - 8.0, font, "").middle();
-        return vec![name(below, frame.w - 2.0)];
+        return vec![fitting_name(below, frame.w - 2.0)];
     }
+
     let left = frame.x + 52.0;
     let middle = frame.centre().y;
     let width = frame.right() - left;
     let has_three_lines = lamp.alert.is_some() && frame.h >= 52.0;
     let top = middle - if has_three_lines { 16.0 } else { 8.0 };
-    let state = text_at(left, top + 16.0, font.max(12.0), lamp.state()).ink(state_tone);
+    let state = text_at(left, top + 16.0, font.max(12.0), lamp.state()).ink(state_ink);
     let why = has_three_lines.then(|| text_at(left, top + 32.0, font, "Why?").ink(Ink::Focus));
     let lines = [
-        name(text_at(left, top, font, ""), width),
+        fitting_name(text_at(left, top, font, ""), width),
         state.strong_if(lamp.alert.is_some()).fit(width),
     ];
     lines.into_iter().chain(why).collect()

@@ -28,17 +28,20 @@ const SHOWN: usize = 24;
 #[must_use]
 pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
     let plans = [left.plan(), right.plan()];
-    let set = plans
+    let set_by_user = plans
         .iter()
         .flat_map(|plan| &plan.settings)
         .map(|(setting, _)| setting.clone());
-    let mut changed: Vec<ScopedSetting> = set.collect();
+    let mut changed: Vec<ScopedSetting> = set_by_user.collect();
     // Equal actions on both sides make no difference.
     if plans[0].actions != plans[1].actions {
-        let of_clients = Setting::all().filter(|setting| setting.is_redeployable() && left.is_continuous());
-        changed.extend(of_clients.map(|setting| left.scoped(setting)));
-        let done = plans.iter().flat_map(|plan| &plan.actions);
-        changed.extend(done.filter_map(|action| {
+        // In the free mode, an action may have redeployed the clients with other settings.
+        if left.is_continuous() {
+            let client_settings = Setting::all().filter(|setting| setting.is_redeployable());
+            changed.extend(client_settings.map(|setting| left.scoped(setting)));
+        }
+        let actions = plans.iter().flat_map(|plan| &plan.actions);
+        changed.extend(actions.filter_map(|action| {
             let (of, command) = action.command.split();
             Some(ScopedSetting {
                 setting: Setting::of_command(command)?.0,
@@ -46,30 +49,36 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
             })
         }));
     }
-    let seeds = (left.plan().seed, right.plan().seed);
-    let seed = (seeds.0 != seeds.1).then(|| Difference {
-        name: SEED,
-        elsewhere: None,
-        left: seeds.0.to_string(),
-        right: seeds.1.to_string(),
-    });
-    for scoped in changed
-        .iter_mut()
-        .filter(|scoped| scoped.of.is_none() && scoped.setting.is_inherited())
-    {
-        *scoped = left.scoped(scoped.setting);
+
+    // An inherited setting that names no topic or group is compared for the one that is shown.
+    for scoped in &mut changed {
+        if scoped.of.is_none() && scoped.setting.is_inherited() {
+            *scoped = left.scoped(scoped.setting);
+        }
     }
     sort_by_key(&mut changed, ScopedSetting::sort_key);
     changed.dedup();
-    let settings = changed.iter().map(|scoped| Difference {
-        name: scoped.setting.name,
-        elsewhere: scoped.of.clone().filter(|_| *scoped != left.scoped(scoped.setting)),
-        left: left.value_of(scoped),
-        right: right.value_of(scoped),
+
+    let mut differences = Vec::new();
+    if left.plan().seed != right.plan().seed {
+        differences.push(Difference {
+            name: SEED,
+            elsewhere: None,
+            left: left.plan().seed.to_string(),
+            right: right.plan().seed.to_string(),
+        });
+    }
+    let settings = changed.iter().map(|scoped| {
+        let is_shown = *scoped == left.scoped(scoped.setting);
+        Difference {
+            name: scoped.setting.name,
+            elsewhere: if is_shown { None } else { scoped.of.clone() },
+            left: left.value_of(scoped),
+            right: right.value_of(scoped),
+        }
     });
-    seed.into_iter()
-        .chain(settings.filter(|difference| difference.left != difference.right))
-        .collect()
+    differences.extend(settings.filter(|difference| difference.left != difference.right));
+    differences
 }
 
 /// Formats the settings that the user chose for the whole run as a title.
@@ -97,7 +106,6 @@ fn chosen(run: &Run) -> String {
 #[must_use]
 pub fn titles(left: &Run, right: &Run, differences: &[Difference]) -> Sides<String> {
     if differences.is_empty() {
-        let same = left.plan().actions == right.plan().actions;
         // One run keeps a value from the start, and the script of the other run has reached the same value meanwhile.
         if left.plan().settings != right.plan().settings {
             return Sides {
@@ -105,12 +113,18 @@ pub fn titles(left: &Run, right: &Run, differences: &[Difference]) -> Sides<Stri
                 right: Some(chosen(right)),
             };
         }
-        let right = if same { "the same so far" } else { "other actions" };
+        let has_same_actions = left.plan().actions == right.plan().actions;
+        let right = if has_same_actions {
+            "the same so far"
+        } else {
+            "other actions"
+        };
         return Sides {
             left: "unchanged".to_owned(),
             right: Some(right.to_owned()),
         };
     }
+
     let title = |value_of: fn(&Difference) -> &str| {
         let named = differences.iter().take(NAMED).map(|difference| {
             let value = value_of(difference);

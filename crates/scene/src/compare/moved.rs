@@ -21,28 +21,32 @@ pub struct Moved {
 pub fn moved(first: Focus, second: Focus) -> Moved {
     let before = &first.writes().partitions;
     let after = second.writes();
-    let has = |partitions: &[PartitionWrites], key| partitions.iter().any(|partition| partition.about(key) > 0);
+    let has_records = |partitions: &[PartitionWrites], key| partitions.iter().any(|partition| partition.about(key) > 0);
     let mut moved = Moved::default();
     for (index, _) in after.subjects.iter().enumerate().filter(|(_, about)| about.sent > 0) {
         let Some(key) = second.dictionary().key_at(index) else {
             continue;
         };
-        let Some(there) = same_key(first, second, key).filter(|there| has(before, *there)) else {
+        let Some(key_in_first) = same_key(first, second, key).filter(|id| has_records(before, *id)) else {
             continue;
         };
-        let elsewhere = |(partition, counters): (usize, &PartitionWrites)| {
-            let was = before.get(partition).is_some_and(|before| before.about(there) > 0);
-            if was { 0 } else { counters.about(key) }
+        let moved_records = |(partition, counters): (usize, &PartitionWrites)| {
+            let was_used = before
+                .get(partition)
+                .is_some_and(|before| before.about(key_in_first) > 0);
+            if was_used { 0 } else { counters.about(key) }
         };
-        let records: u64 = after.partitions.iter().enumerate().map(elsewhere).sum();
+        let records: u64 = after.partitions.iter().enumerate().map(moved_records).sum();
         moved.of_keys += 1;
-        moved.keys += u64::from(records > 0);
+        if records > 0 {
+            moved.keys += 1;
+        }
         moved.records += records;
     }
     moved
 }
 
-/// Finds a key of the second world in the first one by its text. Usually both have the same id.
+/// Finds a key of the second run in the first one by its text. Usually both have the same id.
 fn same_key(first: Focus, second: Focus, key: KeyId) -> Option<KeyId> {
     let text = second.dictionary().key_text(key);
     let texts = first.dictionary();

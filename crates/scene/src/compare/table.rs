@@ -72,8 +72,8 @@ impl Comparison {
     /// Compares the current metrics of two runs.
     #[must_use]
     pub fn from_runs(left: &Run, right: &Run) -> Self {
-        let worlds = [left.focus(), right.focus()];
-        let mut readings = worlds.map(Readings::new);
+        let focuses = [left.focus(), right.focus()];
+        let mut readings = focuses.map(Readings::new);
         let mut groups: Vec<ComparedSection> = Vec::new();
         for (metric, compared) in Metric::all().filter_map(|metric| Some((metric, metric.compared?))) {
             let cells = readings
@@ -89,10 +89,12 @@ impl Comparison {
                 }),
             }
         }
+
+        // These rows are about particular keys, so the loop above does not make them.
         if let Some(order) = groups.iter_mut().find(|group| group.title == "Order") {
-            order.rows.insert(1, worst(worlds));
-            order.rows.push(reads(worlds));
-            order.rows.extend(moves(moved(worlds[0], worlds[1])));
+            order.rows.insert(1, worst(focuses));
+            order.rows.push(reads(focuses));
+            order.rows.extend(moves(moved(focuses[0], focuses[1])));
         }
         Self { groups }
     }
@@ -124,11 +126,11 @@ fn cell(value: Option<u64>, unit: Unit) -> ComparedValue {
 }
 
 /// The key with the most records out of order in each run.
-fn worst(worlds: [Focus; 2]) -> ComparedRow {
-    let cells = worlds.map(|world| {
-        let worst = key_with_max(world, |world, key| world.reads().about(key).out_of_order);
+fn worst(focuses: [Focus; 2]) -> ComparedRow {
+    let cells = focuses.map(|focus| {
+        let worst = key_with_max(focus, |focus, key| focus.reads().about(key).out_of_order);
         ComparedValue {
-            of: worst.map(|(key, _)| world.dictionary().key_text(key).to_string()),
+            of: worst.map(|(key, _)| focus.dictionary().key_text(key).to_string()),
             ..cell(Some(worst.map_or(0, |(_, count)| count)), Unit::Count)
         }
     });
@@ -137,13 +139,13 @@ fn worst(worlds: [Focus; 2]) -> ComparedRow {
 }
 
 /// Builds the row with the number of partitions that must be read to aggregate the left run's busiest key.
-fn reads(worlds: [Focus; 2]) -> ComparedRow {
+fn reads(focuses: [Focus; 2]) -> ComparedRow {
     const ABOUT: &str = "Partitions with records about the busiest key. To add them up, all of these must be read.";
-    let busiest = key_with_max(worlds[0], |world, key| world.writes().about(key).sent);
-    let key = busiest.map(|(key, _)| &**worlds[0].dictionary().key_text(key));
-    let cells = worlds.map(|world| {
-        let known = key.filter(|key| world.dictionary().find_key(key).is_some());
-        let partitions = known.map(|key| Metric::PARTITIONS_OF_KEY.read(world, None, Some(key)));
+    let busiest = key_with_max(focuses[0], |focus, key| focus.writes().about(key).sent);
+    let key = busiest.map(|(key, _)| &**focuses[0].dictionary().key_text(key));
+    let cells = focuses.map(|focus| {
+        let known = key.filter(|key| focus.dictionary().find_key(key).is_some());
+        let partitions = known.map(|key| Metric::PARTITIONS_OF_KEY.read(focus, None, Some(key)));
         cell(partitions, Unit::Count)
     });
     let about = key.map_or_else(|| ABOUT.to_owned(), |key| format!("{ABOUT} The key is {key}."));
@@ -166,6 +168,7 @@ fn moves(moved: Moved) -> [ComparedRow; 2] {
 
 /// The key with the highest count, and that count. The earlier key wins a tie. `None` if all counts are zero.
 fn key_with_max(focus: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, u64)> {
+    // `max_by_key` returns the last of equal elements, so the keys are reversed.
     let subjects = (0..focus.writes().subjects.len())
         .rev()
         .filter_map(|index| focus.dictionary().key_at(index));
@@ -179,6 +182,7 @@ fn key_with_max(focus: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, 
 fn better_side(better: Better, left: Option<u64>, right: Option<u64>) -> Option<Side> {
     let left = left?;
     let right = right?;
+    // A fiftieth is 2 %.
     let is_clear = left.abs_diff(right).saturating_mul(50) >= left.max(right) && left != right;
     let less = if left < right { Side::Left } else { Side::Right };
     match better {

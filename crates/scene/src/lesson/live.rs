@@ -93,12 +93,17 @@ pub fn size((width, height): (f64, f64)) -> (f64, f64) {
 /// The line below the picture.
 pub fn caption(run: &Run) -> StatusLine {
     let has_backlog = Metric::UNPROCESSED.read(run.focus(), None, None) >= BACKLOG;
-    let (tone, text) = match next_button(run) {
-        Preset::Salt if has_backlog => (HeadlineTone::Bad, "anna is hot: one consumer falls behind"),
-        Preset::Salt => (HeadlineTone::Plain, "Most records now have the key anna"),
-        _ if !is_salted(run) => (HeadlineTone::Plain, "Each key goes to one partition"),
-        _ if has_backlog => (HeadlineTone::Plain, "A random suffix spreads anna's records"),
-        _ => (HeadlineTone::Good, "With the salt, all consumers keep up"),
+    let needs_salt = matches!(next_button(run), Preset::Salt);
+    let (tone, text) = if needs_salt && has_backlog {
+        (HeadlineTone::Bad, "anna is hot: one consumer falls behind")
+    } else if needs_salt {
+        (HeadlineTone::Plain, "Most records now have the key anna")
+    } else if !is_salted(run) {
+        (HeadlineTone::Plain, "Each key goes to one partition")
+    } else if has_backlog {
+        (HeadlineTone::Plain, "A random suffix spreads anna's records")
+    } else {
+        (HeadlineTone::Good, "With the salt, all consumers keep up")
     };
     StatusLine {
         tone,

@@ -82,10 +82,8 @@ impl StepPictures {
     pub fn picture(&self, size: (f64, f64)) -> Result<StaticPicture, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
-        let control = playback
-            .step()
-            .filter(|_| !playback.is_asking())
-            .and_then(|step| step.control.as_ref());
+        let step = if playback.is_asking() { None } else { playback.step() };
+        let control = step.and_then(|step| step.control.as_ref());
         let choices = Choices {
             key: control.and_then(|control| match &control.kind {
                 ControlKind::Key(key) => Some(key.clone()),

@@ -32,6 +32,7 @@ pub fn hint(playback: &Playback) -> Option<String> {
     }
 }
 
+/// Returns the taps that the open step waits for, each with what it does.
 fn offered(playback: &Playback) -> Vec<(&Tap, Intent)> {
     let Some(step) = playback.step() else {
         return Vec::new();
@@ -45,7 +46,7 @@ fn offered(playback: &Playback) -> Vec<(&Tap, Intent)> {
         offered.extend(step.tap.iter().map(|tap| (tap, Intent::PlayClip)));
     }
     // After a wrong answer, the reader can try another one in the same way.
-    let is_choosing = playback.is_asking() || playback.is_trying_answers() && !playback.awaits_verdict();
+    let is_choosing = playback.is_asking() || (playback.is_trying_answers() && !playback.awaits_verdict());
     if is_choosing && let Some(ask) = &step.ask {
         for (index, choice) in ask.choices().iter().enumerate() {
             let answer = |tap| (tap, Intent::Answer(GivenAnswer::Choice(index)));

@@ -39,13 +39,12 @@ pub struct Highlights {
 /// Returns the highlights of a step while its question is open, without any that reveal the answer. Only the replicas
 /// and offsets of a step in the view *Log* stay, unlabelled, because the question needs them.
 pub fn before_the_answer(step: &Step) -> Vec<Pointer> {
+    if step.view != Some("log") {
+        return Vec::new();
+    }
     let is_in_a_log =
         |pointer: &&Pointer| matches!(pointer.target, lesson::Target::Replica(..) | lesson::Target::Offset(..));
-    let needed = step
-        .highlight
-        .iter()
-        .filter(is_in_a_log)
-        .filter(|_| step.view == Some("log"));
+    let needed = step.highlight.iter().filter(is_in_a_log);
     needed
         .map(|pointer| Pointer {
             label: None,
@@ -73,32 +72,34 @@ pub fn resolve_highlights(
     (texts, palette): (&Dictionary, &Palette),
 ) -> Highlights {
     let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
-    let row = |row: &lesson::PartitionRef| row.index(partitions, producer);
-    let mut found = Highlights::default();
+    let index_of = |partition: &lesson::PartitionRef| partition.index(partitions, producer);
+    let mut highlights = Highlights::default();
     for Pointer { target, label, during } in pointers {
         let in_picture = match target {
-            lesson::Target::Partition(of) => Some(Target::Partition(row(of))),
-            lesson::Target::Replica(of, broker) => Some(Target::Replica(row(of), BrokerId(*broker))),
-            lesson::Target::Leader(of) => Some(Target::Leader(row(of))),
-            lesson::Target::HighWatermark(of) => Some(Target::HighWatermark(row(of))),
+            lesson::Target::Partition(partition) => Some(Target::Partition(index_of(partition))),
+            lesson::Target::Replica(partition, broker) => Some(Target::Replica(index_of(partition), BrokerId(*broker))),
+            lesson::Target::Leader(partition) => Some(Target::Leader(index_of(partition))),
+            lesson::Target::HighWatermark(partition) => Some(Target::HighWatermark(index_of(partition))),
             lesson::Target::Broker(broker) => Some(Target::Broker(BrokerId(*broker))),
             lesson::Target::Coordinator => view.group.coordinator.map(Target::Broker),
             lesson::Target::Producers | lesson::Target::Producer(_) => Some(Target::Producers),
             lesson::Target::Consumers | lesson::Target::Group => Some(Target::Group),
             lesson::Target::Consumer(number) => Some(Target::Consumer(*number)),
-            lesson::Target::Offset(of, offset) => Some(Target::Offset(row(of), *offset)),
+            lesson::Target::Offset(partition, offset) => Some(Target::Offset(index_of(partition), *offset)),
             lesson::Target::Key(key) => texts.find_key(key).map(Target::Key),
             _ => None,
         };
         match target {
-            lesson::Target::Page => found.page = true,
-            lesson::Target::Ledger => found.ledger = true,
-            lesson::Target::Timeline => found.timeline = true,
-            lesson::Target::Clock => found.clock = true,
-            lesson::Target::ShareGroups => found.share_groups = true,
-            lesson::Target::Setting(setting) => found.settings.push(setting.name),
+            lesson::Target::Page => highlights.page = true,
+            lesson::Target::Ledger => highlights.ledger = true,
+            lesson::Target::Timeline => highlights.timeline = true,
+            lesson::Target::Clock => highlights.clock = true,
+            lesson::Target::ShareGroups => highlights.share_groups = true,
+            lesson::Target::Setting(setting) => highlights.settings.push(setting.name),
             _ => {}
         }
+
+        // Only elements of the picture get a mark. Without a canonical name, it keeps the one in the lesson file.
         let name = match target {
             lesson::Target::Page
             | lesson::Target::Ledger
@@ -110,19 +111,23 @@ pub fn resolve_highlights(
                 .and_then(|target| target.mark_name(palette))
                 .or_else(|| Some(target.to_string())),
         };
-        found.marks.extend(name.map(|name| StepMark {
-            target: target.to_string(),
-            name: during.contains(&view.now_us).then_some(name),
-            label: label.clone(),
-        }));
-        found.targets.extend(in_picture);
-        let label = label.clone().filter(|_| during.contains(&view.now_us));
-        found
+
+        let is_active = during.contains(&view.now_us);
+        if let Some(name) = name {
+            highlights.marks.push(StepMark {
+                target: target.to_string(),
+                name: is_active.then_some(name),
+                label: label.clone(),
+            });
+        }
+        highlights.targets.extend(in_picture);
+        let label = if is_active { label.clone() } else { None };
+        highlights
             .records
             .extend(RecordName::from_target(target).map(|name| (name, label.clone())));
-        found.labels.extend(in_picture.zip(label));
+        highlights.labels.extend(in_picture.zip(label));
     }
-    found
+    highlights
 }
 
 #[cfg(test)]

@@ -35,16 +35,18 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
 /// running leader, and in a run with real clients, which cannot plan ahead.
 pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Option<Entry> {
     let leads = view.partitions.iter().any(|one| one.leader == Some(broker.id));
+    if !leads || broker.process != ProcessState::Running || focus.setup().serves_clients {
+        return None;
+    }
     let note = match focus.acks() {
         Acks::All => "Before its followers have its last records. With acks=all, none of these is acknowledged.",
         _ => "Before its followers have the records that it has just acknowledged.",
     };
-    let entry = entry(
+    Some(entry(
         "Kill it at the worst moment",
         note,
         MenuAction::CrashAtWorstMoment(broker.id),
-    );
-    (leads && broker.process == ProcessState::Running && !focus.setup().serves_clients).then_some(entry)
+    ))
 }
 
 /// Returns the entries for a rolling restart and a rolling upgrade of all brokers.
@@ -113,6 +115,7 @@ pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
 pub(super) fn store_entries(focus: &Focus) -> Vec<Entry> {
     /// The latency of a slow remote read, which is longer than a broker waits by default.
     const SLOW_US: u64 = 700_000;
+    const FAST_US: u64 = 50_000;
     if !focus.setup().broker.has_remote_store {
         return Vec::new();
     }
@@ -122,7 +125,7 @@ pub(super) fn store_entries(focus: &Focus) -> Vec<Entry> {
     } else {
         Command::StoreFails(None)
     };
-    let read_us = if store.read_us() < SLOW_US { SLOW_US } else { 50_000 };
+    let read_us = if store.read_us() < SLOW_US { SLOW_US } else { FAST_US };
     vec![act(fault), act(Command::SlowStore(read_us))]
 }
 
@@ -143,8 +146,10 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, focus:
                 "Replicas are being moved already.",
             )
     };
+
     let mut entries = vec![add_entry(&focus)];
-    if view.partitions.iter().all(|row| !row.replicas.contains(&broker.id)) && working.contains(&broker.id) {
+    let has_share = view.partitions.iter().any(|row| row.replicas.contains(&broker.id));
+    if !has_share && working.contains(&broker.id) {
         let note = "Reassigns the topic over all brokers that work.";
         entries.push(reassign(
             "Give it a share of the topic",
@@ -153,7 +158,8 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, focus:
             Command::ReassignTopic,
         ));
     }
-    entries.push(if partitions().any(|state| state.replicas.contains(&broker.id)) {
+    let has_replicas = partitions().any(|state| state.replicas.contains(&broker.id));
+    entries.push(if has_replicas {
         let note = "Reassigns all topics over the other brokers. Then it can be removed.";
         reassign("Move its replicas away", note, others, Command::ReassignAll)
     } else {

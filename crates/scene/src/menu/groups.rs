@@ -39,27 +39,30 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Opt
             )],
         });
     }
+
     let node = NodeId::Consumer(wanted);
     let status = ProcessStatus::from_consumer(consumer);
-    let id = instance(consumer, view);
+    let instance_id = instance(consumer, view);
     let fault = |fault| Command::Process { node, fault };
-    let first = if status.is_gone() {
-        let note = match &id {
-            Some(id) => format!("It keeps group.instance.id {id}. Within session.timeout.ms it is the same member."),
+    let crash_or_start = if status.is_gone() {
+        let note = match &instance_id {
+            Some(instance_id) => {
+                format!("It keeps group.instance.id {instance_id}. Within session.timeout.ms it is the same member.")
+            }
             None => "It joins as a new member, and the group rebalances.".to_owned(),
         };
         entry("Start again", note, MenuAction::Act(fault(ProcessFault::Start)))
     } else {
         act(fault(ProcessFault::Crash)).also("Other consumers read again what it has not committed.")
     };
-    let leave = if id.is_some() {
+    let leave_note = if instance_id.is_some() {
         "close(): it commits. A static member keeps its partitions for a while."
     } else if stays_after_close(focus) {
         "close(): it commits. Kafka Streams does not leave, so the group waits for session.timeout.ms."
     } else {
         "close(): it commits and leaves. The group rebalances at once."
     };
-    let pause = if status == ProcessStatus::Paused {
+    let pause_or_resume = if status == ProcessStatus::Paused {
         act(fault(ProcessFault::Resume))
     } else {
         let note = "The whole process stops. After session.timeout.ms the group removes it.";
@@ -69,27 +72,28 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Opt
             MenuAction::Act(fault(ProcessFault::Pause)),
         )
     };
-    let unable = |entry: Entry| entry.if_it_runs(status);
+
+    let if_running = |entry: Entry| entry.if_it_runs(status);
     let mut entries = vec![
-        first,
-        unable(entry(
+        crash_or_start,
+        if_running(entry(
             "Leave cleanly",
-            leave,
+            leave_note,
             MenuAction::Act(fault(ProcessFault::Stop)),
         )),
-        pause.if_it_is_there(status),
-        unable(act(Command::Stall {
+        pause_or_resume.if_it_is_there(status),
+        if_running(act(Command::Stall {
             consumer: wanted,
             stalled: !consumer.stalled,
         }))
         .rare(),
-        unable(slow(wanted, consumer.slow_us, focus)),
+        if_running(slow(wanted, consumer.slow_us, focus)),
     ];
     let note = "seek(): it continues at another offset. Its next commit stores that.";
-    let nothing = consumer.owned.is_empty();
+    let owns_nothing = consumer.owned.is_empty();
     entries.push(
-        unable(entry("Seek…", note, MenuAction::More(Submenu::Seek(wanted))))
-            .unless(nothing && !status.is_gone(), "No partitions.")
+        if_running(entry("Seek…", note, MenuAction::More(Submenu::Seek(wanted))))
+            .unless(owns_nothing && !status.is_gone(), "No partitions.")
             .rare(),
     );
     let events = MenuAction::Events(Target::Consumer(wanted));
@@ -166,7 +170,8 @@ pub(super) fn group_menu(view: &ClusterView, focus: Focus) -> Menu {
             MenuAction::ShowGroup(other.id.clone()),
         )
     }));
-    let members = |consumers| match *group.id == *focus.group().consumer.group {
+    // The action that gives the group this number of consumers.
+    let resize = |consumers| match *group.id == *focus.group().consumer.group {
         true => MenuAction::Act(Command::Consumers(consumers)),
         false => MenuAction::Act(Command::Group {
             group: group.id.clone(),
@@ -177,7 +182,7 @@ pub(super) fn group_menu(view: &ClusterView, focus: Focus) -> Menu {
         entry(
             "Add a consumer",
             "It joins, and the group rebalances.",
-            members(count.saturating_add(1)),
+            resize(count.saturating_add(1)),
         )
         .unless(
             focus.wanted_consumers() >= Limits::MAX_CONSUMERS.into(),
@@ -186,13 +191,13 @@ pub(super) fn group_menu(view: &ClusterView, focus: Focus) -> Menu {
         entry(
             "Remove a consumer",
             "The last one commits and leaves.",
-            members(count.saturating_sub(1)),
+            resize(count.saturating_sub(1)),
         )
         .unless(count == 0, "It has no consumers."),
         entry(
             "Close all consumers",
             "Then the group is empty, and you can reset its offsets.",
-            members(0),
+            resize(0),
         )
         .unless(count == 0, "It has no consumers."),
         new_group(focus.setup()),
@@ -296,7 +301,10 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
 /// or no committed offset.
 fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let partition = row.index;
-    let offset = row.committed.filter(|_| row.lag > 0)? + 1;
+    if row.lag == 0 {
+        return None;
+    }
+    let offset = row.committed? + 1;
     let title = format!("P{partition} to offset {}", grouped(offset));
     let note = format!(
         "One record is skipped, committed lag {}.",

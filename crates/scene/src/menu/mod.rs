@@ -169,6 +169,7 @@ impl Entry {
         }
     }
 
+    /// Disables the entry if `refused`, with `why` as the reason. This replaces an earlier reason.
     pub(super) fn unless(self, refused: bool, why: &'static str) -> Self {
         Self {
             refused: if refused { Some(why) } else { self.refused },
@@ -240,21 +241,25 @@ pub fn more(sub: Submenu, view: &ClusterView, focus: Focus) -> Option<Menu> {
 }
 
 /// Returns the entries that crash, stop and pause a process, or start and resume it. The order is the same in every
-/// state of the process.
-fn process_entries(node: NodeId, status: ProcessStatus, what: &str) -> Vec<Entry> {
+/// state of the process. `crash_note` is appended to the note of the crash.
+fn process_entries(node: NodeId, status: ProcessStatus, crash_note: &str) -> Vec<Entry> {
     let fault = |fault| act(Command::Process { node, fault });
-    let first = if status.is_gone() {
+    let crash_or_start = if status.is_gone() {
         fault(ProcessFault::Start)
     } else {
-        fault(ProcessFault::Crash).also(what)
+        fault(ProcessFault::Crash).also(crash_note)
     };
     let stop = fault(ProcessFault::Stop);
-    let pause = fault(if status == ProcessStatus::Paused {
+    let pause_or_resume = fault(if status == ProcessStatus::Paused {
         ProcessFault::Resume
     } else {
         ProcessFault::Pause
     });
-    vec![first, stop.if_it_runs(status), pause.if_it_is_there(status)]
+    vec![
+        crash_or_start,
+        stop.if_it_runs(status),
+        pause_or_resume.if_it_is_there(status),
+    ]
 }
 
 /// Returns the entry that cuts a node off from all others, or heals the network if `is_cut`.

@@ -38,7 +38,7 @@ partitura_format::table! {
 
 /// Builds the menu *More*. Entries that do not apply to the open `view` are disabled.
 pub fn menu(view: ViewId) -> Menu {
-    let one = |more_entry: MoreEntry| {
+    let to_entry = |more_entry: MoreEntry| {
         let [label, note] = more_entry.row();
         let needs_picture = matches!(more_entry, MoreEntry::CopyPicture | MoreEntry::Svg | MoreEntry::Png);
         let entry = Entry {
@@ -56,6 +56,6 @@ pub fn menu(view: ViewId) -> Menu {
     };
     Menu {
         title: "More".to_owned(),
-        entries: MoreEntry::ALL.into_iter().map(one).collect(),
+        entries: MoreEntry::ALL.into_iter().map(to_entry).collect(),
     }
 }

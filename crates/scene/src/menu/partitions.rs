@@ -36,8 +36,8 @@ pub(super) fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> 
 
 pub(super) fn partition_menu(index: u16, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let partition = view.partitions.iter().find(|partition| partition.index == index)?;
-    let preferred = view.partitions.iter().all(|p| p.leader == p.replicas.first().copied());
-    let offline = view.partitions.iter().any(|p| p.leader.is_none());
+    let preferred_replicas_lead = view.partitions.iter().all(|p| p.leader == p.replicas.first().copied());
+    let any_is_offline = view.partitions.iter().any(|p| p.leader.is_none());
     let mut entries = vec![
         entry(
             "Open its log",
@@ -53,12 +53,13 @@ pub(super) fn partition_menu(index: u16, view: &ClusterView, focus: Focus) -> Op
             MenuAction::WhyLeader(index),
         ),
         act(Command::ElectLeaders { unclean: false })
-            .unless(preferred, "They lead already.")
+            .unless(preferred_replicas_lead, "They lead already.")
             .rare(),
         act(Command::ElectLeaders { unclean: true })
-            .unless(!offline, "All partitions have a leader.")
+            .unless(!any_is_offline, "All partitions have a leader.")
             .rare(),
     ];
+
     entries.extend(move_replica_entry(partition, view).map(Entry::rare));
     if let Some(leader) = view.brokers.iter().find(|broker| Some(broker.id) == partition.leader) {
         let crash = MenuAction::Act(Command::Process {

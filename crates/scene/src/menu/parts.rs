@@ -69,7 +69,7 @@ fn region_entries(region: Region, world: &World) -> Vec<Entry> {
 }
 
 fn migration_entries(world: &World) -> Vec<Entry> {
-    let now = world.migration().map(|(migration, _)| migration.step());
+    let current_step = world.migration().map(|(migration, _)| migration.step());
     let steps = [
         (
             "Only the queue",
@@ -88,9 +88,9 @@ fn migration_entries(world: &World) -> Vec<Entry> {
         ),
         ("Only Kafka", "Producers write only to Kafka.", MigrationStep::Kafka),
     ];
-    let one = |(label, note, step): (&str, &str, MigrationStep)| Entry {
-        current: Some(step) == now,
+    let to_entry = |(label, note, step): (&str, &str, MigrationStep)| Entry {
+        current: Some(step) == current_step,
         ..entry(label, note, MenuAction::Act(Command::Migration(step)))
     };
-    steps.map(one).into()
+    steps.map(to_entry).into()
 }

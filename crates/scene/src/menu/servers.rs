@@ -13,11 +13,11 @@ use partitura_run::symptom::is_cut_off;
 pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let broker = view.brokers.iter().find(|broker| broker.id == id)?;
     let node = NodeId::from(id);
-    let what = match broker.controller {
+    let crash_note = match broker.controller {
         Some(_) => "The controller in the same process dies, too.",
         None => "The controller only notices missing heartbeats.",
     };
-    let mut entries = process_entries(node, broker.process.into(), what);
+    let mut entries = process_entries(node, broker.process.into(), crash_note);
     entries.extend(brokers::worst_moment_entry(broker, view, focus));
     entries.push(cut_entry(node, is_cut_off(view, id)));
     let cut = MenuAction::More(Submenu::Cut(id));
@@ -37,18 +37,18 @@ pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, focus: Focus) -> Opt
 fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Vec<Entry> {
     let id = broker.id;
     let node = NodeId::from(id);
-    let slow = slow_disk(focus);
+    let slow_bytes_per_s = slow_disk(focus);
     let mut entries = Vec::new();
-    let disk = |bytes_per_s| Command::SlowDisk {
+    let limit_disk = |bytes_per_s| Command::SlowDisk {
         broker: id,
         bytes_per_s,
     };
     entries.push(match broker.disk_bytes_per_s {
-        Some(_) => act(disk(None)),
+        Some(_) => act(limit_disk(None)),
         None => entry(
             "Slow the disk",
-            format!("To {} bytes/s: a quarter of what arrives.", grouped(slow)),
-            MenuAction::Act(disk(Some(slow))),
+            format!("To {} bytes/s: a quarter of what arrives.", grouped(slow_bytes_per_s)),
+            MenuAction::Act(limit_disk(Some(slow_bytes_per_s))),
         ),
     });
     let destroy = act(Command::Process {
@@ -77,11 +77,12 @@ fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, focus: Focus) ->
 /// A quarter of the average write load of a broker's disk, in bytes per second.
 fn slow_disk(focus: Focus) -> u64 {
     /// Approximate overhead of a record beside its value, in bytes.
-    const AROUND: u64 = 40;
+    const OVERHEAD_BYTES: u64 = 40;
     let setup = focus.setup();
     let replication_factor = u64::from(focus.topic().replication_factor);
-    let all = u64::from(focus.rate()) * (u64::from(focus.topic().workload.value_bytes) + AROUND) * replication_factor;
-    (all / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
+    let cluster_bytes_per_s =
+        u64::from(focus.rate()) * (u64::from(focus.topic().workload.value_bytes) + OVERHEAD_BYTES) * replication_factor;
+    (cluster_bytes_per_s / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
 }
 
 pub(super) fn controller_menu(number: u8, view: &ClusterView, focus: Focus) -> Option<Menu> {

@@ -59,15 +59,16 @@ pub fn rows(drains: &[Drain]) -> Vec<LagRow> {
 /// says `never`, without a reason.
 #[must_use]
 pub fn sum(all: &[Drain]) -> LagRow {
-    let add = |sum: (u64, u64, f64), drain: &Drain| {
-        (
-            sum.0 + drain.lag,
-            sum.1 + u64::from(drain.in_per_s),
-            sum.2 + drain.out_per_s,
-        )
-    };
+    let mut lag = 0;
+    let mut in_per_s = 0;
+    let mut out_per_s = 0.0;
+    for drain in all {
+        lag += drain.lag;
+        in_per_s += u64::from(drain.in_per_s);
+        out_per_s += drain.out_per_s;
+    }
     let when = drains::longest(all.iter().map(|drain| drain.when));
-    let row = LagRow::new("group".to_owned(), all.iter().fold((0, 0, 0.0), add), when);
+    let row = LagRow::new("group".to_owned(), (lag, in_per_s, out_per_s), when);
     LagRow { reason: None, ..row }
 }
 
@@ -88,15 +89,15 @@ pub fn remedy(why: NoDrainReason) -> &'static str {
 /// Returns the remedies for all lags in `all` that never drain, without duplicates.
 #[must_use]
 pub fn remedies(all: &[Drain]) -> Vec<&'static str> {
-    let mut said = Vec::new();
+    let mut remedies = Vec::new();
     for drain in all {
         if let DrainTime::Never(why) = drain.when
-            && !said.contains(&remedy(why))
+            && !remedies.contains(&remedy(why))
         {
-            said.push(remedy(why));
+            remedies.push(remedy(why));
         }
     }
-    said
+    remedies
 }
 
 #[cfg(test)]

@@ -27,32 +27,36 @@ impl LessonSettings {
         if scenario.steps.is_empty() && scenario.variants.is_empty() {
             return Self::default();
         }
-        let mut own = Self::default();
+
+        let mut lesson = Self::default();
         let mut others = Vec::new();
         for ScopedSetting { setting, of } in changed(run) {
             let scope = setting.scope();
             let setup = &scenario.setup;
+            // Without a name, a setting that is not inherited is that of the default topic or group.
             let of = of.or_else(|| (!setting.is_inherited()).then(|| setup.default_name(scope).to_owned()));
             match (scope, of) {
                 (Scope::Topic, Some(name)) if name != focus.topic().name => others.push((setting, name)),
                 (Scope::Group, Some(name)) if name != focus.group().name() => others.push((setting, name)),
-                _ if own.shown.contains(&setting) => {}
-                _ => own.shown.push(setting),
+                _ if lesson.shown.contains(&setting) => {}
+                _ => lesson.shown.push(setting),
             }
         }
+
         for (setting, name) in others {
             let label = format!("{} of {name}", setting.name);
             let is_of_topic = setting.scope() == Scope::Topic;
-            let is_there = run.world().setup().names(setting.scope()).contains(&&*name);
+            let exists = run.world().setup().names(setting.scope()).contains(&&*name);
             let (topic, group) = if is_of_topic {
                 (Some(name), None)
             } else {
                 (None, Some(name))
             };
-            if is_there && own.elsewhere.iter().all(|(_, other)| *other != label) {
-                own.elsewhere.push((Selection { topic, group }, label));
+            if exists && lesson.elsewhere.iter().all(|(_, other)| *other != label) {
+                lesson.elsewhere.push((Selection { topic, group }, label));
             }
         }
+
         let is_played = scenario.variants.iter().map(|variant| {
             let has_action = |(at_us, command): &(_, Command)| {
                 plan.actions
@@ -66,8 +70,8 @@ impl LessonSettings {
             };
             plan.changes() > 0 && variant.settings.iter().all(has_value) && variant.actions.iter().all(has_action)
         });
-        own.variants = variants(plan).into_iter().zip(is_played).collect();
-        own
+        lesson.variants = variants(plan).into_iter().zip(is_played).collect();
+        lesson
     }
 
     /// Whether there is nothing to show.
@@ -99,6 +103,7 @@ fn changed(run: &Run) -> Vec<ScopedSetting> {
             ControlChange::Action(command) => setting_of(&command, setup),
         }));
     }
+
     for variant in variants {
         all.extend(variant.settings.iter().map(|(scoped, _)| scoped.clone()));
         all.extend(
@@ -108,6 +113,7 @@ fn changed(run: &Run) -> Vec<ScopedSetting> {
                 .filter_map(|(_, command)| setting_of(command, setup)),
         );
     }
+
     let pointers = steps.iter().flat_map(|step| &step.highlight);
     all.extend(pointers.filter_map(|pointer| match pointer.target {
         Target::Setting(setting) => Some(ScopedSetting::from(setting)),

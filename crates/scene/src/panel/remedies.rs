@@ -26,10 +26,10 @@ fn trial(run: &Run, focus: Focus, remedy: Remedy) -> Option<Trial> {
             _ => run.scoped(setting),
         };
         let value = setting.canonical(&value).ok()?;
-        let now = run.value_of(&scoped);
-        if value != now {
+        let current = run.value_of(&scoped);
+        if value != current {
             after.push(setting.label_with(&value));
-            before.push(setting.label_with(&now));
+            before.push(setting.label_with(&current));
             settings.push((scoped, value));
         }
     }

@@ -96,11 +96,11 @@ impl ResultLine {
 
     /// Formats a value of this line's metric, or a difference of two values, as a duration or a count.
     #[must_use]
-    pub fn written(&self, metric: u64) -> String {
+    pub fn written(&self, value: u64) -> String {
         if self.metric == Metric::P99_US {
-            time_down(metric)
+            time_down(value)
         } else {
-            grouped(metric)
+            grouped(value)
         }
     }
 
@@ -126,13 +126,12 @@ impl ResultLine {
     /// Whether the line is shown although its count is 0.
     #[must_use]
     pub fn is_always_shown(&self, has_regions: bool) -> bool {
-        if [
+        let of_regions = [
             Metric::PROCESSED_IN_BOTH,
             Metric::NOT_MIRRORED,
             Metric::ABORTED_MIRRORED,
-        ]
-        .contains(&self.metric)
-        {
+        ];
+        if of_regions.contains(&self.metric) {
             return has_regions;
         }
         self.is_about_group() || self.column.is_some()
@@ -198,10 +197,9 @@ const MERGED: usize = 5;
 #[must_use]
 pub fn merged(run: &Run, palette: &Palette) -> Rc<[MergedRow]> {
     let subjects = run.focus().merged_subjects();
-    if !subjects
-        .iter()
-        .any(|s| s.partials > 1 || s.partitions > 1 || s.out_of_order > 0)
-    {
+    let is_split_or_reordered =
+        |subject: &MergedSubject| subject.partials > 1 || subject.partitions > 1 || subject.out_of_order > 0;
+    if !subjects.iter().any(is_split_or_reordered) {
         return Rc::new([]);
     }
     let row = |merged: &MergedSubject| MergedRow {
@@ -363,13 +361,14 @@ pub fn trials(first: &Plan, shown: &Run, bottleneck: Option<&Bottleneck>) -> Vec
         );
         return trials;
     }
+
     for (setting, values) in TRIED {
         let scoped = shown.scoped(setting);
-        let now = scoped.read(&setup);
-        let fits = |value: &&&str| **value != now && setting.canonical(value).is_ok();
-        trials.extend(values.iter().filter(fits).map(|value| Trial {
+        let current = scoped.read(&setup);
+        let is_alternative = |value: &&&str| **value != current && setting.canonical(value).is_ok();
+        trials.extend(values.iter().filter(is_alternative).map(|value| Trial {
             title: setting.label_with(value),
-            before: setting.label_with(&now),
+            before: setting.label_with(&current),
             settings: vec![(scoped.clone(), (*value).to_owned())],
             actions: Vec::new(),
             about: String::new(),

@@ -14,11 +14,11 @@ pub struct Scale {
 }
 
 impl Scale {
-    fn is_even(self) -> bool {
+    fn is_linear(self) -> bool {
         self.max - self.min <= 100
     }
 
-    fn span(self) -> f64 {
+    fn log_span(self) -> f64 {
         ((self.max - self.min) as f64).ln_1p()
     }
 
@@ -28,10 +28,10 @@ impl Scale {
         let above = value.clamp(self.min, self.max) - self.min;
         let part = if self.max == self.min {
             0.0
-        } else if self.is_even() {
+        } else if self.is_linear() {
             above as f64 / (self.max - self.min) as f64
         } else {
-            (above as f64).ln_1p() / self.span()
+            (above as f64).ln_1p() / self.log_span()
         };
         (part * f64::from(MAX_POSITION)).round() as u32
     }
@@ -40,19 +40,19 @@ impl Scale {
     #[must_use]
     pub fn value(self, index: u32) -> u64 {
         let part = f64::from(index.min(MAX_POSITION)) / f64::from(MAX_POSITION);
-        if self.is_even() {
+        if self.is_linear() {
             return self.min + (part * (self.max - self.min) as f64).round() as u64;
         }
         if index >= MAX_POSITION {
             return self.max;
         }
-        round(self.min + (part * self.span()).exp_m1().round() as u64).clamp(self.min, self.max)
+        round(self.min + (part * self.log_span()).exp_m1().round() as u64).clamp(self.min, self.max)
     }
 
     /// The slider distance for one press of an arrow key.
     #[must_use]
     pub fn step(self) -> u32 {
-        if self.is_even() {
+        if self.is_linear() {
             (MAX_POSITION / u32::try_from(self.max - self.min).unwrap_or(MAX_POSITION).max(1)).max(1)
         } else {
             MAX_POSITION / 100

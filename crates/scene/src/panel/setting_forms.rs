@@ -65,14 +65,14 @@ pub fn example_of(setting: &Setting) -> Option<&'static str> {
 /// The index of the form that a value has.
 #[must_use]
 pub fn index_of(value: &str, forms: Forms) -> usize {
-    let head = |text: &'_ str| text.split(':').next().unwrap_or_default().len();
+    let name_len = |text: &'_ str| text.split(':').next().unwrap_or_default().len();
     // A value with several parts has a different form from its first part alone.
-    let alike = |form: &str| {
-        let is_open = form.contains(':') && !value.contains(',');
-        is_open && form[..head(form)] == value[..head(value)]
+    let has_form = |form: &str| {
+        let may_differ_in_arguments = form.contains(':') && !value.contains(',');
+        may_differ_in_arguments && form[..name_len(form)] == value[..name_len(value)]
     };
     let exactly = forms.iter().position(|(form, _)| *form == value);
-    let index = exactly.or_else(|| forms.iter().position(|(form, _)| alike(form)));
+    let index = exactly.or_else(|| forms.iter().position(|(form, _)| has_form(form)));
     index.unwrap_or(forms.len().saturating_sub(1))
 }
 

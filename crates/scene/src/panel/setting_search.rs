@@ -28,9 +28,9 @@ fn words(text: &str) -> Vec<String> {
 /// name. If there are none, the second is the name's length, or 0 for an exact match. `None` if the setting does not
 /// match.
 fn rank(setting: &Setting, wanted: &[String]) -> Option<(usize, usize)> {
-    let has = |words: &[String], start: &str| words.iter().any(|word| word.starts_with(start));
+    let has_prefix = |words: &[String], start: &str| words.iter().any(|word| word.starts_with(start));
     let name = words(setting.name);
-    let missing: Vec<&String> = wanted.iter().filter(|word| !has(&name, word)).collect();
+    let missing: Vec<&String> = wanted.iter().filter(|word| !has_prefix(&name, word)).collect();
     if missing.is_empty() {
         return Some((0, if name == wanted { 0 } else { setting.name.len() }));
     }
@@ -42,7 +42,7 @@ fn rank(setting: &Setting, wanted: &[String]) -> Option<(usize, usize)> {
     ));
     missing
         .iter()
-        .all(|word| has(&described, word))
+        .all(|word| has_prefix(&described, word))
         .then_some((missing.len(), 0))
 }
 

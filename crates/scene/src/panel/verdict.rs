@@ -67,9 +67,11 @@ impl Verdict {
                 listed(&report.records_stored_twice),
             ),
             clients: clients.collect(),
-            topics: Some(report.topics)
-                .filter(|topics| topics.len() > 1)
-                .unwrap_or_default(),
+            topics: if report.topics.len() > 1 {
+                report.topics
+            } else {
+                Vec::new()
+            },
         }
     }
 }

@@ -79,12 +79,17 @@ impl ProcessStatus {
     /// Returns a broker's status. A process that is paused or gone takes precedence over a network cut in `view`, and a
     /// cut over being fenced.
     pub fn from_broker(broker: &BrokerView, view: &ClusterView) -> Self {
-        match Self::from(broker.process) {
-            status if !status.runs() => status,
-            _ if is_cut_off(view, broker.id) => Self::CutOff,
-            Self::Running if broker.is_starting => Self::Starting,
-            _ if !broker.unfenced => Self::Fenced,
-            status => status,
+        let status = Self::from(broker.process);
+        if !status.runs() {
+            status
+        } else if is_cut_off(view, broker.id) {
+            Self::CutOff
+        } else if status == Self::Running && broker.is_starting {
+            Self::Starting
+        } else if !broker.unfenced {
+            Self::Fenced
+        } else {
+            status
         }
     }
 
@@ -108,10 +113,13 @@ impl ProcessStatus {
 
     /// Returns the status of a consumer that is shown as an application, ignoring the state of its group.
     pub fn from_application(consumer: &ConsumerView) -> Self {
-        match Self::from(consumer.process) {
-            status if !status.runs() => status,
-            _ if consumer.owned.is_empty() => Self::Unassigned,
-            _ => Self::Running,
+        let status = Self::from(consumer.process);
+        if !status.runs() {
+            status
+        } else if consumer.owned.is_empty() {
+            Self::Unassigned
+        } else {
+            Self::Running
         }
     }
 

@@ -33,9 +33,17 @@ pub enum Move {
 impl Beat {
     /// Returns the effect of the forward key. Outside a lesson, the key plays and pauses.
     pub fn forward(self, playback: &Playback) -> Move {
-        let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
+        let step = if playback.is_lesson() { playback.step() } else { None };
+        let Some(step) = step else {
             return Move::Do(Intent::TogglePlay);
         };
+        if playback.is_asking() {
+            return Move::Do(Intent::Answer(GivenAnswer::Pass));
+        }
+        if playback.awaited_button().is_some() {
+            return Move::Do(Intent::PlayClip);
+        }
+
         let scenario = playback.run().scenario();
         // The clip and its takeaway count as shown once the step's control has been used, or an action has its verdict.
         let has_acted = playback.action_question().is_some() && !playback.awaits_verdict();
@@ -44,24 +52,34 @@ impl Beat {
         } else {
             self
         };
-        match beat {
-            _ if playback.is_asking() => Move::Do(Intent::Answer(GivenAnswer::Pass)),
-            _ if playback.awaited_button().is_some() => Move::Do(Intent::PlayClip),
+        if beat == Self::Watch {
             // The answer is counted from the start of the clip, so the run has to get there first.
-            Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
-            Self::Watch if !playback.is_clip_over() => Move::Finish(step.until_us()),
-            Self::Watch => Move::Show(Self::Point),
-            _ if playback.owes_attempt() => Move::Do(Intent::Answer(GivenAnswer::Pass)),
-            _ if playback.step_number() + 1 < scenario.steps.len() => Move::Do(Intent::NextStep),
-            Self::Point if !scenario.remember.is_empty() => Move::Show(Self::Remember),
-            _ => Move::NextLesson,
+            if playback.seek().is_some_and(|seek| seek.to == step.at_us) {
+                return Move::Show(self);
+            }
+            if !playback.is_clip_over() {
+                return Move::Finish(step.until_us());
+            }
+            return Move::Show(Self::Point);
+        }
+
+        if playback.owes_attempt() {
+            Move::Do(Intent::Answer(GivenAnswer::Pass))
+        } else if playback.step_number() + 1 < scenario.steps.len() {
+            Move::Do(Intent::NextStep)
+        } else if beat == Self::Point && !scenario.remember.is_empty() {
+            Move::Show(Self::Remember)
+        } else {
+            Move::NextLesson
         }
     }
 
     /// Returns the effect of the back key. From a step's takeaway, it replays the clip.
     pub fn back(self, playback: &Playback) -> Move {
+        if !playback.is_lesson() {
+            return Move::Do(Intent::Skip { forward: false });
+        }
         match self {
-            _ if !playback.is_lesson() => Move::Do(Intent::Skip { forward: false }),
             Self::Watch => Move::Do(Intent::PreviousStep),
             Self::Point => Move::Do(Intent::GoToStep(playback.step_number())),
             Self::Remember => Move::Show(Self::Point),

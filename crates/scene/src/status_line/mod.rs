@@ -72,6 +72,8 @@ impl StatusLine {
         if let Some(line) = Self::from_design(playback, side, symptoms) {
             return Some(line);
         }
+
+        // An event is news if it has happened since the step began, or since its control was used.
         let begun_us = playback.step().map_or(0, |step| step.at_us);
         let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
         let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
@@ -80,19 +82,23 @@ impl StatusLine {
         let news = run.projections().headline().filter(is_news);
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
+
         let Some(symptom) = symptoms.worst() else {
-            let loose = (!playback.is_lesson() && !playback.mode().is_stage())
-                .then(|| Board::from_run(run).next_step())
-                .flatten();
+            let shows_hints = !playback.is_lesson() && !playback.mode().is_stage();
+            if shows_hints && let Some(hint) = Board::from_run(run).next_step() {
+                return Some(Self::plain(&hint));
+            }
             // A challenge prescribes the rate and the keys, so they are not worth reporting.
-            let is_calm =
-                run.scenario().challenge.is_some() && news.is_none_or(|news| news.tone == HeadlineTone::Plain);
-            let text = loose.or(is_calm.then(|| "Your design at work".to_owned()));
-            return text.map(|text| Self::plain(&text)).or(news.map(Self::from_news));
+            let is_calm = news.is_none_or(|news| news.tone == HeadlineTone::Plain);
+            if run.scenario().challenge.is_some() && is_calm {
+                return Some(Self::plain("Your design at work"));
+            }
+            return news.map(Self::from_news);
         };
-        let wins =
+
+        let outranks_symptom =
             |news: &&Headline| !symptom.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US);
-        if let Some(news) = news.filter(wins) {
+        if let Some(news) = news.filter(outranks_symptom) {
             return Some(Self::from_news(news));
         }
         if playback.is_lesson() {
@@ -101,7 +107,11 @@ impl StatusLine {
         // A bad event would only repeat the symptom.
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
         // A group that was ready a moment ago would contradict a symptom of its consumers.
-        let beside = beside.filter(|_| symptom.kind.area() != SymptomArea::Reading);
+        let beside = if symptom.kind.area() == SymptomArea::Reading {
+            None
+        } else {
+            beside
+        };
         Some(Self::from_symptom(symptom, symptoms, beside).with_group_name(run, symptom))
     }
 
@@ -123,7 +133,10 @@ impl StatusLine {
 
     /// Reports the worst symptom of a wrong answer, or else names the answer. Good news would seem to confirm it.
     fn from_wrong_attempt(playback: &Playback, symptoms: &Symptoms) -> Option<Self> {
-        let index = playback.wrong_attempt().filter(|_| playback.is_lesson())?;
+        if !playback.is_lesson() {
+            return None;
+        }
+        let index = playback.wrong_attempt()?;
         let answer = &playback.action_question()?.choices()[index].answer;
         // A lag that drains has only moved to another partition.
         Some(match symptoms.iter().find(|one| one.kind != SymptomKind::LagDrains) {
@@ -140,11 +153,10 @@ impl StatusLine {
             return None;
         }
         // A script may repeat what the user has done already, such as the start of a broker. That is no news.
-        run.plan()
-            .actions
-            .iter()
-            .rfind(|action| action.at_us <= run.now())
-            .filter(|action| action.command == failed.command)?;
+        let last_action = run.plan().actions.iter().rfind(|action| action.at_us <= run.now())?;
+        if last_action.command != failed.command {
+            return None;
+        }
 
         let has_fault = symptoms.worst().is_some_and(Symptom::is_fault);
         Some(Self {
@@ -248,23 +260,29 @@ impl StatusLine {
         if run.scenario().challenge.is_some() && run.plan().actions.iter().any(is_crash) {
             return None;
         }
+
         let bottleneck = run.bottleneck()?;
-        let of_brokers = bottleneck.cause == BottleneckCause::Brokers;
-        let explained = if of_brokers {
+        let is_at_brokers = bottleneck.cause == BottleneckCause::Brokers;
+        let bottleneck_symptom = if is_at_brokers {
             IntendedSymptom::Backpressure
         } else {
             IntendedSymptom::Lag
         };
-        let is_explained = |symptom: &Symptom| of_brokers && symptom.kind.as_intended() == Some(explained);
+        let is_explained = |symptom: &Symptom| is_at_brokers && symptom.kind.as_intended() == Some(bottleneck_symptom);
+        // An earlier kind ranks as worse.
         let is_worse = |symptom: &Symptom| symptom.is_fault() && symptom.kind < SymptomKind::LagGrows;
         let has_worse = symptoms
             .iter()
             .any(|symptom| is_worse(symptom) && !is_explained(symptom));
+        if has_worse || playback.intended().has(bottleneck_symptom) {
+            return None;
+        }
+
         let problem = match symptoms.of_kind(SymptomKind::LagGrows) {
             Some(lag) => symptoms.without_count(lag),
             None => "this design falls behind".to_owned(),
         };
-        (!has_worse && !playback.intended().has(explained)).then(|| Self {
+        Some(Self {
             tone: HeadlineTone::Bad,
             announcement: match &bottleneck.hot_key {
                 Some(hot) => format!("Problem: {problem}. The key {} is hot.", hot.key),

@@ -150,10 +150,12 @@ impl TopicMarks {
                 && !worst.partitions.is_empty()
                 && worst.partitions.iter().all(|index| partitions.contains_key(index))
         };
-        Self {
-            title: SymptomMark::from_worst(symptoms).filter(|_| !symptoms.worst().is_some_and(is_in_rows)),
-            partitions,
-        }
+        let title = if symptoms.worst().is_some_and(is_in_rows) {
+            None
+        } else {
+            SymptomMark::from_worst(symptoms)
+        };
+        Self { title, partitions }
     }
 }
 

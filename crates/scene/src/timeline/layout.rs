@@ -49,18 +49,21 @@ pub struct Curves {
 /// a bucket of 50 ms holds one record or none.
 pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
     let buckets = history.buckets();
-    let width = history.width_us();
-    let whole = usize::try_from(now / width).unwrap_or(0).min(buckets.len());
-    let reach = usize::try_from((SECOND / 4).div_ceil(width)).unwrap_or(1).max(1);
-    let mean = |index: usize| {
-        let from = index.saturating_sub(reach);
-        let part = &buckets[from..=index];
-        part.iter().map(|b| b.records).sum::<u64>().saturating_mul(SECOND) / (width * part.len() as u64)
+    let bucket_us = history.width_us();
+    let complete_buckets = usize::try_from(now / bucket_us).unwrap_or(0).min(buckets.len());
+    // The average reaches back by a quarter of a second, in buckets.
+    let lookback = usize::try_from((SECOND / 4).div_ceil(bucket_us)).unwrap_or(1).max(1);
+    let moving_average = |index: usize| {
+        let from = index.saturating_sub(lookback);
+        let window = &buckets[from..=index];
+        window.iter().map(|b| b.records).sum::<u64>().saturating_mul(SECOND) / (bucket_us * window.len() as u64)
     };
-    let per_second: Vec<u64> = (0..whole).map(mean).collect();
+    let per_second: Vec<u64> = (0..complete_buckets).map(moving_average).collect();
     let max_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
-    let max_lag = nice(buckets[..whole].iter().map(|b: &Bucket| b.lag).max().unwrap_or(0)).max(10);
-    let x = |index: usize| position((index as u64 + 1) * width, span);
+    let lags = buckets[..complete_buckets].iter().map(|b: &Bucket| b.lag);
+    let max_lag = nice(lags.max().unwrap_or(0)).max(10);
+
+    let x = |index: usize| position((index as u64 + 1) * bucket_us, span);
     let scaled = |value: u64, max: u64| if max == 0 { 0.0 } else { value as f64 / max as f64 };
     Curves {
         throughput: per_second
@@ -68,7 +71,7 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
             .enumerate()
             .map(|(i, n)| (x(i), scaled(*n, max_per_second)))
             .collect(),
-        lag: buckets[..whole]
+        lag: buckets[..complete_buckets]
             .iter()
             .enumerate()
             .map(|(i, b)| (x(i), scaled(b.lag, max_lag)))
@@ -85,10 +88,12 @@ pub fn to_one_scale(one: &mut Curves, other: &mut Curves) {
     for curves in [one, other] {
         squeeze(&mut curves.throughput, curves.max_per_second, per_second);
         squeeze(&mut curves.lag, curves.max_lag, lag);
-        (curves.max_per_second, curves.max_lag) = (per_second, lag);
+        curves.max_per_second = per_second;
+        curves.max_lag = lag;
     }
 }
 
+/// Rescales `points` from a scale whose top is `max` to one whose top is `to`.
 fn squeeze(points: &mut [(f64, f64)], max: u64, to: u64) {
     if max < to {
         let by = max as f64 / to as f64;
@@ -154,16 +159,17 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
             }
             continue;
         };
+
         // The row of the next mark is not known yet, so a label may only reach it if the other row is free.
         let other_is_free = (0..ROWS).any(|other| other != spot.row && rows.free[other] <= left);
-        let next = marks[index + 1..]
+        let next_x = marks[index + 1..]
             .iter()
             .map(|m| position(m.at_us, span) * width)
-            .find(|next| *next > left + SYMBOL_PX);
-        let end = spot.left + SYMBOL_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
-        let next_is_far = next.is_none_or(|next| end < next - SYMBOL_PX / 2.0);
-        let labelled = end <= width && (other_is_free || next_is_far || is_symptom(mark));
-        rows.free[spot.row] = if labelled { end } else { spot.left + SYMBOL_PX };
+            .find(|next_x| *next_x > left + SYMBOL_PX);
+        let label_end = spot.left + SYMBOL_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
+        let next_is_far = next_x.is_none_or(|next_x| label_end < next_x - SYMBOL_PX / 2.0);
+        let labelled = label_end <= width && (other_is_free || next_is_far || is_symptom(mark));
+        rows.free[spot.row] = if labelled { label_end } else { spot.left + SYMBOL_PX };
         rows.placed.push(PlacedMark {
             mark: mark.clone(),
             more: spot.more,
@@ -213,44 +219,56 @@ impl Rows {
         if let Some(row) = self.free_row(left) {
             return Some(Spot { row, left, more: 0 });
         }
-        let lasts: Vec<usize> = (0..ROWS)
+        let last_in_rows: Vec<usize> = (0..ROWS)
             .filter_map(|row| self.placed.iter().rposition(|placed| placed.row == row))
             .collect();
         let width = self.width;
-        let end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SYMBOL_PX / 2.0;
+        let symbol_end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SYMBOL_PX / 2.0;
         let is_symptom = |placed: &PlacedMark| is_symptom(&placed.mark);
+
+        // Drop the label of an ordinary marker.
         let fits_without_label =
-            |index: &&usize| end(&self.placed[**index]) <= left && !is_symptom(&self.placed[**index]);
-        if let Some(index) = lasts.iter().find(fits_without_label).copied() {
+            |index: &&usize| symbol_end(&self.placed[**index]) <= left && !is_symptom(&self.placed[**index]);
+        if let Some(index) = last_in_rows.iter().find(fits_without_label).copied() {
             self.placed[index].labelled = false;
             let row = self.placed[index].row;
             return Some(Spot { row, left, more: 0 });
         }
-        if let Some(index) = lasts.iter().find(|index| !is_symptom(&self.placed[**index])).copied() {
-            let gone = self.placed.remove(index);
+
+        // Replace an ordinary marker.
+        if let Some(index) = last_in_rows
+            .iter()
+            .find(|index| !is_symptom(&self.placed[**index]))
+            .copied()
+        {
+            let replaced = self.placed.remove(index);
             return Some(Spot {
-                row: gone.row,
+                row: replaced.row,
                 left,
-                more: gone.more + 1,
+                more: replaced.more + 1,
             });
         }
+
+        // The caller counts a marker without a spot towards the last one in `placed`.
         let is_same = |index: &&usize| {
             let last = &self.placed[**index];
             last.mark.label == mark.label || is_at_once(&last.mark, mark)
         };
-        if let Some(index) = lasts.iter().find(is_same) {
+        if let Some(index) = last_in_rows.iter().find(is_same) {
             let same = self.placed.remove(*index);
             self.placed.push(same);
             return None;
         }
-        let earliest = lasts
+
+        // Move to the right of the symptom that ends first, and cut its label.
+        let earliest = last_in_rows
             .into_iter()
-            .min_by(|a, b| end(&self.placed[*a]).total_cmp(&end(&self.placed[*b])))?;
+            .min_by(|a, b| symbol_end(&self.placed[*a]).total_cmp(&symbol_end(&self.placed[*b])))?;
         let before = &mut self.placed[earliest];
         // Leave space for the earlier marker's count of merged markers.
         let count_px = if before.more > 0 { SYMBOL_PX } else { 0.0 };
-        let left = (end(before) + count_px).min(width - SYMBOL_PX).max(left);
-        let space = left - end(before) - count_px - 8.0;
+        let left = (symbol_end(before) + count_px).min(width - SYMBOL_PX).max(left);
+        let space = left - symbol_end(before) - count_px - 8.0;
         before.labelled &= space >= SHORTEST_LABEL_PX;
         before.label_px = before.labelled.then_some(space);
         Some(Spot {

@@ -52,6 +52,7 @@ impl TimelineScene {
         let history = playback.history(Side::Left).unwrap_or(&run.projections().history);
         let furthest = playback.furthest();
         let last_event = focus.trace().get(focus.trace().count());
+
         let to_come = run.plan().actions.iter().filter(|action| action.at_us > furthest);
         let to_come = to_come.map(|action| Mark {
             at_us: action.at_us,
@@ -62,11 +63,13 @@ impl TimelineScene {
         let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
         for mark in &mut marks {
             let symptom = mark.event.and_then(|event| IntendedSymptom::of_fact(&event.fact));
-            if matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault) && playback.intended_at(mark.at_us).has(symptom)
-            {
+            let is_problem = matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault);
+            // A problem that the lesson intends is marked as a part of its scenario.
+            if is_problem && playback.intended_at(mark.at_us).has(symptom) {
                 mark.kind = MarkKind::Scenario;
             }
         }
+
         let curves_of = |history, run: &Run| {
             let mut curves = layout::curves(history, furthest, span_us);
             if run.focus().is_unused_group() {
@@ -93,7 +96,8 @@ impl TimelineScene {
             beside,
             marks: marks.into(),
             lanes: playback.lanes().into(),
-            changes: [UndoDirection::Undo, UndoDirection::Redo].map(|way| playback.next_change(way).map(str::to_owned)),
+            changes: [UndoDirection::Undo, UndoDirection::Redo]
+                .map(|direction| playback.next_change(direction).map(str::to_owned)),
         }
     }
 }

@@ -34,10 +34,10 @@ impl ConsumerClaim {
         // The assignments include the group's other topics.
         let group = focus.group_named(focus.group().name());
         let members = group.iter().flat_map(|(_, group)| group.members());
-        let assigned = Vec::from_iter(members.map(|(.., partitions)| partitions.len()));
-        let has_joined = more == 1 && !is_rebalancing && assigned.len() == usize::from(all);
-        let partitions: usize = assigned.iter().sum();
-        if has_joined && !assigned.contains(&0) {
+        let assignment_sizes = Vec::from_iter(members.map(|(.., partitions)| partitions.len()));
+        let has_joined = more == 1 && !is_rebalancing && assignment_sizes.len() == usize::from(all);
+        let partitions: usize = assignment_sizes.iter().sum();
+        if has_joined && !assignment_sizes.contains(&0) {
             Self::Shares
         } else if has_joined && (1..=usize::from(before)).contains(&partitions) {
             Self::Idles

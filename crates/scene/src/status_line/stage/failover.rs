@@ -67,6 +67,7 @@ impl OutageClaim {
     }
 }
 
+/// Returns the worst thing that the outage of `broker` has led to so far.
 fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
     let focus = after.focus;
     let view = focus.view();
@@ -85,6 +86,8 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
             stuck: stuck.map(|row| row.index),
         };
     }
+
+    // The controller notices an outage only when it fences the broker.
     if view.brokers.iter().any(|one| one.id == broker && one.unfenced) {
         let mut stuck = after.symptoms.iter().filter(|one| one.kind == SymptomKind::RecordsWait);
         let waits_for_it = stuck.any(|one| one.nodes.contains(&broker.into()));
@@ -112,6 +115,7 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
             None => Consequence::NoLeader { partition },
         };
     }
+
     let has_replicas = view.partitions.iter().any(|row| row.replicas.contains(&broker));
     if has_replicas && view.partitions.iter().all(|row| !row.isr.contains(&broker)) {
         Consequence::OutOfIsr
@@ -194,6 +198,7 @@ impl RestartClaim {
     }
 }
 
+/// Returns how far a broker has come since its restart.
 fn progress(after: &Aftermath, view: &ClusterView, broker: &BrokerView) -> Progress {
     let own = view.partitions.iter().filter(|row| row.replicas.contains(&broker.id));
     let mut out_of_sync = own.clone().filter(|row| !row.isr.contains(&broker.id));

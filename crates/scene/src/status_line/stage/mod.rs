@@ -130,7 +130,7 @@ impl Aftermath<'_> {
 /// Returns the badges of the worst faults that the claim does not cover.
 fn badges(symptoms: &Symptoms, claim: &dyn Claim) -> Vec<SymptomMark> {
     // A loss becomes a warning after a while, but stays worth a badge.
-    let needs_badge = |one: &&Symptom| one.kind == SymptomKind::RecordsLost || one.is_fault() && !claim.covers(one);
+    let needs_badge = |one: &&Symptom| one.kind == SymptomKind::RecordsLost || (one.is_fault() && !claim.covers(one));
     let faults = Vec::from_iter(
         symptoms
             .iter()

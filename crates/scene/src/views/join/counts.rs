@@ -70,6 +70,8 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
         }
         sheet.layer(format!("counts-{}", task.index), shapes);
     }
+
+    // Only the first count that is split across tasks gets a bracket.
     let parts = |key: KeyId| -> Vec<Rect> {
         let own = counts(tasks).filter(|placed| placed.key == key);
         own.map(|placed| placed.rect).collect()
@@ -82,46 +84,50 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
     sheet.layer("split", shapes);
 }
 
+/// Draws a key's count in one task. If the key's `total` is higher, the rest is a dashed outline.
 fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<Shape> {
     let line = placed.rect;
     let count = placed.line.count;
     let palette = &sheet.shown.palette;
     let is_quiet = sheet.is_quiet(placed.key);
-    let is_part = count < total;
+    let is_partial = count < total;
+
     let mut path = PathData::default();
-    let one = bars.part(line, 0, 1);
-    if one.w >= 7.0 {
+    let unit_cell = bars.part(line, 0, 1);
+    if unit_cell.w >= 7.0 {
         (0..count).for_each(|index| path.add_record(bars.part(line, index, index + 1).inset(1.0)));
     } else {
         path.add_box(bars.part(line, 0, count), 2.0);
     }
     let colour = Ink::without_letters(palette.colour(placed.key));
     let mut shapes = vec![colour.fill().faded(if is_quiet { 0.45 } else { 1.0 }).path(path)];
+
     let y = line.centre().y;
-    let size = sheet.font.min(line.h).max(sheet.min_font);
+    let font = sheet.font.min(line.h).max(sheet.min_font);
     let radius = (0.4 * line.h).min(0.035 * line.w).max(6.0);
-    let symbol = Point::new(line.right() - radius, y);
-    if is_part && !is_quiet {
-        let rest = bars.part(line, count, total).inset(1.0_f64.min(one.w / 4.0));
+    let symbol_centre = Point::new(line.right() - radius, y);
+    if is_partial && !is_quiet {
+        let missing = bars.part(line, count, total).inset(1.0_f64.min(unit_cell.w / 4.0));
         shapes.extend([
-            Ink::Bad.fill().faded(0.1).rect(rest, 4.0),
-            Ink::Bad.stroke(1.5).dashed().rect(rest, 4.0),
+            Ink::Bad.fill().faded(0.1).rect(missing, 4.0),
+            Ink::Bad.stroke(1.5).dashed().rect(missing, 4.0),
         ]);
-        shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
+        shapes.extend(cross_symbol(symbol_centre, radius, Ink::Bad));
     } else if !is_quiet {
-        shapes.extend(tick_symbol(symbol, radius));
+        shapes.extend(tick_symbol(symbol_centre, radius));
     }
+
     let ink = if is_quiet { Ink::Soft } else { Ink::Text };
-    let name = text_at(one.x - 6.0, y, size, palette.text(placed.key)).strong_if(!is_quiet);
-    shapes.push(ink.text(name.end().fit(one.x - line.x - 6.0)));
+    let name = text_at(unit_cell.x - 6.0, y, font, palette.text(placed.key)).strong_if(!is_quiet);
+    shapes.push(ink.text(name.end().fit(unit_cell.x - line.x - 6.0)));
     let x = bars.part(line, 0, if is_quiet { count } else { total }).right() + 5.0;
-    let whole = if is_part && !is_quiet {
+    let count_text = if is_partial && !is_quiet {
         format!("{count} of {total}")
     } else {
         count.to_string()
     };
-    let number = |text: String| text_at(x, y, size, text).strong_if(!is_quiet);
-    shapes.push(ink.text(number(whole).or(number(compact_down(count)), symbol.x - radius - x)));
+    let number = |text: String| text_at(x, y, font, text).strong_if(!is_quiet);
+    shapes.push(ink.text(number(count_text).or(number(compact_down(count)), symbol_centre.x - radius - x)));
     shapes
 }
 

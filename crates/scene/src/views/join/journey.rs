@@ -20,6 +20,12 @@ pub(super) const TAIL: u64 = 16;
 /// The maximum number of a topic's partitions whose logs are read. No picture has space for more.
 pub(super) const MAX_PARTITIONS: u16 = 8;
 
+// The indexes in `Sightings::stages`, in the order of a record's path.
+const AT_ORIGIN: usize = 0;
+const AT_REPARTITION: usize = 1;
+const AT_LAST_TOPIC: usize = 2;
+const AT_TASK: usize = 3;
+
 /// A stop on a record's path through the view *Join*.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Stop {
@@ -73,36 +79,37 @@ impl Journeys {
             read_logs(&mut seen, role, topic);
             let processed = sheet.run.projections().streams.processed(topic.group);
             for record in processed.filter(|record| Some(record.partition.topic) == topic.topic_id()) {
-                let own = seen.or_default((role == TopicRole::Table, record.id));
+                let sightings = seen.or_default((role == TopicRole::Table, record.id));
                 let index = record.partition.index;
-                own.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
+                sightings.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
                 if role == TopicRole::Origin {
-                    own.stages[1] = Some((Stop::Repartition, record.at_us));
+                    sightings.stages[AT_REPARTITION] = Some((Stop::Repartition, record.at_us));
                 } else {
-                    own.stages[3] = Some((Stop::Task(index), record.at_us));
-                    own.outcome = Some(record.outcome);
+                    sightings.stages[AT_TASK] = Some((Stop::Task(index), record.at_us));
+                    sightings.outcome = Some(record.outcome);
                 }
             }
         }
+
         let rate: u64 = topology.topics().map(|(_, topic)| u64::from(topic.rate())).sum();
-        let usual_us = (LEG_US * sheet.speed) as Micros;
+        let animated_leg_us = (LEG_US * sheet.speed) as Micros;
         let leg_us = if rate as f64 * sheet.speed > MAX_PER_S {
             0
         } else {
-            usual_us
+            animated_leg_us
         };
-        let journey = |((is_row, id), own): ((bool, RecordId), Sightings)| Journey {
+        let journey = |((is_row, id), sightings): ((bool, RecordId), Sightings)| Journey {
             id,
             is_row,
-            value: own.value,
-            outcome: own.outcome,
-            stops: own.shown(leg_us, topology.repartition.is_some()),
+            value: sightings.value,
+            outcome: sightings.outcome,
+            stops: sightings.shown(leg_us, topology.repartition.is_some()),
         };
         Self {
             all: seen.into_iter().map(journey).collect(),
             now: sheet.now,
             leg_us,
-            afterglow_us: usual_us,
+            afterglow_us: animated_leg_us,
         }
     }
 
@@ -134,8 +141,10 @@ impl Journeys {
             .windows(2)
             .filter(|ends| ends[1].1 <= self.now + self.leg_us);
         let leg = |ends: &[(Stop, Micros)]| {
-            let left = ends[1].1.saturating_sub(self.now) as f64 / self.leg_us.max(1) as f64;
-            (ends[0].0, ends[1].0, ((1.0 - left) / MOVING).min(1.0))
+            let (from, _) = ends[0];
+            let (to, arrives_us) = ends[1];
+            let share_left = arrives_us.saturating_sub(self.now) as f64 / self.leg_us.max(1) as f64;
+            (from, to, ((1.0 - share_left) / MOVING).min(1.0))
         };
         begun.map(leg).collect()
     }
@@ -181,6 +190,7 @@ impl Sightings {
     fn shown(&self, leg_us: Micros, has_repartition: bool) -> Vec<(Stop, Micros)> {
         let mut stops: Vec<(Stop, Micros)> = Vec::new();
         for (stop, at_us) in self.stages.into_iter().flatten() {
+            // A path begins at the producers, unless it is the repartition that writes to the topic.
             if let (None, Stop::Lane(role, _)) = (stops.last(), stop)
                 && !(has_repartition && role == TopicRole::Input)
             {
@@ -194,18 +204,23 @@ impl Sightings {
 }
 
 fn stage(role: TopicRole) -> usize {
-    if role == TopicRole::Origin { 0 } else { 2 }
+    if role == TopicRole::Origin {
+        AT_ORIGIN
+    } else {
+        AT_LAST_TOPIC
+    }
 }
 
+/// Adds the latest records in the logs of `topic` to `seen`.
 fn read_logs(seen: &mut Seen, role: TopicRole, topic: Focus) {
     for index in 0..topic.partition_count().min(MAX_PARTITIONS) {
         let Some(leader) = topic.leader_of(index) else { continue };
         let end = leader.log().end();
         for record in (end.saturating_sub(TAIL)..end).filter_map(|offset| topic.record_at(index, offset)) {
             let id = (record.subject, record.sequence);
-            let own = seen.or_default((role == TopicRole::Table, id));
-            own.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
-            own.value = own.value.or(record.value.filter(|value| *value != ValueId::NULL));
+            let sightings = seen.or_default((role == TopicRole::Table, id));
+            sightings.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
+            sightings.value = sightings.value.or(record.value.filter(|value| *value != ValueId::NULL));
         }
     }
 }

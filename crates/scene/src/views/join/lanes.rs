@@ -20,6 +20,7 @@ pub(super) struct Lane<'w> {
     cursor: Offset,
 }
 
+/// Lays out a strip for each partition that is drawn.
 pub(super) fn lay_out<'w>(
     sheet: &mut Sheet,
     topology: &Topology<'w>,
@@ -30,14 +31,17 @@ pub(super) fn lay_out<'w>(
     for (role, topic) in topology.topics() {
         for (index, replica) in (0..).zip(topic.longest_logs()) {
             let Some(bounds) = layout.strip(role, index) else { break };
-            let (log, stop) = (replica.log(), Stop::Lane(role, index));
-            let first = |is_wanted: &dyn Fn(&Journey) -> bool| {
+            let log = replica.log();
+            let stop = Stop::Lane(role, index);
+            let first_offset = |is_wanted: &dyn Fn(&Journey) -> bool| {
                 let journey = |record: &StoredRecord| journeys.of(role == TopicRole::Table, record.id);
                 let found = newest(log).find(|record| journey(record).is_some_and(is_wanted));
                 found.map_or(log.end(), |record| record.offset)
             };
-            let end = first(&|journey| journeys.is_due_at(journey, stop));
-            let cursor = first(&|journey| journeys.legs(journey).iter().all(|(from, ..)| *from != stop)).min(end);
+            // The strip ends before the first record whose tile is still on its way here.
+            let end = first_offset(&|journey| journeys.is_due_at(journey, stop));
+            let has_left = |journey: &Journey| journeys.legs(journey).iter().any(|(from, ..)| *from == stop);
+            let cursor = first_offset(&|journey| !has_left(journey)).min(end);
             let content = StripContent {
                 offsets: log.start()..end,
                 cursor: Some(cursor),

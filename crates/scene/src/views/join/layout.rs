@@ -5,8 +5,9 @@ use super::topology::{TopicRole, Topology, partitions};
 use crate::drawing::Sheet;
 use partitura_draw::{Course, Point, Rect, around};
 
-/// The minimum and maximum height for a task.
-const BAND: (f64, f64) = (66.0, 250.0);
+/// The limits of the height for a task.
+const MIN_BAND: f64 = 66.0;
+const MAX_BAND: f64 = 250.0;
 
 /// The number of partitions that the picture always has space for, even if it must grow.
 const MIN_PARTITIONS: u16 = 3;
@@ -31,17 +32,18 @@ pub(super) struct JoinLayout {
 
 impl JoinLayout {
     pub(super) fn new(sheet: &mut Sheet, topology: &Topology) -> Self {
-        let top = if sheet.size.1 > 400.0 {
+        let heading_height = if sheet.size.1 > 400.0 {
             2.0 * sheet.font
         } else {
             sheet.font
-        } + 16.0;
-        let min_height = top + f64::from(MIN_PARTITIONS) * BAND.0 + 4.0;
+        };
+        let top = heading_height + 16.0;
+        let min_height = top + f64::from(MIN_PARTITIONS) * MIN_BAND + 4.0;
         sheet.grow_to(min_height);
         let space = sheet.size.1.max(min_height) - top - 4.0;
-        let max_lanes = ((space / BAND.0) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
+        let max_lanes = ((space / MIN_BAND) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
         let tasks = topology.task_count().clamp(1, max_lanes);
-        let height = space.min(f64::from(tasks.max(2)) * BAND.1);
+        let height = space.min(f64::from(tasks.max(2)) * MAX_BAND);
         let body = Rect::new(5.0, top + (space - height) / 2.0, sheet.size.0 - 10.0, height);
 
         // The relative widths of a producer's fan-out, a topic, a repartition, a link and the tasks.
@@ -50,8 +52,16 @@ impl JoinLayout {
         } else {
             [0.5, 1.7, 1.4, 0.55, 3.3]
         };
-        let before = topology.repartition.map_or([0.0; 2], |_| [lane, cross]);
-        let after = topology.table.map_or([0.3, 0.0, 0.0], |_| [link, lane, fan]);
+        let before = if topology.repartition.is_some() {
+            [lane, cross]
+        } else {
+            [0.0; 2]
+        };
+        let after = if topology.table.is_some() {
+            [link, lane, fan]
+        } else {
+            [0.3, 0.0, 0.0]
+        };
         let shares = [
             fan, before[0], before[1], lane, link, card, after[0], after[1], after[2],
         ];
@@ -62,6 +72,7 @@ impl JoinLayout {
             *column = (x, share * unit);
             x += share * unit;
         }
+
         let [_, origin, cross, input, _, card, _, table, _] = columns;
         let topics = topology.topics().map(|(role, topic)| {
             let column = match role {
@@ -132,7 +143,10 @@ impl JoinLayout {
                 Some(around(Point::new(x, self.body.centre().y), side, side))
             }
             Stop::Task(index) => {
-                let band = (index < self.tasks).then(|| self.band(self.card, index, self.tasks))?;
+                if index >= self.tasks {
+                    return None;
+                }
+                let band = self.band(self.card, index, self.tasks);
                 Some(around(band.centre(), band.w, band.h - (0.1 * band.h).min(16.0)))
             }
         }

@@ -53,6 +53,8 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
         }
         sheet.layer(format!("rows-{}", task.index), shapes);
     }
+
+    // Connect at most two records that have found no row to that row in another task.
     let misses = tasks.iter().flat_map(|task| &task.lines);
     let misses = misses.filter(|miss| miss.kind == LineKind::Miss && miss.line.record.is_some());
     let pairs = misses.filter(|miss| !sheet.is_quiet(miss.key)).filter_map(|miss| {
@@ -71,7 +73,8 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let layout = LineLayout::new(placed.rect);
     let line = &placed.line;
     let row = layout.row;
-    let symbol = (layout.symbol.centre(), layout.symbol.w / 2.0);
+    let symbol_centre = layout.symbol.centre();
+    let symbol_radius = layout.symbol.w / 2.0;
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
     let label = |text: String| {
         let size = (0.46 * row.h).min(row.w / 10.0).clamp(sheet.min_font, 15.0);
@@ -84,7 +87,9 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
             shapes.push(colour.fill().record(row));
             shapes.push(Ink::OnKey.text(label(reading(sheet, placed.key, line.row))));
-            shapes.extend(record.into_iter().flat_map(|_| tick_symbol(symbol.0, symbol.1)));
+            if record.is_some() {
+                shapes.extend(tick_symbol(symbol_centre, symbol_radius));
+            }
         }
         (LineKind::Miss | LineKind::Dropped, Some(_)) => {
             let is_miss = placed.kind == LineKind::Miss;
@@ -93,7 +98,7 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
                 shapes.push(symbols::empty_slots([row], fault));
             }
             shapes.push(fault.text(label(if is_miss { "no row" } else { "dropped" }.to_owned())));
-            shapes.extend(cross_symbol(symbol.0, symbol.1, fault));
+            shapes.extend(cross_symbol(symbol_centre, symbol_radius, fault));
         }
         _ => {}
     }

@@ -15,8 +15,9 @@ use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
-/// The minimum and maximum height of a line.
-const LINE: (f64, f64) = (17.0, 54.0);
+/// The limits of the height of a line.
+const MIN_LINE_HEIGHT: f64 = 17.0;
+const MAX_LINE_HEIGHT: f64 = 54.0;
 
 /// A line on a task's card, with its position on screen.
 pub(super) struct PlacedLine<'j> {
@@ -46,26 +47,36 @@ impl<'j> Task<'j> {
 
 /// The tasks that are drawn.
 pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
-    let state = scene.topology.table.map_or(LineKind::Count, |_| LineKind::Row);
+    let state = if scene.topology.table.is_some() {
+        LineKind::Row
+    } else {
+        LineKind::Count
+    };
     let task = |index: u16| {
         let rect = scene.layout.bounds(Stop::Task(index))?;
         let owner = owner(scene.topology.app, index);
         let store = owner.and_then(|(_, app)| app.stores().iter().find(|store| store.partition.index == index));
         // A task without a consumer shows no records, because its state was lost with the consumer.
-        let processed = owner.map_or_else(Vec::new, |_| scene.journeys.of_task(index));
-        let mut own: Vec<_> = lines(store, state, &processed).into_iter().collect();
+        let processed = if owner.is_some() {
+            scene.journeys.of_task(index)
+        } else {
+            Vec::new()
+        };
+        let mut task_lines: Vec<_> = lines(store, state, &processed).into_iter().collect();
 
         let top = sheet.font + (0.06 * rect.h).clamp(5.0, 12.0);
-        let side = (0.03 * rect.w).min(12.0);
-        let bounds = Rect::new(rect.x + side, rect.y + top, rect.w - 2.0 * side, rect.h - top - 2.0);
-        sort_by_key(&mut own, |((kind, key), line)| {
+        let margin = (0.03 * rect.w).min(12.0);
+        let bounds = Rect::new(rect.x + margin, rect.y + top, rect.w - 2.0 * margin, rect.h - top - 2.0);
+
+        // Keep the most interesting lines that fit, and then restore their order, so that they do not jump.
+        sort_by_key(&mut task_lines, |((kind, key), line)| {
             (sheet.is_quiet(*key), line.record.is_none(), *kind != LineKind::Miss)
         });
-        own.truncate(((bounds.h / LINE.0) as usize).clamp(1, 8));
-        sort_by_key(&mut own, |(id, _)| *id);
-        let height = (bounds.h / own.len().max(3) as f64).clamp(LINE.0, LINE.1);
+        task_lines.truncate(((bounds.h / MIN_LINE_HEIGHT) as usize).clamp(1, 8));
+        sort_by_key(&mut task_lines, |(id, _)| *id);
+        let height = (bounds.h / task_lines.len().max(3) as f64).clamp(MIN_LINE_HEIGHT, MAX_LINE_HEIGHT);
         let gap = (0.2 * height).min(height - sheet.min_font - 2.0).max(1.5);
-        let placed = own
+        let placed = task_lines
             .into_iter()
             .enumerate()
             .map(|(line_index, ((kind, key), line))| PlacedLine {
@@ -140,19 +151,25 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
         .consumer
         .map_or("no consumer".to_owned(), |number| format!("consumer {number}"));
     let y = rect.y + font / 2.0 + (0.035 * rect.h).clamp(3.0, 8.0);
-    let status = task.consumer.map_or(ConsumerStatus::Spare, |_| ConsumerStatus::Works);
+    let status = if task.consumer.is_some() {
+        ConsumerStatus::Works
+    } else {
+        ConsumerStatus::Spare
+    };
     let radius = 0.56 * font;
     shapes.extend(ConsumerSymbol::new(status).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
     let left = 13.0 + 2.0 * radius;
     let title = text_at(rect.x + left, y, font, &name).strong().fit(rect.w - left - 6.0);
     let keys = counted(task.keys as u64, if is_join { "row" } else { "count" });
-    let drawn = task.lines.iter().filter(|line| line.kind < LineKind::Miss).count();
+    let is_stored = |line: &&PlacedLine| matches!(line.kind, LineKind::Row | LineKind::Count);
+    let drawn = task.lines.iter().filter(is_stored).count();
     if drawn < task.keys {
         let more = text_at(rect.right() - 10.0, y, font, format!("+{}", task.keys - drawn)).end();
         shapes.push(Ink::Soft.text(more.fit(rect.w - left - 16.0 - title.width())));
     }
     shapes.push(Ink::Text.text(title));
     sheet.layer(format!("task-{}", task.index), shapes);
+
     let description = format!("P{} has {name}, with {keys}.", task.index);
     sheet.say(description.clone());
     if let Some(number) = task.consumer {

@@ -93,10 +93,12 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
             sheet.target(Target::Partition(index), rect);
         }
     }
-    let mut count = counted(all.into(), "partition");
-    if drawn < all {
-        count = format!("{drawn} of {all} shown");
-    }
+
+    let count = if drawn < all {
+        format!("{drawn} of {all} shown")
+    } else {
+        counted(all.into(), "partition")
+    };
     let max_width = frame.w + if sheet.is_narrow() { 40.0 } else { 50.0 };
     shapes.extend(heading(sheet, scene, (frame.centre().x, max_width), name, &count));
     sheet.layer(format!("topic-{role:?}"), shapes);
@@ -109,14 +111,15 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
 /// width.
 pub(super) fn heading(sheet: &Sheet, scene: &Scene, column: (f64, f64), name: &str, detail: &str) -> Vec<Shape> {
     let font = sheet.font;
+    let (centre_x, width) = column;
     let bottom = scene.layout.body.y - 9.0;
     let line = |y: f64, text: &str, is_name: bool| {
         let label = text_on_baseline(0.0, y, font, text)
             .strong_if(is_name)
             .middle()
-            .fit(column.1);
+            .fit(width);
         let half = label.width() / 2.0 + 1.0;
-        let label = label.at(column.0.min(sheet.size.0 - half).max(half), y);
+        let label = label.at(centre_x.min(sheet.size.0 - half).max(half), y);
         if is_name { Ink::Text } else { Ink::Soft }.text(label)
     };
     if bottom < 2.0 * font + 3.0 || sheet.is_narrow() {

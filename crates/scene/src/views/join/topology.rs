@@ -29,7 +29,7 @@ pub(super) struct Topology<'w> {
 
 pub(super) fn has_state_by_key(group: &GroupSetup) -> bool {
     let stream = &group.application.stream;
-    stream.operation == StreamOperation::Join || stream.operation == StreamOperation::Count && stream.window_us == 0
+    stream.operation == StreamOperation::Join || (stream.operation == StreamOperation::Count && stream.window_us == 0)
 }
 
 impl<'w> Topology<'w> {
@@ -44,18 +44,19 @@ impl<'w> Topology<'w> {
             let stream = &app.group().application.stream;
             stream.operation == StreamOperation::Join && stream.table == app.topic().name
         };
-        let own = || all().filter(|app| app.group == group);
-        let app = own()
+        let inputs = || all().filter(|app| app.group == group);
+        // Of several streams, prefer the topic that is shown.
+        let app = inputs()
             .filter(|app| !is_table(app))
             .min_by_key(|app| app.topic != shown.topic)?;
-        let writes_again = |other: &Focus| {
+        let is_repartition = |other: &Focus| {
             let application = &other.group().application;
             application.stream.operation == StreamOperation::Repartition && application.has_output_to(&app.topic().name)
         };
         Some(Self {
             app,
-            table: own().find(is_table),
-            repartition: all().find(writes_again),
+            table: inputs().find(is_table),
+            repartition: all().find(is_repartition),
         })
     }
 

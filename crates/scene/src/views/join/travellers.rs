@@ -23,23 +23,30 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
             continue;
         };
         let mut lines = tasks.iter().flat_map(|task| &task.lines);
-        let rests = lines.any(|placed| placed.line.record.is_some_and(|own| std::ptr::eq(own, journey)));
+        let rests_in_task = lines.any(|placed| placed.line.record.is_some_and(|own| std::ptr::eq(own, journey)));
         let travels = !scene.journeys.is_at_rest(journey) && remaining > 0;
-        if !(rests || travels || is_named(sheet, journey)) {
+        if !(rests_in_task || travels || is_named(sheet, journey)) {
             continue;
         }
-        remaining -= usize::from(travels);
-        let [start, end] = [from, to].map(|stop| bounds_at(scene, (tasks, bars), journey, stop));
+        if travels {
+            remaining -= 1;
+        }
+
+        let [start, end] = [from, to].map(|stop| bounds_at(scene, tasks, bars, journey, stop));
         let Some(end) = end else { continue };
         let (rect, origin) = match start.zip(scene.layout.course(from, to)) {
             Some((start, course)) => {
-                let way = [start.centre()]
+                let route = [start.centre()]
                     .into_iter()
                     .chain(course.points())
                     .chain([end.centre()]);
-                let at = point_along(&way.collect::<Vec<_>>(), progress);
-                let side = |from: f64, to: f64| from + (to - from) * progress.powi(3);
-                (around(at, side(start.w, end.w), side(start.h, end.h)), start.centre())
+                let centre = point_along(&route.collect::<Vec<_>>(), progress);
+                // The tile changes its size mostly at the end of the leg.
+                let length = |from: f64, to: f64| from + (to - from) * progress.powi(3);
+                (
+                    around(centre, length(start.w, end.w), length(start.h, end.h)),
+                    start.centre(),
+                )
             }
             None => (end, end.centre()),
         };
@@ -68,19 +75,19 @@ fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
 }
 
 /// Returns the bounds of a record at one of its stops, or `None` if the stop is not drawn.
-fn bounds_at(scene: &Scene, state: (&[Task], CountScale), journey: &Journey, stop: Stop) -> Option<Rect> {
+fn bounds_at(scene: &Scene, tasks: &[Task], bars: CountScale, journey: &Journey, stop: Stop) -> Option<Rect> {
     let small = |centre: Point| around(centre, scene.layout.tile, scene.layout.tile);
     match stop {
         Stop::Source(_) | Stop::Repartition => Some(small(scene.layout.bounds(stop)?.centre())),
         Stop::Lane(role, index) => scene.cell_of(journey, role, index),
         Stop::Task(index) => {
-            let task = state.0.iter().find(|task| task.index == index)?;
+            let task = tasks.iter().find(|task| task.index == index)?;
             let Some(placed) = task.line(kind_of(journey)?, journey.id.0) else {
                 return Some(small(task.rect.centre()));
             };
             let count = placed.line.count;
             Some(match placed.kind {
-                LineKind::Count => small(state.1.part(placed.rect, count, count + 1).centre()),
+                LineKind::Count => small(bars.part(placed.rect, count, count + 1).centre()),
                 _ if journey.is_row => LineLayout::new(placed.rect).row,
                 _ => LineLayout::new(placed.rect).record,
             })
@@ -95,7 +102,8 @@ pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
     let featured_keys = sheet.shown.palette.highlighted_keys();
     let is_highlighted = |journey: &&Journey| {
         let key = journey.id.0;
-        !sheet.is_quiet(key) && sheet.style.is_simplified && featured_keys.contains(&key) || is_named(sheet, journey)
+        let is_featured = !sheet.is_quiet(key) && sheet.style.is_simplified && featured_keys.contains(&key);
+        is_featured || is_named(sheet, journey)
     };
     for journey in scene.journeys.all.iter().filter(is_highlighted) {
         for (from, to, progress) in scene.journeys.legs(journey) {
@@ -103,8 +111,10 @@ pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
             *furthest = furthest.max(progress);
         }
     }
-    let trail = |((key, from, to), progress)| {
-        let course = scene.layout.course(from, to).filter(|_| progress > 0.5)?;
+    taken.retain(|_, progress| *progress > 0.5);
+
+    let trail = |((key, from, to), _)| {
+        let course = scene.layout.course(from, to)?;
         let ink = Ink::without_letters(sheet.shown.palette.colour(key));
         Some(ink.stroke(0.2 * scene.layout.tile).path(course.path()))
     };

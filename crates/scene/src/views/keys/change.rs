@@ -44,47 +44,54 @@ const LOOKED_AT: usize = 400;
 /// its index and its rank.
 pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) -> KeyMark) -> PartitionCountChange {
     let moved = moved(keys, from, to);
-    let all = keys.len() as u64;
-    let total = keys.total().weight.max(1);
-    let row = |(rank, at): (usize, KeyIndex)| {
-        let from_to = (keys.partition(at, from), keys.partition(at, to));
-        let weight = keys.tally(at).weight;
-        (from_to.0 != from_to.1).then(|| MoveRow {
-            tile: tile(at, rank),
-            text: keys.key(at).to_owned(),
-            share: part((weight * 1000 / total) as u32, weight > 0),
-            from_to,
+    let key_count = keys.len() as u64;
+    let total_weight = keys.total().weight.max(1);
+    let row = |(rank, key): (usize, KeyIndex)| {
+        let before = keys.partition(key, from);
+        let after = keys.partition(key, to);
+        if before == after {
+            return None;
+        }
+        let weight = keys.tally(key).weight;
+        Some(MoveRow {
+            tile: tile(key, rank),
+            text: keys.key(key).to_owned(),
+            share: part((weight * 1000 / total_weight) as u32, weight > 0),
+            from_to: (before, after),
         })
     };
     let top = keys.top(LOOKED_AT).into_iter().enumerate();
     let rows: Vec<MoveRow> = top.filter_map(row).take(LISTED).collect();
     let keys_permille = (u128::from(moved.keys) * 1000)
-        .checked_div(u128::from(all))
+        .checked_div(u128::from(key_count))
         .unwrap_or(0) as u32;
+
+    let expected = percent_exact(u64::from(moved.expected_permille));
+    let why = if moved.expected_permille == 0 {
+        None
+    } else if moved.only_into_new() {
+        Some(format!(
+            "{to} is a multiple of {from}: a key stays, or moves to a new partition, never to another old one. \
+             On average, {expected} of the keys move."
+        ))
+    } else {
+        Some(format!(
+            "{to} is not a multiple of {from}, so keys also move between old partitions. On average, \
+             {expected} of the keys move. With a multiple, fewer would."
+        ))
+    };
     PartitionCountChange {
-        keys: format!("{} of {}", grouped(moved.keys), counted(all, "key")),
+        keys: format!("{} of {}", grouped(moved.keys), counted(key_count, "key")),
         keys_part: part(keys_permille, moved.keys > 0),
         load_part: part(moved.weight_permille, moved.tally.weight > 0),
         more: moved.keys - rows.len() as u64,
         rows,
-        breaks: breaks(moved.keys, all, from, to),
-        why: (moved.expected_permille > 0).then(|| {
-            let expected = percent_exact(u64::from(moved.expected_permille));
-            if moved.only_into_new() {
-                format!(
-                    "{to} is a multiple of {from}: a key stays, or moves to a new partition, never to another old one. \
-                     On average, {expected} of the keys move."
-                )
-            } else {
-                format!(
-                    "{to} is not a multiple of {from}, so keys also move between old partitions. On average, \
-                     {expected} of the keys move. With a multiple, fewer would."
-                )
-            }
-        }),
+        breaks: breaks(moved.keys, key_count, from, to),
+        why,
     }
 }
 
+/// Says what it does to order, joins and state stores if `moved` of `all` keys get another partition.
 fn breaks(moved: u64, all: u64, from: u32, to: u32) -> String {
     if from == to {
         return "Nothing changes.".to_owned();

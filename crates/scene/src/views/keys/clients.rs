@@ -50,7 +50,10 @@ pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<ClientPartitionRo
             texts.iter().any(|text| text.to_ascii_lowercase().contains(&wanted))
         };
         let clients: Vec<Client> = placement.clients.iter().filter(is_wanted).copied().collect();
-        (!clients.is_empty()).then(|| ClientPartitionRow {
+        if clients.is_empty() {
+            return None;
+        }
+        Some(ClientPartitionRow {
             partition: named(placement.partition),
             is_javas: placement.is_javas,
             client_names: who(&clients),
@@ -116,11 +119,12 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
     if partitions < 2 {
         return (false, "With one partition, all clients agree.".to_owned());
     }
-    let mut java = None;
+
+    let mut java_partition = None;
     let mut others: Vec<ClientPlacement> = Vec::new();
     for mut placement in client_placements(key, partitions) {
         if placement.is_javas {
-            java = placement.partition;
+            java_partition = placement.partition;
             continue;
         }
         // Clients that ignore keys scatter the records of every key, which is a different problem.
@@ -136,20 +140,21 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
                     number of partitions, can separate them.";
         return (false, text.to_owned());
     }
+
     // The partition that most clients choose comes first.
     sort_by_key(&mut others, |placement| usize::MAX - placement.clients.len());
     others.truncate(MAX_OTHER_PARTITIONS);
-    let other = |placement: &ClientPlacement| {
+    let describe = |placement: &ClientPlacement| {
         let where_to = placement
             .partition
             .map_or("any partition".to_owned(), |partition| format!("P{partition}"));
         format!("one with {} to {where_to}", with(&placement.clients))
     };
-    let others: Vec<String> = others.iter().map(other).collect();
+    let others: Vec<String> = others.iter().map(describe).collect();
     let text = format!(
         "A Java service sends this key to {}, {}. If two of them write it, its records are in two partitions. Then \
          their order is lost, and joins miss some of them.",
-        named(java),
+        named(java_partition),
         others.join(", ")
     );
     (true, text)

@@ -79,48 +79,58 @@ pub fn metrics(
     let observed = in_file.and_then(|key_partitions| key_partitions.shares(keys, partitions));
     let shares = observed.unwrap_or_else(|| shares(keys, partitions));
     let partitions = shares.partitions.len() as u32;
-    let partitions_of_key = |at: KeyIndex| match in_file {
-        Some(key_partitions) => key_partitions.of(at).collect(),
-        None => vec![keys.partition(at, partitions)],
+    let partitions_of_key = |key: KeyIndex| match in_file {
+        Some(key_partitions) => key_partitions.of(key).collect(),
+        None => vec![keys.partition(key, partitions)],
     };
     let Skew {
         max_over_mean_permille, ..
     } = shares.skew;
-    let partitions_of = shares.partitions.iter();
-    let total = partitions_of
+
+    let partition_shares = shares.partitions.iter();
+    let total_weight = partition_shares
         .clone()
         .map(|share| share.tally.weight)
         .sum::<u128>()
         .max(1);
-    let max_weight = partitions_of.clone().map(|share| share.tally.weight).max().unwrap_or(0);
+    let max_weight = partition_shares
+        .clone()
+        .map(|share| share.tally.weight)
+        .max()
+        .unwrap_or(0);
     // The longest bar is that of the busiest partition, or of twice a fair share if that is more.
-    let count = u128::from(partitions.max(1));
-    let full = max_weight.max(2 * total / count).max(1);
-    let mut rows: Vec<PartitionLoad> = partitions_of.map(|share| row(share, total, count, full)).collect();
+    let partition_count = u128::from(partitions.max(1));
+    let full_bar_weight = max_weight.max(2 * total_weight / partition_count).max(1);
+    let mut rows: Vec<PartitionLoad> = partition_shares
+        .map(|share| row(share, total_weight, partition_count, full_bar_weight))
+        .collect();
+
     let top = keys.top(MAX_SEARCHED_KEYS);
-    for (rank, at) in top.iter().enumerate() {
-        for partition in partitions_of_key(*at) {
+    for (rank, key) in top.iter().enumerate() {
+        for partition in partitions_of_key(*key) {
             if let Some(row) = rows.get_mut(partition as usize).filter(|row| row.tiles.len() < NAMED) {
-                row.tiles.push((tile(*at, rank), text::both_ends(keys.key(*at))));
+                row.tiles.push((tile(*key, rank), text::both_ends(keys.key(*key))));
             }
         }
     }
-    let heaviest = top.first().map_or(1, |at| keys.tally(*at).weight.max(1));
-    let top_key = |(rank, at): (usize, &KeyIndex)| {
-        let weight = keys.tally(*at).weight;
+
+    let heaviest = top.first().map_or(1, |key| keys.tally(*key).weight.max(1));
+    let top_key = |(rank, key): (usize, &KeyIndex)| {
+        let weight = keys.tally(*key).weight;
         TopKey {
-            tile: tile(*at, rank),
-            text: keys.key(*at).to_owned(),
+            tile: tile(*key, rank),
+            text: keys.key(*key).to_owned(),
             share: text::part((weight * 1000 / keys.total().weight.max(1)) as u32, weight > 0),
             bar: (weight * 100 / heaviest) as u64,
-            partition: partitions_of_key(*at).first().copied().unwrap_or(0),
+            partition: partitions_of_key(*key).first().copied().unwrap_or(0),
         }
     };
+
     let busiest = shares.busiest().filter(|(_, share)| share.tally.weight > 0);
     LoadMetrics {
         rows,
-        fair_at: (total * 100 / count / full) as u64,
-        fair: percent_exact((1000 / count) as u64),
+        fair_at: (total_weight * 100 / partition_count / full_bar_weight) as u64,
+        fair: percent_exact((1000 / partition_count) as u64),
         top: top.iter().take(LISTED).enumerate().map(top_key).collect(),
         keys: keys.len() as u64,
         skew: ratio_rounded(max_over_mean_permille),
@@ -138,16 +148,21 @@ pub fn metrics(
     }
 }
 
-fn row(share: &partitura_keys::PartitionShare, total: u128, count: u128, full: u128) -> PartitionLoad {
+fn row(
+    share: &partitura_keys::PartitionShare,
+    total_weight: u128,
+    partition_count: u128,
+    full_bar_weight: u128,
+) -> PartitionLoad {
     let weight = share.tally.weight;
-    let over = (weight * 1000 * count / total) as u64;
+    let over_fair_permille = (weight * 1000 * partition_count / total_weight) as u64;
     let mut over_text = String::from("×");
-    over_text.push_str(&ratio_rounded(over));
+    over_text.push_str(&ratio_rounded(over_fair_permille));
     PartitionLoad {
         share: text::part(share.permille, weight > 0),
         over: over_text,
-        heat: Heat::from_fair_shares(over, count as u64),
-        bar: (weight * 100 / full) as u64,
+        heat: Heat::from_fair_shares(over_fair_permille, partition_count as u64),
+        bar: (weight * 100 / full_bar_weight) as u64,
         keys: share.keys,
         tiles: Vec::new(),
     }

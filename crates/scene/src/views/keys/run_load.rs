@@ -114,6 +114,7 @@ fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
         }
         "hot" if count > 1 => {
             let percent = argument.parse::<Weight>().unwrap_or(0).min(100);
+            // The other keys share the rest. Multiplying the hot weight by their number avoids a division.
             let others = (100 - percent) * ONE;
             let weight = |rank| match rank {
                 1 => percent * ONE * (count as Weight - 1),

@@ -21,21 +21,21 @@ const MAX_WORDS: usize = 16;
 pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     let steps = Murmur2Steps::new(key, partitions);
     let mut lines = Vec::new();
-    let mut part = |title: &str, of: &[(&str, String)]| {
-        for (index, (what, value)) in of.iter().enumerate() {
+    let mut add_section = |title: &str, operations: &[(&str, String)]| {
+        for (index, (operation, value)) in operations.iter().enumerate() {
             lines.push(HashStep {
-                operation: (*what).to_owned(),
+                operation: (*operation).to_owned(),
                 value: value.clone(),
                 title: (index == 0).then(|| title.to_owned()),
             });
         }
     };
     let start = format!("h = seed ^ length = 0x9747b28c ^ {}", key.len());
-    part("Start", &[(&start, word(steps.start))]);
+    add_section("Start", &[(&start, word(steps.start))]);
     for (index, step) in steps.words.iter().take(MAX_WORDS).enumerate() {
         let first = index * 4;
         let last = index * 4 + 3;
-        part(
+        add_section(
             &format!("Bytes {first} to {last}: {}", shown(&step.bytes)),
             &[
                 ("k, lowest byte first", word(step.k)),
@@ -49,10 +49,10 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     }
     if let Some(more) = steps.words.len().checked_sub(MAX_WORDS).filter(|more| *more > 0) {
         let h = steps.words.last().map_or(steps.start, |step| step.h);
-        part("And so on", &[(&format!("{more} more groups of 4 bytes"), word(h))]);
+        add_section("And so on", &[(&format!("{more} more groups of 4 bytes"), word(h))]);
     }
     if let Some(tail) = &steps.tail {
-        part(
+        add_section(
             &format!("The rest: {}", shown(&tail.bytes)),
             &[
                 ("k, lowest byte first", word(tail.k)),
@@ -61,7 +61,7 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
             ],
         );
     }
-    part(
+    add_section(
         "Final mix",
         &[
             ("h = h ^ (h >>> 13)", word(steps.end.shifted_13)),
@@ -69,7 +69,7 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
             ("h = h ^ (h >>> 15)", word(steps.end.shifted_15)),
         ],
     );
-    part(
+    add_section(
         "From hash to partition",
         &[
             ("as a Java int", signed(steps.hash)),

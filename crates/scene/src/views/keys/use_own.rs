@@ -72,13 +72,15 @@ pub fn describe_workload(import: &Import) -> Vec<String> {
     } else {
         "that a run cannot hold (too long, or not plain text). They may go to other partitions"
     };
-    for (before, count, hotspot, after) in [
+    for (before, count, noun, after) in [
         ("Left out:", left_out.lighter, "key", "with the least load"),
         ("Short names stand for", stand_ins as u64, "key", renamed),
         ("Left out:", left_out.weightless, "key", "of weight 0"),
         ("Left out:", left_out.without_key.rows, "row", "without a key"),
     ] {
-        sentences.extend((count > 0).then(|| format!("{before} {} {after}.", counted(count, hotspot))));
+        if count > 0 {
+            sentences.push(format!("{before} {} {after}.", counted(count, noun)));
+        }
     }
     if !exact {
         sentences.push("The weights are rounded.".to_owned());
@@ -176,10 +178,11 @@ pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
         let weightless = import.keys.total().weight == 0;
         return weightless.then(|| "All weights are 0: is that the right column?".to_owned());
     }
-    let rows = grouped(import.rows);
+    // Without keys, a file can still show the load of its partitions.
     if !import.key_partitions.is_empty() {
         return None;
     }
+    let rows = grouped(import.rows);
     Some(format!(
         "None of the {rows} rows has a key in “{}”. Choose another field.",
         name(layout)

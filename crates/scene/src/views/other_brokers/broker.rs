@@ -34,7 +34,10 @@ impl<'r> ComparedBroker<'r> {
 
     /// The lane of its row that has its queue or log. The exchange of RabbitMQ and the brokers of Pulsar are above that.
     pub(super) fn main_lane(&self) -> usize {
-        usize::from(self.product != System::Sqs)
+        match self.product {
+            System::Sqs => 0,
+            _ => 1,
+        }
     }
 
     /// The number of lanes in its row. One lies below the queue or log, for the jobs that are set aside.

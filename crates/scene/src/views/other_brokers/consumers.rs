@@ -123,16 +123,20 @@ impl Deliveries<'_> {
         let jobs = Vec::from_iter(delivery.iter().map(|one| &one.body).chain(prefetched).map(Job::from));
         let pitch = row.cell().min(self.held_width / jobs.len() as f64);
         let onward = self.onward(card);
-        for (ahead, job) in (0..).zip(jobs) {
-            let centre = Point::new(card.x - 4.0 - (f64::from(ahead) + 0.5) * pitch, card.centre().y);
+        for (jobs_ahead, job) in (0..).zip(jobs) {
+            let centre = Point::new(card.x - 4.0 - (f64::from(jobs_ahead) + 0.5) * pitch, card.centre().y);
             let slot = row.slot(centre, if sheet.is_named(job.id) { row.cell() } else { pitch });
-            let way = TileRoute {
+            let route = TileRoute {
                 entry: self.entry,
                 onward: &onward,
             };
-            let mut tile = row.jobs.tile(sheet, job, self.role, slot, way);
-            if let Some(delivery) = delivery.filter(|delivery| ahead == 0 && delivery.is_redelivered) {
+            let mut tile = row.jobs.tile(sheet, job, self.role, slot, route);
+            if jobs_ahead == 0
+                && let Some(delivery) = delivery
+                && delivery.is_redelivered
+            {
                 tile.look = RecordLook::Again;
+                // The ring shows how much of the delivery limit is left.
                 tile.timer = self
                     .limit
                     .map(|limit| 1.0 - f64::from(delivery.count) / f64::from(limit));
@@ -145,6 +149,7 @@ impl Deliveries<'_> {
     /// twice. Each comes with whether it is a duplicate.
     fn done_jobs(&self, sheet: &Sheet) -> Vec<(ProcessedMessage, bool)> {
         let processed = &self.broker.history.processed;
+        // The newest processing comes first, so an index is an age.
         let is_repeated = |age: usize| processed.iter().skip(age + 1).any(|one| one.id == processed[age].id);
         let mut shown = processed.iter().position(|message| sheet.is_named(message.id));
         if shown.is_none() && !sheet.style.is_simplified {
@@ -169,13 +174,13 @@ impl Deliveries<'_> {
         if let Some(&(message, is_duplicate)) = done {
             let centre = Point::new(rect.right() - 0.5 * row.cell() - 2.0, rect.centre().y);
             rect.w -= row.cell() + 7.0;
-            let way = TileRoute {
+            let route = TileRoute {
                 entry: self.entry,
                 onward: &[self.onward(rect), vec![Point::new(rect.x, centre.y)]].concat(),
             };
             let mut tile = row
                 .jobs
-                .tile(sheet, message.id.into(), self.role, row.slot(centre, row.cell()), way);
+                .tile(sheet, message.id.into(), self.role, row.slot(centre, row.cell()), route);
             if is_duplicate {
                 let count = self.broker.model.metrics().repeated();
                 let description = format!("{} has delivered {} again.", product.title(), counted(count, "job"));
@@ -194,6 +199,7 @@ impl Deliveries<'_> {
         let look = card_look(sheet, index as u8 + 1, status_of(sheet, index, consumer), false);
         sheet.consumer(&id, &look, rect);
         sheet.part_bounds(&format!("consumers of {}", product.name()), rect);
+        // The job that it processes is held, but not prefetched.
         let prefetched = self.broker.model.held_by(index) - u64::from(consumer.work().is_some());
         let mut description = describe(sheet, &look, product.title());
         if prefetched > 0 {

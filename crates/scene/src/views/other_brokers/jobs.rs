@@ -77,7 +77,8 @@ impl JobTiles {
 
     /// Creates a tile for a job. Several tiles of a job in one role keep their identity by the order of the calls. Only
     /// the first original shows the job's name.
-    pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: TileRoute) -> Tile {
+    pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, route: TileRoute) -> Tile {
+        // Originals have the even instances, and copies the odd ones.
         let mut instance = role as u16;
         while self.taken.insert((job.id, instance), ()).is_some() {
             instance += 2;
@@ -89,9 +90,9 @@ impl JobTiles {
         }
 
         // A job that was sent long ago has no way left to go.
-        let sent_us = job.sent_us.filter(|_| !way.entry.is_empty());
+        let sent_us = if route.entry.is_empty() { None } else { job.sent_us };
         tile.travel = Some(Travel {
-            route: [way.entry, way.onward].concat(),
+            route: [route.entry, route.onward].concat(),
             age_ms: sent_us.map_or(0.0, |at_us| sheet.age_ms(at_us)),
             schedule: None,
         });
@@ -113,6 +114,7 @@ impl JobTiles {
     }
 }
 
+/// Whether jobs come slowly enough for the eye to follow each.
 fn are_followed(sheet: &Sheet) -> bool {
     f64::from(sheet.focus.rate()) * sheet.speed <= MAX_FOLLOWED
 }

@@ -61,6 +61,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
         sort_by_key(&mut consumers, |consumer| first_lane(consumer).unwrap_or(usize::MAX));
         consumers.truncate(MAX_LANES);
     }
+
     let per_s = f64::from(sheet.focus.rate()) / view.partitions.len() as f64;
     let contents = Vec::from_iter(lanes.iter().map(|lane| StripContent {
         offsets: lane.log.start()..lane.log.end(),

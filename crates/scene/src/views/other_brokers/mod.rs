@@ -101,14 +101,14 @@ fn draw_rows(sheet: &mut Sheet, bounds: Rect, brokers: &[Option<&ComparedBroker>
         None => kafka::lanes(sheet),
     };
     let lanes = Vec::from_iter(brokers.iter().map(lanes));
-    let title = ProductRow::title_height(sheet);
-    let space = bounds.h - title * brokers.len() as f64;
-    let lane = (space / lanes.iter().sum::<usize>() as f64).clamp(MIN_LANE, MAX_LANE);
+    let title_height = ProductRow::title_height(sheet);
+    let space = bounds.h - title_height * brokers.len() as f64;
+    let lane_height = (space / lanes.iter().sum::<usize>() as f64).clamp(MIN_LANE, MAX_LANE);
 
     let mut y = bounds.y;
     for (number, (broker, lanes)) in (1..).zip(brokers.iter().zip(lanes)) {
-        let h = title + lane * lanes as f64;
-        let mut row = ProductRow::new(sheet, number, Rect { y, h, ..bounds }, lane, &producer);
+        let h = title_height + lane_height * lanes as f64;
+        let mut row = ProductRow::new(sheet, number, Rect { y, h, ..bounds }, lane_height, &producer);
         match broker {
             None => kafka::draw(sheet, &row),
             Some(broker) if broker.product == System::Pulsar => pulsar::draw(sheet, &mut row, broker),

@@ -41,7 +41,9 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     let mut shapes = open_lane(strip.rect, slot, None);
     shapes.push(trunk(&inlet));
     shapes.extend(sheet.thin_ribbon(&ribbon, slot, is_live));
-    shapes.extend(strip.has_more.then(|| more_records(&strip)));
+    if strip.has_more {
+        shapes.push(more_records(&strip));
+    }
     sheet.layer("bookkeeper", shapes);
     draw_log(sheet, row, broker, &strip);
     for index in 0..2 {
@@ -70,17 +72,20 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     deliveries.draw(sheet, row);
 
     let count = topic.unsent().len() as u64;
-    let buffered = (count > 0).then(|| SideJobs {
-        id: "buffered-pulsar".to_owned(),
-        label: format!("{} buffered", grouped(count)),
-        ink: Ink::Warn,
-        look: RecordLook::Plain,
-        jobs: Vec::from_iter(topic.unsent().take(MAX_JOBS).map(|(item, _)| (Job::from(item), None))),
-        count,
-        description: format!("The producer holds {} for Pulsar.", counted(count, "job")),
-    });
-    let aside = buffered.into_iter().chain(broker.losses(sheet.now));
-    row.draw_aside(sheet, broker.main_lane() + 1, aside.collect());
+    let mut aside = Vec::new();
+    if count > 0 {
+        aside.push(SideJobs {
+            id: "buffered-pulsar".to_owned(),
+            label: format!("{} buffered", grouped(count)),
+            ink: Ink::Warn,
+            look: RecordLook::Plain,
+            jobs: Vec::from_iter(topic.unsent().take(MAX_JOBS).map(|(item, _)| (Job::from(item), None))),
+            count,
+            description: format!("The producer holds {} for Pulsar.", counted(count, "job")),
+        });
+    }
+    aside.extend(broker.losses(sheet.now));
+    row.draw_aside(sheet, broker.main_lane() + 1, aside);
 }
 
 /// Returns the note in the title: what the clients wait for, or else where the log is.
@@ -118,9 +123,13 @@ fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip:
         let mut veils: Vec<Rect> = Vec::new();
         for (_, rect, job, is_acked) in stored {
             stripes.push((Ink::without_letters(sheet.shown.palette.colour(job.id.0)), rect));
+            if !is_acked {
+                continue;
+            }
+            // Acknowledged jobs that touch each other share one veil.
             match veils.last_mut() {
-                Some(last) if is_acked && rect.x - last.right() < 1e-3 => *last = last.union(&rect),
-                _ => veils.extend(is_acked.then_some(rect)),
+                Some(last) if rect.x - last.right() < 1e-3 => *last = last.union(&rect),
+                _ => veils.push(rect),
             }
         }
         cells = band(strip, stripes, veils);
@@ -137,9 +146,11 @@ fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip:
     }
 }
 
+/// Draws one of the two brokers. `is_owner` says whether the topic is assigned to it.
 fn draw_broker(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, index: usize, is_owner: bool) {
     let crashed_us = broker.history.crashed_us;
     let awaits_takeover = broker.model.outage().is_some_and(|outage| outage.takeover_us.is_some());
+    // A dead broker owns the topic until the takeover. After that, it is the other one.
     let has_died = if is_owner {
         awaits_takeover
     } else {

@@ -34,17 +34,17 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
 
     let mut shapes = open_lane(strip.rect, slot, None);
     let mut courses = Vec::new();
-    let mut top = row.source;
-    let mut part = strip.rect;
+    let mut ribbon_start = row.source;
+    let mut bounds = strip.rect;
     if !is_sqs {
         let exchange = row.station(sheet, 0);
         courses = row.line_to(exchange);
         shapes.push(trunk(&courses));
         shapes.extend(station(sheet, exchange, "exchange", Some(Ink::Text)));
-        top = Point::new(exchange.x + 6.0, exchange.bottom());
-        part = part.union(&exchange);
+        ribbon_start = Point::new(exchange.x + 6.0, exchange.bottom());
+        bounds = bounds.union(&exchange);
     }
-    let ribbon = ribbon_from(top, lane.ribbon_y(0.0), slot);
+    let ribbon = ribbon_from(ribbon_start, lane.ribbon_y(0.0), slot);
     shapes.extend(sheet.thin_ribbon(&ribbon, slot, sheet.focus.rate() > 0));
     sheet.layer(row.id("queue"), shapes);
     let entry = Vec::from_iter(courses.iter().chain(&ribbon).flat_map(|course| course.points()));
@@ -55,7 +55,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
         "An exchange of RabbitMQ puts each job into a queue, which gives it to a free consumer."
     };
     let deleted = broker.model.metrics().processed();
-    broker.introduce(sheet, row, &format!("{} deleted", grouped(deleted)), part, about);
+    broker.introduce(sheet, row, &format!("{} deleted", grouped(deleted)), bounds, about);
     sheet.say(format!("It has deleted {}.", counted(deleted, "job")));
     let id = format!("{}-queue", broker.product.name());
     let description = format!("The queue has {} that no consumer has.", counted(queued, "job"));
@@ -80,7 +80,10 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     deliveries.draw(sheet, row);
     draw_queued(sheet, row, broker, &strip, &entry);
 
-    let mut aside = Vec::from_iter(is_sqs.then(|| hidden_jobs(sheet, broker)));
+    let mut aside = Vec::new();
+    if is_sqs {
+        aside.push(hidden_jobs(sheet, broker));
+    }
     aside.extend(broker.losses(sheet.now));
     row.draw_aside(sheet, broker.main_lane() + 1, aside);
 }
@@ -91,7 +94,9 @@ fn draw_queued(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBroker,
     for (place, job) in (0..).zip(broker.model.queued().map(Job::from)) {
         let cell = cells.next_if(|(offset, _)| *offset == place).map(|(_, rect)| rect);
         let is_named = place < SEARCHED as u64 && sheet.is_named(job.id);
-        if let Some(rect) = if is_named { Some(strip.cell(place)) } else { cell } {
+        // A named job is drawn even if it is not in the sample.
+        let cell = if is_named { Some(strip.cell(place)) } else { cell };
+        if let Some(rect) = cell {
             let tile = row
                 .jobs
                 .tile(sheet, job, TileRole::Original, rect, TileRoute { entry, onward: &[] });

@@ -185,7 +185,8 @@ impl ProductRow {
 /// Draws a station with its `name`. `ink` is the colour of its state, or `None` if it is idle.
 pub(super) fn station(sheet: &Sheet, rect: Rect, name: &str, ink: Option<Ink>) -> Vec<Shape> {
     let mut shapes = match ink {
-        Some(ink) => card(rect, ink == Ink::Bad, Some(ink).filter(|ink| *ink != Ink::Text)),
+        Some(Ink::Text) => card(rect, false, None),
+        Some(ink) => card(rect, ink == Ink::Bad, Some(ink)),
         None => vec![empty_card(rect)],
     };
     let centre = rect.centre();

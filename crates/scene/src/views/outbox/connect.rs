@@ -18,7 +18,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout, inlets: &[
     let runs = model.next.is_some();
     let mut shapes = Vec::new();
     for inlet in inlets {
-        let (from, to) = (rect.centre().x, inlet.slot.centre().x);
+        let from = rect.centre().x;
+        let to = inlet.slot.centre().x;
         let corners = [
             (from, rect.bottom()),
             (from, inlet.y),

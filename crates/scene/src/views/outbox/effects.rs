@@ -48,7 +48,7 @@ fn draw_tiles(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         shown = &shown[1..];
     }
 
-    let way = model.route(&[Point::new(layout.consumer.right(), layout.consumer.centre().y)]);
+    let route = model.route(&[Point::new(layout.consumer.right(), layout.consumer.centre().y)]);
     let mut shapes: Vec<Shape> = Vec::new();
     let mut index = 0;
     for column in shown {
@@ -56,7 +56,7 @@ fn draw_tiles(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         let [first, second] = [index, index + 1].map(|index| layout.cell(layout.effects, index));
         index += count;
         if count > 0 {
-            sheet.record(column.tile(sheet, RequestTile::Effect, first).along(way.clone()));
+            sheet.record(column.tile(sheet, RequestTile::Effect, first).along(route.clone()));
         }
         if count < 2 {
             continue;
@@ -67,7 +67,7 @@ fn draw_tiles(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             false => (RecordLook::Failed, Ink::Bad),
         };
         let tile = column.tile(sheet, RequestTile::SecondEffect, second);
-        sheet.record(tile.with_look(look).along(way.clone()));
+        sheet.record(tile.with_look(look).along(route.clone()));
         let both = first.union(&second).inset(-2.0);
         shapes.extend([ink.fill().faded(0.15).rect(both, 7.0), ink.stroke(2.0).rect(both, 7.0)]);
     }

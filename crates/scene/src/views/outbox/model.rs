@@ -35,15 +35,16 @@ impl<'r> Model<'r> {
     pub(super) fn new(sheet: &Sheet<'r>, max_columns: usize) -> Option<Self> {
         let world = sheet.run.world();
         let requests = &sheet.run.projections().requests;
-        let own = ServiceRequests::topic(world)?;
-        let topic = if sheet.focus.topic == own.topic {
+        let service_topic = ServiceRequests::topic(world)?;
+        let topic = if sheet.focus.topic == service_topic.topic {
             sheet.focus
         } else {
-            own
+            service_topic
         };
         let service = world.service()?;
         let database = world.database()?;
         let positions = world.connect().and_then(Connect::positions);
+        // Until Connect's task knows its positions, the one that it has confirmed to the database stands in.
         let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;
         let mut model = Self {
             topic,
@@ -54,6 +55,7 @@ impl<'r> Model<'r> {
             stored: positions.map_or(confirmed, |(_, stored)| stored),
             next: positions.map(|(next, _)| next),
         };
+
         let events = ServiceRequests::last_events(topic).map(|record| (record.subject, record.sequence));
         let mut events: Vec<RecordId> = events.collect();
         sort(&mut events);
@@ -66,6 +68,7 @@ impl<'r> Model<'r> {
         if let Some(start_us) = sheet.style.clip_start_us {
             columns.retain(|column| !column.has_hole() || column.request.taken_us >= start_us);
         }
+
         let stride = if model.is_too_fast {
             columns.len() / max_columns
         } else {
@@ -89,14 +92,25 @@ impl<'r> Model<'r> {
         let lsn = entries.find(|(_, entry)| (entry.subject, entry.sequence) == id);
         let lsn = lsn.map(|(lsn, _)| lsn as u32);
         let events = events.partition_point(|other| *other <= id) - events.partition_point(|other| *other < id);
+
+        // A missing row or event counts only once the request has failed, or its grace period is over.
         let is_overdue = request.taken_us + DatabaseAgreement::GRACE_PERIOD_US <= self.topic.now();
         let is_over = request.was_killed || request.is_unsent || is_overdue;
-        let gap = match (events, lsn) {
-            (1.., _) => (!request.has_row && is_over && writes != ServiceWrites::KafkaOnly).then_some(Gap::NoRow),
-            _ if self.topic.has_expired(id.0, id.1) => None,
-            (0, None) => is_over.then_some(Gap::NoEvent),
-            (0, Some(lsn)) if lsn < self.stored.max(database.skipped_by_snapshot()) => Some(Gap::NoEvent),
-            (0, Some(_)) => (self.next.is_none() || is_overdue).then_some(Gap::Waits),
+        let (subject, sequence) = id;
+        let gap = if events > 0 {
+            let lacks_row = !request.has_row && writes != ServiceWrites::KafkaOnly;
+            (lacks_row && is_over).then_some(Gap::NoRow)
+        } else if self.topic.has_expired(subject, sequence) {
+            None
+        } else if let Some(lsn) = lsn {
+            // Connect does not go back to an entry that it has passed or skipped.
+            if lsn < self.stored.max(database.skipped_by_snapshot()) {
+                Some(Gap::NoEvent)
+            } else {
+                (self.next.is_none() || is_overdue).then_some(Gap::Waits)
+            }
+        } else {
+            is_over.then_some(Gap::NoEvent)
         };
         Column {
             request,

@@ -29,16 +29,18 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout, inlets: &[
 
     let mut shapes = Vec::new();
     for (number, destination) in (1..).zip(writes) {
-        let at = match destination {
+        let badge_centre = match destination {
             Database => to_database(sheet, layout, !is_down, &mut shapes),
             Topic => to_topic(sheet, layout, inlets, !is_down, &mut shapes),
         };
+        // Two writes are numbered. The second is crossed out if the service has died between them.
         let radius = 0.7 * sheet.font;
         if died_between && number == 2 {
-            shapes.extend(cross_symbol(at, radius, Ink::Bad));
+            shapes.extend(cross_symbol(badge_centre, radius, Ink::Bad));
         } else if writes.len() > 1 {
-            shapes.push(Ink::Panel.fill().edged(Ink::Soft, 1.5).circle(at, radius));
-            shapes.push(Ink::Text.text(text_at(at.x, at.y, sheet.font, number.to_string()).strong().middle()));
+            shapes.push(Ink::Panel.fill().edged(Ink::Soft, 1.5).circle(badge_centre, radius));
+            let label = text_at(badge_centre.x, badge_centre.y, sheet.font, number.to_string());
+            shapes.push(Ink::Text.text(label.strong().middle()));
         }
     }
 

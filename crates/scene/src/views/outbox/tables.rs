@@ -59,10 +59,10 @@ fn draw_column(sheet: &mut Sheet, model: &Model, layout: &Layout, index: usize, 
     let row = layout.cell(layout.rows, index);
     let event = layout.cell(layout.outbox, index);
     let both = row.union(&event).inset(-2.0);
-    let way = model.route(&layout.way_to_column(index));
+    let route = model.route(&layout.way_to_column(index));
     let mut shapes = Vec::new();
     if column.request.has_row {
-        sheet.record(column.tile(sheet, RequestTile::Row, row).along(way.clone()));
+        sheet.record(column.tile(sheet, RequestTile::Row, row).along(route.clone()));
     }
 
     if column.has_hole() {
@@ -86,7 +86,7 @@ fn draw_column(sheet: &mut Sheet, model: &Model, layout: &Layout, index: usize, 
     } else if column.lsn.is_some() {
         // One frame stands for the transaction that has written both.
         shapes.push(Ink::Cell.fill().edged(Ink::Text, 1.2).rect(both, 6.0));
-        let mut tile = column.tile(sheet, RequestTile::Outbox, event).along(way);
+        let mut tile = column.tile(sheet, RequestTile::Outbox, event).along(route);
         if model.topic.setup().systems.deletes_outbox_rows {
             tile = tile.with_look(RecordLook::Void);
         }

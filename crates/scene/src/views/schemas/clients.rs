@@ -43,7 +43,11 @@ pub(super) fn draw_consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &Sc
     let rect = layout.consumer;
     let reader = &model.reader;
     let name = model.topic.group().name();
-    let unreadable = reader.next.filter(|_| reader.halt == Some(Halt::Misfit));
+    let unreadable = if reader.halt == Some(Halt::Misfit) {
+        reader.next
+    } else {
+        None
+    };
     let list = FieldList {
         heading: "reads".to_owned(),
         ink: Ink::Soft,
@@ -54,9 +58,11 @@ pub(super) fn draw_consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &Sc
     let shapes = panel(sheet, layout, rect, &list, &cached, reader.halt);
     sheet.layer("reader", shapes);
     let look = ConsumerLook {
-        status: reader
-            .consumer
-            .map_or(ProcessStatus::Crashed, |_| ProcessStatus::Running),
+        status: if reader.consumer.is_some() {
+            ProcessStatus::Running
+        } else {
+            ProcessStatus::Crashed
+        },
         severity: reader.halt.map(|halt| match halt {
             Halt::Waits => Severity::Warning,
             Halt::Misfit => Severity::Fault,
@@ -65,14 +71,14 @@ pub(super) fn draw_consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &Sc
     };
     sheet.consumer("consumer", &look, layout.title(rect));
 
-    let state = match (
-        reader.consumer,
-        unreadable.and_then(|writer| misfit(reader.schema, writer)),
-    ) {
-        (None, _) => " No consumer runs.".to_owned(),
-        (_, Some(field)) => format!(" It fails at a record without a fitting {field}."),
-        _ if reader.halt == Some(Halt::Waits) => " It waits for the registry.".to_owned(),
-        _ => String::new(),
+    let state = if reader.consumer.is_none() {
+        " No consumer runs.".to_owned()
+    } else if let Some(field) = unreadable.and_then(|writer| misfit(reader.schema, writer)) {
+        format!(" It fails at a record without a fitting {field}.")
+    } else if reader.halt == Some(Halt::Waits) {
+        " It waits for the registry.".to_owned()
+    } else {
+        String::new()
     };
     let description = format!("The group “{name}” reads {}.{state}", listed(reader.schema));
     // A group may have the name of its topic.

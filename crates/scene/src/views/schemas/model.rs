@@ -73,13 +73,17 @@ impl<'r> SchemasModel<'r> {
         let world = sheet.run.world();
         let requests = &sheet.run.projections().requests;
         let parts = world.service().zip(world.registry()).zip(ServiceRequests::topic(world));
-        let ((service, registry), own) = parts.ok_or("This run has no service with a schema registry.")?;
-        if own.topic != topic.topic {
-            return Err(format!("Only the topic “{}” has schemas.", own.topic().name));
+        let ((service, registry), service_topic) = parts.ok_or("This run has no service with a schema registry.")?;
+        if service_topic.topic != topic.topic {
+            return Err(format!("Only the topic “{}” has schemas.", service_topic.topic().name));
         }
         // A registry that is down has forgotten its schemas. They are still in its topic.
-        let versions = Some(registry.schemas()).filter(|own| own.len() >= requests.versions.len());
-        let versions = versions.unwrap_or(&requests.versions);
+        let has_all_schemas = registry.schemas().len() >= requests.versions.len();
+        let versions = if has_all_schemas {
+            registry.schemas()
+        } else {
+            &requests.versions[..]
+        };
         Ok(Self {
             topic,
             requests,
@@ -122,21 +126,22 @@ impl WriterState {
             .filter(|request| request.is_unsent && request.taken_us >= since);
         let mut unsent: Vec<RecordId> = unsent.take(MAX_UNSENT).map(|request| request.id).collect();
         unsent.reverse();
+
         let lacks_id = id.is_none() && sheet.focus.is_alive(NodeId::System(System::Service));
         let is_stored =
             |id: RecordId| ServiceRequests::last_events(sheet.focus).any(|own| (own.subject, own.sequence) == id);
-        let newest = requests
-            .last()
-            .next_back()
-            .filter(|request| lacks_id && !is_stored(request.id));
+        let newest = requests.last().next_back();
+        let halt = if lacks_id && requests.is_refused {
+            Some(Halt::Misfit)
+        } else if lacks_id && newest.is_some_and(|request| !is_stored(request.id)) {
+            Some(Halt::Waits)
+        } else {
+            None
+        };
         Self {
             schema,
             id,
-            halt: match newest {
-                _ if lacks_id && requests.is_refused => Some(Halt::Misfit),
-                Some(_) => Some(Halt::Waits),
-                None => None,
-            },
+            halt,
             unsent,
         }
     }
@@ -146,6 +151,7 @@ impl<'r> ReaderState<'r> {
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
         let topic = sheet.focus;
         let mut backlog = 0;
+        // The time and the schema id of the next record in each partition.
         let mut heads = Vec::new();
         for (index, replica) in (0..).zip(topic.longest_logs()) {
             let log = replica.log();
@@ -159,6 +165,7 @@ impl<'r> ReaderState<'r> {
         let running = topic
             .own_apps()
             .filter(|(number, _)| topic.is_alive(NodeId::Consumer(*number)));
+        // Show a consumer that waits for a schema, or else one that has cached any.
         let app = running.min_by_key(|(_, app)| (!app.waits_for_schema(), app.cached_schemas().is_empty()));
         let schema = topic.group().application.schema;
         Self {
@@ -178,6 +185,7 @@ pub(super) fn schema_id(topic: Focus, log: &Log, offset: Offset) -> Option<u8> {
     Schema::id_in(topic.dictionary().value_text(record.value?))
 }
 
+/// Returns why a consumer with the schema `reader` cannot process a record of the schema `writer`, if it cannot.
 fn halt(app: &ConsumerApp, reader: Schema, writer: Schema) -> Option<Halt> {
     let knows_it = app.cached_schemas().iter().any(|(_, known)| *known == writer);
     if knows_it && !reader.can_read(writer) {

@@ -24,24 +24,34 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     sheet.layer("lines", shapes);
 
     let mut shapes = card(rect, is_down, None);
-    let first = layout.line(rect, 0);
+    let first_line = layout.line(rect, 0);
     let ink = if is_down { Ink::Bad } else { Ink::Text };
-    let name = sheet.text(first.x, layout.title(rect).centre().y + 1.0, ink, "Schema registry");
+    let name = sheet.text(
+        first_line.x,
+        layout.title(rect).centre().y + 1.0,
+        ink,
+        "Schema registry",
+    );
     shapes.push(Shape::Text(name.strong()));
-    let level = model.topic.setup().systems.compatibility.name();
-    let footer = if is_down { "down" } else { level };
+    let compatibility = model.topic.setup().systems.compatibility.name();
+    let footer = if is_down { "down" } else { compatibility };
     let ink = if is_down { Ink::Bad } else { Ink::Soft };
     shapes.push(Shape::Text(
         sheet
-            .text(first.x, layout.last_line(rect).centre().y, ink, footer)
-            .fit(first.w),
+            .text(first_line.x, layout.last_line(rect).centre().y, ink, footer)
+            .fit(first_line.w),
     ));
 
-    let places = ((first.w / (LIST_EMS * sheet.font)) as usize).clamp(2, MAX_LISTS);
-    let w = first.w / places as f64;
+    let max_lists = ((first_line.w / (LIST_EMS * sheet.font)) as usize).clamp(2, MAX_LISTS);
+    let list_width = first_line.w / max_lists as f64;
     let lists = if is_down { Vec::new() } else { lists(model) };
-    for (place, list) in (0..).zip(&lists[lists.len().saturating_sub(places)..]) {
-        let line = Rect::new(first.x + w * f64::from(place), first.y, w - 2.0, first.h);
+    for (place, list) in (0..).zip(&lists[lists.len().saturating_sub(max_lists)..]) {
+        let line = Rect::new(
+            first_line.x + list_width * f64::from(place),
+            first_line.y,
+            list_width - 2.0,
+            first_line.h,
+        );
         shapes.push(Shape::group(&list.heading, Placement::Layout, list.shapes(sheet, line)));
     }
     sheet.layer("registry", shapes);
@@ -53,7 +63,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
 /// Returns the registered schemas, followed by that of the service if it is refused.
 fn lists(model: &SchemasModel) -> Vec<FieldList> {
     let refused = model.requests.is_refused.then_some(model.writer.schema);
-    let failed_check = model.checked_pair().filter(|_| refused.is_some());
+    let failed_check = if refused.is_some() { model.checked_pair() } else { None };
     let list = |heading: String, ink: Ink, schema| FieldList {
         heading,
         ink,

@@ -34,7 +34,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
         let Some(partition) = model.topic.topic_id().map(|topic| topic.partition_at(place as u16)) else {
             continue;
         };
-        let (row, log) = (lane(place), replica.log());
+        let row = lane(place);
+        let log = replica.log();
         let next = sheet.group_position(partition.index, log);
         let content = StripContent {
             offsets: log.start()..log.end(),

@@ -44,8 +44,8 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
         shapes.push(Shape::Text(sheet.text(rect.x, y, Ink::Text, "group leader")));
         y += layout.line;
     }
-    for (count, what, ink) in counts(sheet, application).into_iter().filter(|(count, ..)| *count > 0) {
-        let text = format!("{} {what}", grouped(count));
+    for (count, label, ink) in counts(sheet, application).into_iter().filter(|(count, ..)| *count > 0) {
+        let text = format!("{} {label}", grouped(count));
         description += &format!(" {}.", capitalised(&text));
         if y + 0.5 * layout.line <= bottom {
             shapes.push(Shape::Text(sheet.text(rect.x, y, ink, text).strong().fit_parts(rect.w)));

@@ -84,7 +84,8 @@ fn permission_badge(sheet: &Sheet, permission: &PermissionStatus, is_refused: bo
     let frame = Ink::Panel.fill().edged(ink, 1.5).dashed_if(!permission.is_held);
     let label = sheet.text(rect.centre().x, rect.centre().y, ink, permission.acl.operation.name());
     let mut shapes = vec![frame.rect(rect, 6.0), Shape::Text(label.strong().middle().fit(rect.w))];
-    let (corner, radius) = (Point::new(rect.right() - 3.0, rect.y), 0.55 * sheet.font);
+    let corner = Point::new(rect.right() - 3.0, rect.y);
+    let radius = 0.55 * sheet.font;
     shapes.extend(match (permission.is_held, &permission.deny) {
         (true, _) => tick_symbol(corner, radius),
         (false, Some(_)) => no_entry_symbol(corner, radius),

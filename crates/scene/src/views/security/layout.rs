@@ -44,12 +44,13 @@ impl SecurityLayout {
         let (width, height) = sheet.size;
         let font = sheet.font;
         let line = 1.35 * font;
-        let lanes: usize = applications.iter().map(|one| one.permissions.len()).sum();
+        let lane_count: usize = applications.iter().map(|one| one.permissions.len()).sum();
         // Each row has a line above its lanes, for an exception.
-        let texts = line * (1 + applications.len()) as f64;
-        let lane = ((height - texts - MARGIN) / lanes as f64).clamp(MIN_LANE_EMS * font, MAX_LANE_EMS * font);
-        let needed = texts + lane * lanes as f64;
-        sheet.grow_to((needed + MARGIN).floor());
+        let text_height = line * (1 + applications.len()) as f64;
+        let lane_height =
+            ((height - text_height - MARGIN) / lane_count as f64).clamp(MIN_LANE_EMS * font, MAX_LANE_EMS * font);
+        let needed_height = text_height + lane_height * lane_count as f64;
+        sheet.grow_to((needed_height + MARGIN).floor());
 
         let card_width = if sheet.is_narrow() { 6.8 * font } else { 0.17 * width };
         let pitch = if sheet.is_narrow() { 3.0 * font } else { 0.12 * width };
@@ -61,11 +62,11 @@ impl SecurityLayout {
             x += 1.5 * pitch;
         }
         let badge_width = BADGE_EMS * font;
-        let acl = x + badge_width / 2.0;
-        gates.push((Gate::Acl, acl));
-        let left = x + badge_width + 0.15 * pitch;
+        let acl_x = x + badge_width / 2.0;
+        gates.push((Gate::Acl, acl_x));
+        let resource_x = x + badge_width + 0.15 * pitch;
 
-        let top = ((height - needed) / 2.0).max(0.0) + line;
+        let top = ((height - needed_height) / 2.0).max(0.0) + line;
         let mut y = top;
         let mut rows = Vec::new();
         for application in applications {
@@ -73,18 +74,23 @@ impl SecurityLayout {
             let card_height = ProducerCard::height(font, false) + 4.0;
             // A writer's strip lies below its line, and a reader's above it.
             let rise = if application.writes() {
-                0.5 * lane - 0.5 * card_height - 2.0
+                0.5 * lane_height - 0.5 * card_height - 2.0
             } else {
                 0.0
             };
-            let card = Rect::new(MARGIN, y + (lane - card_height) / 2.0 - rise, card_width, card_height);
+            let card = Rect::new(
+                MARGIN,
+                y + (lane_height - card_height) / 2.0 - rise,
+                card_width,
+                card_height,
+            );
             let mut lanes = Vec::new();
             for _ in &application.permissions {
                 lanes.push(PermissionLane {
-                    badge: around(Point::new(acl, y + lane / 2.0 - rise), badge_width, 1.7 * font),
-                    resource: Rect::new(left, y, width - MARGIN - left, lane),
+                    badge: around(Point::new(acl_x, y + lane_height / 2.0 - rise), badge_width, 1.7 * font),
+                    resource: Rect::new(resource_x, y, width - MARGIN - resource_x, lane_height),
                 });
-                y += lane;
+                y += lane_height;
             }
             rows.push(ApplicationRow { card, lanes });
         }

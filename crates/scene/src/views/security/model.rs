@@ -60,27 +60,30 @@ impl<'w> Application<'w> {
         let setup = world.setup();
         let needed = permissions::needed(world);
         let mut all = Vec::new();
-        let mut rest = needed.clone();
+        // The ACLs that belong to none of the applications so far.
+        let mut unclaimed = needed.clone();
         let mut add = |name: String, work, nodes: Vec<NodeId>, acls: &[Acl]| {
             all.extend(Self::new(sheet, name, work, nodes, acls, &needed));
         };
         let pointers = sheet.style.highlights.iter();
-        let is_marked = |name: &str, nodes: &[NodeId]| {
+        let is_highlighted = |name: &str, nodes: &[NodeId]| {
             pointers.clone().any(|pointer| match &pointer.target {
                 Target::Part(own) => own == name,
                 Target::Consumer(number) => nodes.contains(&NodeId::Consumer(*number)),
                 _ => false,
             })
         };
+
         for topic in world.topics() {
             let acls = setup.permissions_of_producers(topic.topic);
             let name = format!("producers of {}", topic.topic().name);
-            rest.retain(|acl| !acls.contains(acl));
-            if topic.topic().producers_start_us <= sheet.now || is_marked(&name, &[]) {
+            unclaimed.retain(|acl| !acls.contains(acl));
+            if topic.topic().producers_start_us <= sheet.now || is_highlighted(&name, &[]) {
                 let nodes = setup.producers_of(topic.topic).map(NodeId::Producer).collect();
                 add(name, ApplicationRole::Writes(topic), nodes, &acls);
             }
         }
+
         // The number and the user name of each consumer that authenticates and has not ended.
         let mut consumers: Vec<(u8, &str)> = Vec::new();
         for number in (1..=world.consumer_count() as u8).filter(|number| world.is_alive(NodeId::Consumer(*number))) {
@@ -95,10 +98,10 @@ impl<'w> Application<'w> {
                 let once = focus.reads().processed.saturating_sub(again);
                 ReadTopic { focus, once, again }
             };
-            let is_own = |(number, user): &mut (u8, &str)| {
+            let is_member = |(number, user): &mut (u8, &str)| {
                 world.application_of(NodeId::Consumer(*number)) == Some(group) && *user == setup.user_of_group(group)
             };
-            let members = consumers.extract_if(.., is_own);
+            let members = consumers.extract_if(.., is_member);
             let nodes: Vec<NodeId> = members.map(|(number, _)| NodeId::Consumer(number)).collect();
             if let Some(first) = nodes.first() {
                 acls.extend(permissions::of_consumer(first.number(), world));
@@ -110,11 +113,13 @@ impl<'w> Application<'w> {
                     &acls,
                 );
             }
-            rest.retain(|acl| !acls.contains(acl));
+            unclaimed.retain(|acl| !acls.contains(acl));
         }
+
+        // The consumers that are left are from the console.
         for (number, _) in consumers {
             let acls = permissions::of_consumer(number, world);
-            rest.retain(|acl| !acls.contains(acl));
+            unclaimed.retain(|acl| !acls.contains(acl));
             let read = world.consumer_app(number).and_then(|app| {
                 let topic = setup.find_topic(app.consumer().config().topics.first()?)?;
                 Some(ReadTopic {
@@ -130,7 +135,8 @@ impl<'w> Application<'w> {
                 &acls,
             );
         }
-        for (index, acls) in rest.chunk_by(|a, b| a.principal == b.principal).enumerate() {
+
+        for (index, acls) in unclaimed.chunk_by(|a, b| a.principal == b.principal).enumerate() {
             add(
                 format!("other clients {}", index + 1),
                 ApplicationRole::Other,
@@ -138,12 +144,14 @@ impl<'w> Application<'w> {
                 acls,
             );
         }
-        if all.iter().any(|one| is_marked(&one.name, &one.nodes)) {
-            all.retain(|one| is_marked(&one.name, &one.nodes));
+
+        if all.iter().any(|one| is_highlighted(&one.name, &one.nodes)) {
+            all.retain(|one| is_highlighted(&one.name, &one.nodes));
         }
         all
     }
 
+    /// Builds an application that needs `acls`, out of those `needed` by the whole run. `None` if it needs none.
     fn new(
         sheet: &Sheet,
         name: String,
@@ -158,6 +166,7 @@ impl<'w> Application<'w> {
         for (index, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
             permissions.push((index, PermissionStatus::new(acl.clone(), world)));
         }
+
         let shut_out = refusals
             .unauthenticated(sheet.now)
             .find(|client| nodes.contains(client));
@@ -173,8 +182,10 @@ impl<'w> Application<'w> {
             Some(_) => (Some(Gate::Sasl), "wrong password"),
             None => (is_denied.then_some(Gate::Acl), ""),
         };
+
         let group = |node: &NodeId| Some(world.group_named(world.group_of(*node)?)?.1);
         let leads = |node: &NodeId| group(node).is_some_and(|group| group.leading_node() == Some(*node));
+        // A leader matters only if it must describe the topics of other members.
         let describes = acls.iter().any(|acl| acl.operation == AclOperation::Describe);
         let is_member = |node: &NodeId| {
             group(node)

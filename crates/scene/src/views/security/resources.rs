@@ -38,7 +38,9 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
 
         // The line is red as far as a refused application gets.
         let refusing = layout.gates.iter().find(|(gate, _)| application.closed == Some(*gate));
-        if let Some(&(gate, x)) = refusing.filter(|(gate, _)| *gate != Gate::Acl || !permission.is_held) {
+        if let Some(&(gate, x)) = refusing
+            && (gate != Gate::Acl || !permission.is_held)
+        {
             let start = line[0].at(0.0);
             let to_gate = [Course::Arc(start, Point::new(x, start.y), 0.0)];
             let path = path_along(if gate == Gate::Acl { &line[..2] } else { &to_gate });
@@ -74,6 +76,7 @@ fn draw_topic(
     let bounds = lane.resource;
     let max_height = (0.24 * bounds.w).min(MAX_STRIP_HEIGHT);
     let name_height = 1.2 * sheet.font;
+    // A writer's strip lies below its line, and a reader's above it.
     let (rect, name_y) = if application.writes() {
         let h = (bounds.bottom() - name_height - y - LINE_GAP).min(max_height);
         let rect = Rect {
@@ -93,6 +96,7 @@ fn draw_topic(
             y + 0.7 * name_height,
         )
     };
+
     let name = &topic.topic().name;
     let logs = Vec::from_iter((0..).zip(topic.longest_logs()));
     let shown = logs
@@ -107,9 +111,14 @@ fn draw_topic(
     let mut shapes = vec![Shape::Text(label)];
 
     if let Some((&(index, replica), topic_id)) = shown.zip(topic.topic_id()) {
-        let (partition, log) = (topic_id.partition_at(index), replica.log());
+        let partition = topic_id.partition_at(index);
+        let log = replica.log();
         let is_group = matches!(application.work, ApplicationRole::Reads(_));
-        let read = record_flow(sheet.run, Party::Group(topic.group), partition).filter(|_| is_group);
+        let read = if is_group {
+            record_flow(sheet.run, Party::Group(topic.group), partition)
+        } else {
+            None
+        };
         let next = read.map_or(log.start(), RecordFlow::reached);
         let content = StripContent {
             offsets: log.start()..log.end(),
@@ -172,12 +181,15 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
     let group = sheet.focus.group_named(&acl.name).map(|(_, group)| group);
     let mut name = format!("{}{}", acl.name, if acl.is_prefixed { "*" } else { "" });
     let mut long = format!("{} {name}", acl.resource_type.option());
-    if let Some(group) = group.filter(|_| acl.resource_type == ResourceType::Group) {
-        let lacks_it = application
+
+    if acl.resource_type == ResourceType::Group
+        && let Some(group) = group
+    {
+        let lacks_permission = application
             .permissions
             .iter()
             .any(|(_, own)| own.acl == *acl && !own.is_held);
-        let is_refused = lacks_it || !application.passes(Gate::Sasl);
+        let is_refused = lacks_permission || !application.passes(Gate::Sasl);
         let session = application.nodes.iter().find_map(|node| group.session_of(*node));
         let left_us = session
             .as_ref()
@@ -188,23 +200,25 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
             (false, true) => Some(SessionState::Over),
             (false, false) => None,
         };
-        if !is_refused && group.state() != GroupStateName::Stable && group.members().next().is_some() {
+        let is_rebalancing = group.state() != GroupStateName::Stable && group.members().next().is_some();
+        if is_rebalancing && !is_refused {
             long = format!("{name} rebalances");
             name = "rebalancing".to_owned();
         } else if let Some(state) = state {
-            let whole_us = session.map_or(1, |session| (session.end - session.start).max(1));
+            let session_us = session.map_or(1, |session| (session.end - session.start).max(1));
             let centre = Point::new(rect.right() - h / 2.0, y);
             let countdown = (left_us / 1_000_000).to_string();
             shapes.extend(symbols::session(
                 centre,
                 0.4 * h,
-                left_us as f64 / whole_us as f64,
+                left_us as f64 / session_us as f64,
                 state,
                 Some(&countdown),
             ));
             width -= h - 6.0;
         }
     }
+
     let [long, short] = [long, name].map(|text| sheet.text(rect.x + 6.0, y, Ink::Text, text));
     shapes.push(Shape::Text(long.or(short, width)));
     sheet.layer(id, shapes);

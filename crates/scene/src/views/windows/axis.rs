@@ -55,14 +55,14 @@ impl Axis {
 
     /// Formats `time` like the timeline, but without a leading zero: `1:10`.
     pub(super) fn time_text(&self, time: Timestamp) -> String {
-        let write = if self.size_us % 1_000_000 == 0 {
+        let format_clock = if self.size_us % 1_000_000 == 0 {
             clock_s
         } else {
             clock_ms
         };
-        let text = write(time.unsigned_abs());
-        let symbol = if time < 0 { "−" } else { "" };
-        format!("{symbol}{}", text.strip_prefix('0').unwrap_or(&text))
+        let text = format_clock(time.unsigned_abs());
+        let sign = if time < 0 { "−" } else { "" };
+        format!("{sign}{}", text.strip_prefix('0').unwrap_or(&text))
     }
 
     /// Draws the axis. Its lines reach down to `floor`.
@@ -92,24 +92,25 @@ impl Axis {
     /// Draws the clock at the current time, and below it the dashed line at which records arrive.
     fn draw_clock(&self, sheet: &mut Sheet, centre: Point, radius: f64, floor: f64) {
         let radius = radius.min(centre.x).min(sheet.size.0 - centre.x);
-        let turn = (sheet.now % 60_000_000) as f64 / 60e6 * TAU;
+        let second_hand_angle = (sheet.now % 60_000_000) as f64 / 60e6 * TAU;
         let hands = PathData::lines(&[
             (centre.x + 0.42 * radius, centre.y + 0.1 * radius),
             (centre.x, centre.y),
             (
-                centre.x + 0.7 * radius * turn.sin(),
-                centre.y - 0.7 * radius * turn.cos(),
+                centre.x + 0.7 * radius * second_hand_angle.sin(),
+                centre.y - 0.7 * radius * second_hand_angle.cos(),
             ),
         ]);
         let line = PathData::lines(&[(centre.x, centre.y), (centre.x, floor)]);
+
         let now = self.time_text(sheet.now.cast_signed());
         let label = text_at(0.0, centre.y - 0.8 * sheet.font, sheet.font, format!("now {now}")).strong();
         let baseline = label.at.y;
-        let away = radius + 5.0;
-        let label = if centre.x + away + label.width() < sheet.size.0 {
-            label.at(centre.x + away, baseline)
+        let label_distance = radius + 5.0;
+        let label = if centre.x + label_distance + label.width() < sheet.size.0 {
+            label.at(centre.x + label_distance, baseline)
         } else {
-            label.end().at(centre.x - away, baseline)
+            label.end().at(centre.x - label_distance, baseline)
         };
         let shapes = vec![
             Ink::Edge.stroke(1.2).dashed().path(line),

@@ -29,6 +29,7 @@ impl Bucket {
             capacity,
             cell: 40.0,
         };
+        // Shrink the tiles until all of them fit.
         while bucket.cell > 3.0 && bucket.columns().sum::<u64>() < capacity.min(MAX_TILES) {
             bucket.cell -= 0.5;
         }
@@ -63,13 +64,18 @@ impl Bucket {
     pub(super) fn record_centre(&self, number: u64) -> Point {
         let middle = self.rect.centre().x;
         let floor = self.rect.bottom() - WALL;
-        let mut rest = number;
-        for (layer, columns) in self.columns().enumerate().filter(|_| self.has_tiles()) {
-            if rest < columns {
-                let across = rest as f64 - (columns as f64 - 1.0) / 2.0;
-                return Point::new(middle + across * self.cell, floor - (layer as f64 + 0.5) * self.cell);
+        if self.has_tiles() {
+            let mut rest = number;
+            for (layer, columns) in self.columns().enumerate() {
+                if rest < columns {
+                    let cells_from_middle = rest as f64 - (columns as f64 - 1.0) / 2.0;
+                    return Point::new(
+                        middle + cells_from_middle * self.cell,
+                        floor - (layer as f64 + 0.5) * self.cell,
+                    );
+                }
+                rest -= columns;
             }
-            rest -= columns;
         }
         Point::new(middle, floor - self.level(number) - self.cell / 2.0)
     }

@@ -94,6 +94,7 @@ impl WindowsModel {
         }
         let left_out = stores.len().saturating_sub(max_rows);
         let index = |store: Option<&StateStore>| store.map(|store| store.partition.index);
+        // If not all stores fit, those of the main application are kept.
         sort_by_key(&mut stores, |(app, store)| (app.group != main.group, index(*store)));
         stores.truncate(max_rows);
         sort_by_key(&mut stores, |(app, store)| (app.group, index(*store)));
@@ -107,6 +108,7 @@ impl WindowsModel {
             newest => newest.map_or(now, |newest| newest.max(now)),
         };
         let windows = Windows::new(config);
+        // The anchor is in the last window, but the axis does not begin before the run unless the anchor does.
         let from = (windows.start_of(anchor) - (WINDOWS - 1) * size_us).max(windows.start_of(anchor.min(0)));
         let rows = stores
             .iter()
@@ -147,16 +149,24 @@ impl WindowRow {
         let size_us = config.window_us.cast_signed();
         let partition = store.map(|store| store.partition.index);
         let partitions = app.partition_count().max(1);
-        let own = |record: &StreamRecord| (Some(record.partition.index) == partition).then(|| arrival(app, record))?;
+
+        let arrival_in_store = |record: &StreamRecord| {
+            if Some(record.partition.index) == partition {
+                arrival(app, record)
+            } else {
+                None
+            }
+        };
         let processed = activity.processed(app.group);
         let taken = processed.filter(|record| record.outcome == StreamOutcome::Taken);
-        let counted: Vec<Arrival> = taken.filter_map(own).collect();
-        let dropped: Vec<Arrival> = activity.late(app.group).filter_map(own).collect();
+        let counted: Vec<Arrival> = taken.filter_map(arrival_in_store).collect();
+        let dropped: Vec<Arrival> = activity.late(app.group).filter_map(arrival_in_store).collect();
+
         let window = |start: Timestamp| {
             let counts = store.into_iter().flat_map(|store| &store.counts);
-            let counts = counts.filter(|((of, _), _)| *of == start);
+            let counts = counts.filter(|((window_start, _), _)| *window_start == start);
             let count = counts.map(|(_, count)| u64::from(*count)).sum();
-            let within = |all: &[Arrival], max| {
+            let last_in_window = |all: &[Arrival], max| {
                 last_of_each(all.iter().filter(|one| windows.start_of(one.timestamp) == start), max)
             };
             Window {
@@ -165,13 +175,13 @@ impl WindowRow {
                 closes_at: windows.closes_at(start),
                 is_closed: store.is_some_and(|store| windows.is_closed(start, store.stream_time)),
                 count,
-                counted: within(&counted, usize::try_from(count).unwrap_or(usize::MAX)),
-                dropped: within(&dropped, usize::MAX),
+                counted: last_in_window(&counted, usize::try_from(count).unwrap_or(usize::MAX)),
+                dropped: last_in_window(&dropped, usize::MAX),
             }
         };
         Self {
             group: app.group().name().to_owned(),
-            partition: partition.filter(|_| partitions > 1),
+            partition: if partitions > 1 { partition } else { None },
             grace_us: config.grace_us,
             stream_time: store.and_then(stream_time),
             late: app.stream().late,

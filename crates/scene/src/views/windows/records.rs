@@ -78,6 +78,7 @@ impl WindowRecords<'_> {
         let start = Point::new(self.axis.x(record.at_us.cast_signed()), self.top + 0.2 * self.large());
         let mouth = self.mouth(record);
         let turn = Point::new(mouth.x, start.y);
+        // A quadratic Bézier curve, with `turn` as its control point.
         let bend = (0..=8).map(|step| f64::from(step) / 8.0);
         let bend = bend.map(|share| between(between(start, turn, share), between(turn, mouth, share), share));
         bend.chain([end]).collect()
@@ -110,23 +111,23 @@ impl WindowRecords<'_> {
         for (number, record, progress) in self.counted(sheet) {
             let position = self.bucket.record_centre(number);
             if is_highlighted(sheet, record) {
-                let way = self.way(record, self.bucket.clamp_inside(position, self.large()));
+                let route = self.way(record, self.bucket.clamp_inside(position, self.large()));
                 let side = self.large();
                 let ink = Ink::without_letters(sheet.shown.palette.colour(record.id.0));
-                shapes.push(ink.stroke(3.0).path(trail(&way, progress)));
+                shapes.push(ink.stroke(3.0).path(trail(&route, progress)));
                 if progress == 1.0 {
                     shapes.extend(tick_symbol(self.mouth(record), 0.45 * side));
                 }
                 let tile = sheet.tile(
                     record.id,
                     self.row as u16,
-                    around(point_along(&way, progress), side, side),
+                    around(point_along(&route, progress), side, side),
                 );
-                travellers.push(tile.with_text(sheet.shown.palette.text(record.id.0)).along([way[0]]));
+                travellers.push(tile.with_text(sheet.shown.palette.text(record.id.0)).along([route[0]]));
             } else if progress < 1.0 {
-                let way = self.way(record, position);
-                let rect = around(point_along(&way, progress), side, side);
-                travellers.push(self.quiet_tile(sheet, record, rect).along([way[0]]));
+                let route = self.way(record, position);
+                let rect = around(point_along(&route, progress), side, side);
+                travellers.push(self.quiet_tile(sheet, record, rect).along([route[0]]));
             } else if has_tiles {
                 resting.push(self.quiet_tile(sheet, record, around(position, side, side)));
             }
@@ -163,35 +164,41 @@ impl WindowRecords<'_> {
         let max_tiles = ((rect.h / (side + 4.0)) as usize).max(1);
         let dropped = &self.window.dropped[self.window.dropped.len().saturating_sub(max_tiles)..];
         let mut shapes = Vec::new();
-        let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
+        let ink = sheet.shown.ink_of(IntendedSymptom::Dropped);
         for (number, record) in dropped.iter().enumerate() {
-            let position = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
-            let way = self.way_past(record, position);
+            let resting_place = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
+            let route = self.way_past(record, resting_place);
             let progress = self.progress(sheet, record, true);
-            let at = point_along(&way, progress);
+            let tile_centre = point_along(&route, progress);
             let is_recent = (sheet.now.saturating_sub(record.at_us) as f64) < 2.0 * SLOW_WAY_US * sheet.speed;
             let is_last = number + 1 == dropped.len();
-            let has_trail = is_highlighted(sheet, record) || is_recent && is_last;
-            shapes.extend(has_trail.then(|| fault.stroke(3.0).path(trail(&way, progress))));
+            let has_trail = is_highlighted(sheet, record) || (is_recent && is_last);
+            if has_trail {
+                shapes.push(ink.stroke(3.0).path(trail(&route, progress)));
+            }
             if progress == 1.0 {
-                shapes.push(fault.fill().rect(around(position, side + 9.0, side + 9.0), 0.3 * side));
+                shapes.push(
+                    ink.fill()
+                        .rect(around(resting_place, side + 9.0, side + 9.0), 0.3 * side),
+                );
             }
             if progress == 1.0 && is_last {
                 // With a trail, the cross is where the record has hit the lid.
-                let above = Point::new(x, (position.y - 1.25 * side).max(rect.y));
+                let above = Point::new(x, (resting_place.y - 1.25 * side).max(rect.y));
                 let centre = if has_trail { self.mouth(record) } else { above };
-                shapes.extend(cross_symbol(centre, 0.45 * side, fault));
+                shapes.extend(cross_symbol(centre, 0.45 * side, ink));
             }
+
             // The record needs a separate tile id: if it was processed twice, it can be in the bucket as well.
-            let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(at, side, side));
+            let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(tile_centre, side, side));
             let name = name_of(sheet, record);
-            sheet.record(tile.quiet_if(false).with_text(&name.subject).along([way[0]]));
+            sheet.record(tile.quiet_if(false).with_text(&name.subject).along([route[0]]));
             let time = self.axis.time_text(record.timestamp);
             let description = format!("{} from {time} was dropped: its window was closed.", name.label());
-            let own = around(position, side, side);
+            let bounds = around(resting_place, side, side);
             sheet.hotspot(
                 format!("{id}-dropped-{number}"),
-                own,
+                bounds,
                 description,
                 Click::on(Target::Record(record.id)),
             );
@@ -203,7 +210,11 @@ impl WindowRecords<'_> {
 /// Whether the user follows the record, or the step highlights it. A highlight still counts after the user has used the
 /// step's control.
 fn is_highlighted(sheet: &Sheet, record: &Arrival) -> bool {
-    let step = sheet.style.step.filter(|_| sheet.style.control_used_us.is_some());
+    let step = if sheet.style.control_used_us.is_some() {
+        sheet.style.step
+    } else {
+        None
+    };
     let pointers = step.into_iter().flat_map(|step| &step.highlight);
     let mut names = pointers.filter_map(|pointer| RecordName::from_target(&pointer.target));
     sheet.named.iter().any(|(id, _)| *id == record.id) || names.any(|name| name == name_of(sheet, record))

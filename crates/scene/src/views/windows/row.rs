@@ -44,49 +44,51 @@ impl RowLayout {
 /// Draws the row of one state store. `index` is the row's index, and `capacity` is the number of records that fill a
 /// bucket.
 pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, rect: Rect, capacity: u64) {
-    let levels = RowLayout::new(rect, sheet.font);
+    let layout = RowLayout::new(rect, sheet.font);
     for window in &row.windows {
         let x = axis.start_x(window.start) + (1.0 - MOUTH) / 2.0 * axis.span;
-        let own = Rect::new(x, levels.mouth, MOUTH * axis.span, levels.floor - levels.mouth);
-        let delivery = WindowRecords {
+        let own = Rect::new(x, layout.mouth, MOUTH * axis.span, layout.floor - layout.mouth);
+        let records = WindowRecords {
             axis,
             window,
             bucket: &Bucket::new(own, capacity),
             row: index,
-            top: levels.top,
+            top: layout.top,
         };
-        draw_window(sheet, &delivery, row, &levels);
+        draw_window(sheet, &records, row, &layout);
     }
-    draw_stream_time(sheet, axis, row, index, &levels);
+    draw_stream_time(sheet, axis, row, index, &layout);
 }
 
-fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, levels: &RowLayout) {
+fn draw_window(sheet: &mut Sheet, records: &WindowRecords, row: &WindowRow, layout: &RowLayout) {
     let WindowRecords {
         axis, window, bucket, ..
-    } = *delivery;
+    } = *records;
     let number = window.number();
-    let id = format!("window-{}-{number}", delivery.row);
+    let id = format!("window-{}-{number}", records.row);
     // The lid waits for the records that were counted, and are still on their way.
-    let is_shut = window.is_closed && delivery.on_their_way(sheet) == 0;
+    let is_shut = window.is_closed && records.on_their_way(sheet) == 0;
     let shut = f64::from(is_shut);
     let has_begun = window.count > 0 || window.is_closed || window.start <= sheet.now.cast_signed();
     let rect = bucket.rect;
-    let height = levels.mouth - levels.top;
+    let height = layout.mouth - layout.top;
 
     let mut shapes = bucket.body(has_begun, shut);
-    shapes.extend(bars(axis, window, row, levels, sheet.font));
-    shapes.extend(has_begun.then(|| bucket.lid(shut, (0.7 * height).min(0.2 * axis.span))));
-    let size = (0.3 * height).clamp(15.0, 38.0);
-    let foot = Point::new(rect.x + 0.14 * rect.w, rect.y - bucket.lid_width() / 2.0);
-    if shut > 0.9 {
-        shapes.extend(symbols::padlock(foot, size, Ink::Text));
+    shapes.extend(bars(axis, window, row, layout, sheet.font));
+    if has_begun {
+        shapes.push(bucket.lid(shut, (0.7 * height).min(0.2 * axis.span)));
+    }
+    let padlock_size = (0.3 * height).clamp(15.0, 38.0);
+    let padlock_foot = Point::new(rect.x + 0.14 * rect.w, rect.y - bucket.lid_width() / 2.0);
+    if is_shut {
+        shapes.extend(symbols::padlock(padlock_foot, padlock_size, Ink::Text));
     }
     if has_begun {
-        let count = grouped(window.count.saturating_sub(delivery.on_their_way(sheet)));
+        let count = grouped(window.count.saturating_sub(records.on_their_way(sheet)));
         let label = text_at(
-            foot.x + 0.6 * size,
-            foot.y - 0.42 * size,
-            (0.72 * size).max(sheet.min_font),
+            padlock_foot.x + 0.6 * padlock_size,
+            padlock_foot.y - 0.42 * padlock_size,
+            (0.72 * padlock_size).max(sheet.min_font),
             count,
         )
         .strong();
@@ -106,62 +108,65 @@ fn draw_window(sheet: &mut Sheet, delivery: &WindowRecords, row: &WindowRow, lev
         sheet.say(format!("{}: {description}", name(row)));
     }
     sheet.hotspot(id.clone(), rect, description, Click::NOTHING).value = Some(window.count);
+
     // If a step highlights the application, it points at the grace period of the oldest open window.
-    let waiting = row
+    let oldest_open = row
         .windows
         .iter()
         .find(|window| !window.is_closed)
         .or(row.windows.last());
-    if waiting.is_some_and(|waiting| waiting.start == window.start) {
+    if oldest_open.is_some_and(|oldest_open| oldest_open.start == window.start) {
         let end = axis.x(window.end);
-        let closes = axis.x(window.closes_at) + levels.bar + 6.0;
+        let closes = axis.x(window.closes_at) + layout.bar + 6.0;
         let grace = Rect::new(
             end,
-            levels.bar_y(window),
+            layout.bar_y(window),
             closes.min(sheet.size.0 - 4.0) - end,
-            levels.bar,
+            layout.bar,
         );
         sheet.part_bounds(&row.group, grace.inset(-1.0));
     }
-    delivery.draw(sheet, &id);
+    records.draw(sheet, &id);
 }
 
 /// Draws the window and its grace period as bars, which are solid up to the stream time.
-fn bars(axis: &Axis, window: &Window, row: &WindowRow, levels: &RowLayout, font: f64) -> Vec<Shape> {
-    let y = levels.bar_y(window);
+fn bars(axis: &Axis, window: &Window, row: &WindowRow, layout: &RowLayout, font: f64) -> Vec<Shape> {
+    let y = layout.bar_y(window);
     let reached = row.stream_time.map_or(0.0, |time| axis.x(time));
     let [start, end, closes] = [window.start, window.end, window.closes_at].map(|time| axis.x(time));
     let mut shapes = Vec::new();
     for (from, to, ink) in [(start, end, Ink::Edge), (end, closes, Ink::Warn)] {
-        let part = |to: f64| (to > from).then(|| Rect::new(from, y, to - from, levels.bar));
+        let part = |to: f64| (to > from).then(|| Rect::new(from, y, to - from, layout.bar));
         shapes.extend(part(to).map(|whole| ink.fill().faded(0.25).rect(whole, 2.0)));
         shapes.extend(part(to.min(reached)).map(|passed| ink.fill().rect(passed, 2.0)));
     }
     if axis.has(window.closes_at) {
-        let size = levels.bar + 3.0;
+        let size = layout.bar + 3.0;
         let ink = if window.is_closed { Ink::Text } else { Ink::Edge };
         shapes.extend(symbols::padlock(
-            Point::new(closes + 0.4 * size + 3.0, y + levels.bar),
+            Point::new(closes + 0.4 * size + 3.0, y + layout.bar),
             size,
             ink,
         ));
-        let label = text_at(closes + size + 6.0, y + levels.bar / 2.0, font, "grace ends");
+        let label = text_at(closes + size + 6.0, y + layout.bar / 2.0, font, "grace ends");
         let bounds = label.bounds();
         let next_end = axis.x(2 * window.end - window.start);
-        let fits = levels.bar + 3.0 >= font && bounds.right() < next_end && reached < bounds.x;
-        shapes.extend(fits.then(|| Ink::Soft.text(label)));
+        let fits = layout.bar + 3.0 >= font && bounds.right() < next_end && reached < bounds.x;
+        if fits {
+            shapes.push(Ink::Soft.text(label));
+        }
     }
     shapes
 }
 
 /// The marker of the stream time, and the name of the row.
-fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, levels: &RowLayout) {
+fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, layout: &RowLayout) {
     let font = sheet.font;
     let width = sheet.size.0;
     let grace = time_exact(row.grace_us);
     let title = text_at(
         8.0,
-        levels.top + font / 2.0,
+        layout.top + font / 2.0,
         font,
         format!("{} · grace {grace}", name(row)),
     );
@@ -169,16 +174,16 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
     let mut shapes = Vec::new();
     if let Some(time) = row.stream_time {
         let x = axis.x(time);
-        let tip = levels.caption - 0.5 * font;
+        let tip = layout.caption - 0.5 * font;
         let side = 0.55 * font;
         let mut head = PathData::lines(&[(x, tip - 2.0), (x + side, tip + font), (x - side, tip + font)]);
         head.close();
-        let stem = PathData::lines(&[(x, levels.floor + 2.0), (x, tip)]);
+        let stem = PathData::lines(&[(x, layout.floor + 2.0), (x, tip)]);
         shapes.extend([Ink::Focus.stroke(2.5).path(stem), Ink::Focus.fill().path(head)]);
         let label = |away: f64| {
             text_at(
                 x + away,
-                levels.caption,
+                layout.caption,
                 font,
                 format!("stream time {}", axis.time_text(time)),
             )
@@ -190,6 +195,7 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
         });
         shapes.extend(free.map(|label| Ink::Focus.text(label)));
     }
+
     let time = row
         .stream_time
         .map_or("not known yet".to_owned(), |time| axis.time_text(time));

@@ -13,13 +13,13 @@ use partitura_format::{counted, grouped};
 pub(super) fn draw(
     sheet: &mut Sheet,
     rows: &mut [JobTiles; 2],
-    board: &MigrationLayout,
+    layout: &MigrationLayout,
     columns: &Columns,
     migration: &Migration,
 ) {
-    let (shapes, inside) = cylinder(board.effects, false);
+    let (shapes, inside) = cylinder(layout.effects, false);
     sheet.layer("database", shapes);
-    let name = sheet.text(board.effects.right() - 4.0, inside.y - 2.0, Ink::Soft, "database");
+    let name = sheet.text(layout.effects.right() - 4.0, inside.y - 2.0, Ink::Soft, "database");
     sheet.caption(CaptionStyle::Patched, [name.end()]);
     let effects = migration.effects();
     let description = format!(
@@ -30,27 +30,27 @@ pub(super) fn draw(
     );
     sheet.part(
         "effects",
-        board.effects,
+        layout.effects,
         description,
         Click::on(Target::System(SystemPart::Migration, None)),
     );
 
     let mut shapes = Vec::new();
     let y = inside.centre().y - 0.05 * inside.h;
-    for (_, x, column) in board.shown(columns) {
-        shapes.extend(draw_column(sheet, rows, board, column, board.slot(x, y)));
+    for (_, x, column) in layout.shown(columns) {
+        shapes.extend(draw_column(sheet, rows, layout, column, layout.slot(x, y)));
     }
     sheet.layer("effects", shapes);
 }
 
 /// Draws a line at each cutover, where the jobs of one side end and those of the other begin.
-pub(super) fn draw_cuts(sheet: &mut Sheet, board: &MigrationLayout, columns: &Columns) {
+pub(super) fn draw_cuts(sheet: &mut Sheet, layout: &MigrationLayout, columns: &Columns) {
     let mut shapes = Vec::new();
-    for (index, x, column) in board.shown(columns) {
+    for (index, x, column) in layout.shown(columns) {
         if index > 0 && columns.list[index - 1].owner != column.owner {
-            let x = x - board.pitch / 2.0;
-            let top = board.lanes[0].y;
-            let bottom = board.lanes[1].bottom();
+            let x = x - layout.pitch / 2.0;
+            let top = layout.lanes[0].y;
+            let bottom = layout.lanes[1].bottom();
             shapes.push(Ink::Text.stroke(2.5).path(PathData::lines(&[(x, top), (x, bottom)])));
             shapes.extend([top, bottom].map(|y| Ink::Text.fill().circle(Point::new(x, y), 3.5)));
         }
@@ -65,7 +65,7 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, board: &MigrationLayout, columns: &Co
 fn draw_column(
     sheet: &mut Sheet,
     rows: &mut [JobTiles; 2],
-    board: &MigrationLayout,
+    layout: &MigrationLayout,
     column: &Column,
     slot: Rect,
 ) -> Vec<Shape> {
@@ -82,8 +82,8 @@ fn draw_column(
     };
     if let Some((rect, kind, description)) = fault {
         shapes.extend(frame(rect, Ink::Bad));
-        let subject = sheet.shown.palette.text(column.message.id.0);
-        let sequence = column.message.id.1;
+        let (subject, sequence) = column.message.id;
+        let subject = sheet.shown.palette.text(subject);
         let id = format!("{kind}-{subject}-{sequence}");
         let description = format!("Job {sequence} about {subject} {description}.");
         sheet.hotspot(id, rect, description, Click::NOTHING);
@@ -93,22 +93,29 @@ fn draw_column(
     } else if !column.outcomes.contains(&MigrationOutcome::Effect) {
         shapes.push(symbols::empty_slots([slot], Ink::Edge));
     }
+
     for side in MigrationSide::BOTH {
-        let from = board.gap(side).0;
-        let down = if side == MigrationSide::Queue { 1.0 } else { -1.0 };
+        let (lane_edge, _) = layout.gap(side);
+        // The queue is above the effects, and the log below them. Two effects are each shifted towards their side.
+        let direction = if side == MigrationSide::Queue { 1.0 } else { -1.0 };
+        let shift = if column.is_twice() {
+            0.54 * direction * slot.h
+        } else {
+            0.0
+        };
         let rect = Rect {
-            y: slot.y - if column.is_twice() { 0.54 * down * slot.h } else { 0.0 },
+            y: slot.y - shift,
             ..slot
         };
-        let from = Point::new(x, from + 4.0 * down);
-        let tip = Point::new(x, rect.centre().y - down * (rect.h / 2.0 + 5.0));
+        let from = Point::new(x, lane_edge + 4.0 * direction);
+        let tip = Point::new(x, rect.centre().y - direction * (rect.h / 2.0 + 5.0));
         let mut arrow = PathData::lines(&[(from.x, from.y), (tip.x, tip.y)]);
         match column.outcome(side) {
             MigrationOutcome::Effect => {
                 arrow.add_arrow(from, tip, 0.18 * slot.w + 1.0);
                 let ink = if column.is_twice() { Ink::Bad } else { Ink::Ok };
                 shapes.push(ink.stroke((0.07 * slot.w).max(1.6)).path(arrow));
-                let onward = [Point::new(x, board.lanes[side as usize].centre().y)];
+                let onward = [Point::new(x, layout.lanes[side as usize].centre().y)];
                 let tile = rows[side as usize].tile(
                     sheet,
                     Job::from(column.message.id),

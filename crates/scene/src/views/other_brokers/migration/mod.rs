@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
         return;
     };
     let columns = Columns::new(sheet, migration, queue);
-    let board = MigrationLayout::new(sheet, bounds, &columns);
+    let layout = MigrationLayout::new(sheet, bounds, &columns);
     let mut card = ProducerCard::new(
         sheet,
         Point::new(0.0, bounds.y),
@@ -47,14 +47,14 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
     );
     card.rect.x = bounds.right() - card.rect.w;
     let mut rows = ROWS.map(JobTiles::new);
-    effects::draw(sheet, &mut rows, &board, &columns, migration);
+    effects::draw(sheet, &mut rows, &layout, &columns, migration);
     for (side, row) in MigrationSide::BOTH.into_iter().zip(&mut rows) {
-        sides::draw(sheet, row, &board, &columns, (side, migration), card.rect);
+        sides::draw(sheet, row, &layout, &columns, (side, migration), card.rect);
     }
     rows.into_iter().for_each(|row| row.finish(sheet));
     draw_producer(sheet, "migration-producer", &card);
-    effects::draw_cuts(sheet, &board, &columns);
-    queue.add_part(sheet, board.lanes[0], "RabbitMQ is the old side.");
+    effects::draw_cuts(sheet, &layout, &columns);
+    queue.add_part(sheet, layout.lanes[0], "RabbitMQ is the old side.");
 }
 
 impl MigrationLayout {
@@ -74,12 +74,13 @@ impl MigrationLayout {
         );
 
         // The newest job is at the right end, unless that would push both readers out of view.
-        let ahead = MigrationSide::BOTH.map(|side| columns.reader(side)).into_iter();
-        let ahead = ahead
+        let readers = MigrationSide::BOTH.map(|side| columns.reader(side)).into_iter();
+        let furthest_reader = readers
             .filter(|index| *index < columns.list.len())
             .max()
             .unwrap_or(columns.list.len());
-        let end = columns.earlier + (columns.list.len().min(ahead + count / 2) + 1) as u64;
+        // Count from the first job of the run, so that the pages stay the same when the list drops old jobs.
+        let end = columns.earlier + (columns.list.len().min(furthest_reader + count / 2) + 1) as u64;
         let first = end.saturating_sub(count as u64).next_multiple_of(PAGE);
         let first = first as f64 - columns.earlier as f64;
         Self {

@@ -72,6 +72,7 @@ impl Columns {
     }
 }
 
+/// Returns the jobs that the consumers of the queue hold, and the first ones that wait in it.
 fn in_queue<'r>(queue: &ComparedBroker<'r>) -> impl Iterator<Item = MigratedMessage> + use<'r> {
     let model = queue.model;
     let in_work = model
@@ -94,6 +95,7 @@ fn in_queue<'r>(queue: &ComparedBroker<'r>) -> impl Iterator<Item = MigratedMess
     )
 }
 
+/// Returns the first jobs of each partition that Kafka's group has not processed.
 fn in_kafka(sheet: &Sheet) -> Vec<MigratedMessage> {
     let mut messages = Vec::new();
     for partition in &sheet.shown.view.partitions {

@@ -15,31 +15,32 @@ use partitura_engine::apps::application::{Migration, MigrationOutcome, Migration
 pub(super) fn draw(
     sheet: &mut Sheet,
     jobs: &mut JobTiles,
-    board: &MigrationLayout,
+    layout: &MigrationLayout,
     columns: &Columns,
     (side, migration): (MigrationSide, &Migration),
     producer: Rect,
 ) {
     let is_queue = side == MigrationSide::Queue;
     let name = if is_queue { "RabbitMQ" } else { "Kafka" };
-    let lane = board.lanes[side as usize];
+    let lane = layout.lanes[side as usize];
     let y = lane.centre().y;
     let reader = columns.reader(side);
-    let head = board.x(reader) - board.pitch / 2.0;
+    let reader_x = layout.x(reader) - layout.pitch / 2.0;
     let trunk = Point::new(producer.right() - 8.0, producer.bottom());
     let entry = [trunk, Point::new(trunk.x, y), Point::new(lane.right(), y)];
     let width = if migration.step().writes_to(side) { 3.0 } else { 0.0 };
     let mut shapes = sheet.edge(&Course::through(&entry, 8.0), width);
 
     // The queue has nothing left of its reader.
-    let left = if is_queue { head } else { lane.x };
-    let slot = board.slot(board.x(columns.list.len()), y);
+    let left = if is_queue { reader_x } else { lane.x };
+    let slot = layout.slot(layout.x(columns.list.len()), y);
     shapes.extend(open_lane(
         Rect::new(left, lane.y, lane.right() - left, lane.h),
         slot,
         None,
     ));
-    shapes.push(cursor(head, lane, Ink::Text));
+    shapes.push(cursor(reader_x, lane, Ink::Text));
+
     let owner = columns
         .list
         .get(reader)
@@ -54,25 +55,29 @@ pub(super) fn draw(
     shapes.extend(title(sheet, start, producer.x - lane.x, name, note).map(Shape::Text));
     sheet.layer(name, shapes);
 
-    for (_, x, column) in board.shown(columns) {
+    for (_, x, column) in layout.shown(columns) {
         let is_kept = !is_queue && column.is_processed_by(side);
         if is_kept || column.outcome(side) == MigrationOutcome::Waiting {
             let job = Job {
                 id: column.message.id,
                 sent_us: Some(column.message.sent_us),
             };
-            let way = TileRoute {
+            let route = TileRoute {
                 entry: &entry,
                 onward: &[],
             };
-            let tile = jobs.tile(sheet, job, TileRole::Original, board.slot(x, y), way);
+            let tile = jobs.tile(sheet, job, TileRole::Original, layout.slot(x, y), route);
             jobs.put(sheet, tile.with_look(RecordLook::read_if(is_kept)));
         }
     }
 
-    let (near, far) = board.gap(side);
-    let size = (0.8 * (far - near).abs()).min(1.4 * board.pitch);
-    let card = around(Point::new(board.x(reader), near.midpoint(far)), size, size);
+    let (lane_edge, effects_edge) = layout.gap(side);
+    let size = (0.8 * (effects_edge - lane_edge).abs()).min(1.4 * layout.pitch);
+    let card = around(
+        Point::new(layout.x(reader), lane_edge.midpoint(effects_edge)),
+        size,
+        size,
+    );
     // A consumer in the shadow has the dashed card of one without a partition.
     let look = ConsumerLook::new(None, ProcessStatus::Running, owner == side);
     let shapes = sheet.consumer_card(&look).frame(card);

@@ -22,26 +22,30 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     let world = sheet.run.world();
     let topics = REGIONS.map(|region| world.region(region).and_then(World::mirrored));
     let [Some(east), Some(west)] = topics else { return };
+    // The clients are at home in east, unless only west has any.
     let (home, away) = if has_clients(west) && !has_clients(east) {
         ((Region::West, west), (Region::East, east))
     } else {
         ((Region::East, east), (Region::West, west))
     };
-    if has_clients(away.1) {
+    let (home_region, _) = home;
+    let (away_region, away_topic) = away;
+
+    if has_clients(away_topic) {
         for kind in KINDS {
-            draw_client(sheet, columns, away, kind, layout.client(away.0, kind));
+            draw_client(sheet, columns, away, kind, layout.client(away_region, kind));
         }
-    } else if away.1.writes().sent > 0 {
-        sheet.layer("way", failover_arrow(layout, away.0));
-        let from = away.0.name();
-        let to = home.0.name();
+    } else if away_topic.writes().sent > 0 {
+        sheet.layer("way", failover_arrow(layout, away_region));
+        let from = away_region.name();
+        let to = home_region.name();
         sheet.say(format!("The clients have moved from {from} to {to}."));
     } else {
-        let bounds = |kind| symbols::empty_card(layout.client(away.0, kind));
+        let bounds = |kind| symbols::empty_card(layout.client(away_region, kind));
         sheet.layer("no-clients", KINDS.map(bounds).to_vec());
     }
     for kind in KINDS {
-        draw_client(sheet, columns, home, kind, layout.client(home.0, kind));
+        draw_client(sheet, columns, home, kind, layout.client(home_region, kind));
     }
 }
 
@@ -65,6 +69,7 @@ fn failover_arrow(layout: &Layout, from: Region) -> Vec<Shape> {
     ]
 }
 
+/// Draws the card of a region's producer or group in `rect`, with its lines to the logs.
 fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, Focus), kind: Client, rect: Rect) {
     let port = inner_edge(rect, region, rect.centre().x);
     let group = topic.group().name();
@@ -120,8 +125,11 @@ fn read_lines(columns: &[Column], region: Region, port: Point) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for column in columns {
         for (log, lane) in column.logs() {
-            if let Some(at) = log.group_at.filter(|_| log.is_read && log.region == region) {
-                let course = Course::Vertical(port, outer_edge(lane, region, column.strips.x(at)));
+            if log.is_read
+                && log.region == region
+                && let Some(position) = log.group_at
+            {
+                let course = Course::Vertical(port, outer_edge(lane, region, column.strips.x(position)));
                 shapes.push(Ink::Text.stroke(1.5).path(course.path()));
             }
         }

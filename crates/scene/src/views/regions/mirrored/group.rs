@@ -17,8 +17,10 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     }
     for (log, lane) in column.logs() {
         let is_shown = log.is_read || column.shows_offsets || log.region == column.origin();
-        let at = log.group_at.filter(|_| is_shown).map(|at| column.strips.x(at));
-        shapes.extend(at.map(|x| symbols::cursor(x, lane, if log.is_read { Ink::Text } else { Ink::Faint })));
+        if is_shown && let Some(position) = log.group_at {
+            let ink = if log.is_read { Ink::Text } else { Ink::Faint };
+            shapes.push(symbols::cursor(column.strips.x(position), lane, ink));
+        }
     }
     shapes.extend(translation(sheet, layout, column).unwrap_or_default());
     sheet.layer(format!("group-{}", column.origin().name()), shapes);
@@ -40,29 +42,31 @@ fn processed(column: &Column) -> Vec<Shape> {
 fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Vec<Shape> {
     let strips = &column.strips;
     let origin = column.origin();
-    let all = column.pair.repeats();
+    let ranges = column.pair.repeats();
     let mut shapes = Vec::new();
-    for stretch in &all {
+    for stretch in &ranges {
         let [above, below] = column.logs().map(|(_, lane)| strips.stretch(lane, stretch));
         shapes.push(Ink::Warn.fill().faded(0.16).rect(above.union(&below), 0.0));
         shapes.extend([above, below].map(|rect| Ink::Warn.stroke(2.5).rect(rect, 3.0)));
     }
-    let Some(longest) = all.iter().max_by_key(|stretch| stretch.end - stretch.start) else {
+
+    // Only the longest range gets a symbol and a caption.
+    let Some(longest) = ranges.iter().max_by_key(|stretch| stretch.end - stretch.start) else {
         return shapes;
     };
-    let own = strips.stretch(column.remote_lane, longest);
+    let remote_bounds = strips.stretch(column.remote_lane, longest);
     let twice = column.pair.metrics.processed_twice;
     for (_, lane) in column.logs() {
         let rect = strips.stretch(lane, longest);
         let radius = (0.36 * lane.h).min(0.5 * rect.w);
-        shapes.extend(
-            again_symbol(rect.centre(), radius)
-                .into_iter()
-                .filter(|_| rect.w > 12.0),
-        );
+        if rect.w > 12.0 {
+            shapes.extend(again_symbol(rect.centre(), radius));
+        }
     }
     let text = format!("{} twice", column.count(twice));
-    let label = text_at(own.centre().x, 0.0, layout.font, &text).strong().middle();
+    let label = text_at(remote_bounds.centre().x, 0.0, layout.font, &text)
+        .strong()
+        .middle();
     let rows = layout.caption_rows(origin.other());
     column.caption(sheet, label.ink(Ink::Warn), &rows);
     let description = format!(
@@ -70,16 +74,24 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Vec<Shape> {
         counted(twice, "record"),
         origin.name()
     );
-    sheet.part(&part_name(origin, "repeats"), own, description, Click::NOTHING);
+    sheet.part(
+        &part_name(origin, "repeats"),
+        remote_bounds,
+        description,
+        Click::NOTHING,
+    );
     shapes
 }
 
 /// Draws the arrow from the group's offset in the source to the translated offset. The further it points back, the more
 /// records are processed again.
 fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Vec<Shape>> {
-    let (at, translated) = column.pair.translation().filter(|_| column.shows_offsets)?;
+    if !column.shows_offsets {
+        return None;
+    }
+    let (position, translated) = column.pair.translation()?;
     let target = column.origin().other();
-    let from = inner_edge(column.source_lane, column.origin(), column.strips.x(at));
+    let from = inner_edge(column.source_lane, column.origin(), column.strips.x(position));
     let to = inner_edge(column.remote_lane, target, column.strips.x(translated));
     let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];
     shapes.push(symbols::cursor(to.x, column.remote_lane, Ink::Faint));
@@ -90,7 +102,7 @@ fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Ve
     };
     let label = text_at(to.x - 4.0, 0.0, layout.font, text).end();
     column.caption(sheet, label.ink(Ink::Warn), &[layout.gap_y(target), layout.middle_y()]);
-    let early = counted(at.saturating_sub(translated), "offset");
+    let early = counted(position.saturating_sub(translated), "offset");
     sheet.say(format!(
         "The translated offset in {} is {early} too early.",
         target.name()

@@ -114,7 +114,8 @@ impl Layout {
         let (width, height) = client_size(self.font, 0.25 * self.band_height);
         let left = self.column(Region::East).1 - width;
         let (right, end) = self.column(Region::West);
-        let x = match (kind, right + width <= end) {
+        let fits_in_right_column = right + width <= end;
+        let x = match (kind, fits_in_right_column) {
             (Client::Consumer, false) => left - width - self.aisle.1,
             (Client::Consumer, true) | (Client::Producer, false) => left,
             (Client::Producer, true) if region == Region::East => right,

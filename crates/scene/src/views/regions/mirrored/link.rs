@@ -43,7 +43,9 @@ pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) 
     let pair = &column.pair;
     let origin = column.origin();
     let (left, right) = column.edges();
+    // Without a MirrorMaker, there is no channel.
     pair.mirror_runs?;
+
     let is_fast = sheet.is_too_fast(pair.source.topic.rate());
     let strip = &column.strips.source;
     let width = if is_fast {
@@ -55,6 +57,7 @@ pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) 
     let card_width = text_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
     let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
     let mirror = around(Point::new(card_x, layout.middle_y()), card_width, 1.9 * layout.font);
+
     let shapes = if is_open(pair) {
         let from = inner_edge(column.source_lane, origin, x);
         let to = inner_edge(column.remote_lane, origin.other(), x);
@@ -75,7 +78,9 @@ pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) 
         let mut shapes = vec![Ink::Edge.fill().faded(0.22).rect(band, 0.0)];
         // No chevrons while offsets are shown: they would lie under the translation arrow and the ranges processed
         // twice.
-        shapes.extend((!column.shows_offsets).then(|| chevrons(from, to, width)));
+        if !column.shows_offsets {
+            shapes.push(chevrons(from, to, width));
+        }
         shapes
     } else {
         vec![closed_channel(layout, x, width)]

@@ -31,7 +31,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
 
 /// Draws the source log or the remote log. A record is pale once the group of its region has read it there.
 fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
-    let (pair, origin) = (&column.pair, column.origin());
+    let pair = &column.pair;
+    let origin = column.origin();
     let is_remote = log.region != origin;
     let strip = if is_remote {
         &column.strips.remote
@@ -40,15 +41,18 @@ fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
     };
     let repeats = pair.repeats();
     let look = |record: &StoredRecord| {
-        let has = |offsets: &Range<Offset>| offsets.contains(&record.strip_offset);
-        match is_remote {
-            true if column.shows_offsets && repeats.iter().any(has) => RecordLook::Again,
-            false if log.is_down && has(&pair.tail()) => RecordLook::Plain,
-            _ => RecordLook::read_if(log.processed.iter().any(has)),
+        let is_in = |offsets: &Range<Offset>| offsets.contains(&record.strip_offset);
+        if is_remote && column.shows_offsets && repeats.iter().any(is_in) {
+            RecordLook::Again
+        } else if !is_remote && log.is_down && is_in(&pair.tail()) {
+            RecordLook::Plain
+        } else {
+            RecordLook::read_if(log.processed.iter().any(is_in))
         }
     };
 
-    let (topic, region) = (&log.topic.topic().name, log.region.name());
+    let topic = &log.topic.topic().name;
+    let region = log.region.name();
     sheet.log(&LogPicture {
         instance: instance(origin, is_remote),
         // Both regions number the records of a subject from 1, so only one of east can be the one that a lesson names.
@@ -97,35 +101,42 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     let is_lost = pair.source.is_down;
     let slots = slots_from(&column.strips.remote, strips.x(tail.start));
     let mut shapes = vec![empty_slots(slots, if is_lost { Ink::Bad } else { Ink::Edge })];
-    let own = strips.stretch(column.source_lane, &tail);
-    let own = around(own.centre(), own.w.max(4.0) + 3.0, own.h);
+    let tail_bounds = strips.stretch(column.source_lane, &tail);
+    let tail_bounds = around(tail_bounds.centre(), tail_bounds.w.max(4.0) + 3.0, tail_bounds.h);
     let name = origin.name();
     if is_lost {
-        let radius = (0.19 * own.h).min(12.0);
-        let symbol = Point::new(own.right() + radius, own.centre().y);
+        let radius = (0.19 * tail_bounds.h).min(12.0);
+        let symbol = Point::new(tail_bounds.right() + radius, tail_bounds.centre().y);
         shapes.extend([
-            Ink::Bad.fill().faded(0.15).rect(own, 6.0),
-            Ink::Bad.stroke(2.5).rect(own, 6.0),
+            Ink::Bad.fill().faded(0.15).rect(tail_bounds, 6.0),
+            Ink::Bad.stroke(2.5).rect(tail_bounds, 6.0),
         ]);
         shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
         let text = format!("{} only in {name}", column.count(pair.metrics.not_mirrored));
-        let label = text_at(own.centre().x, 0.0, layout.font, &text).strong().middle();
+        let label = text_at(tail_bounds.centre().x, 0.0, layout.font, &text)
+            .strong()
+            .middle();
         let rows = layout.caption_rows(origin);
         column.caption(sheet, label.ink(Ink::Bad), &rows);
     }
     sheet.layer(format!("tail-{name}"), shapes);
     let description = format!("Only {name} has {}.", counted(pair.metrics.not_mirrored, "record"));
-    sheet.part(&part_name(origin, "tail"), own, description, Click::NOTHING);
+    sheet.part(&part_name(origin, "tail"), tail_bounds, description, Click::NOTHING);
 }
 
 /// Draws the records that MirrorMaker has fetched and not written yet, on their way to the remote log.
-fn draw_in_flight(sheet: &mut Sheet, column: &Column) -> Option<()> {
-    let (pair, strip) = (&column.pair, &column.strips.source);
+fn draw_in_flight(sheet: &mut Sheet, column: &Column) {
+    let pair = &column.pair;
+    let strip = &column.strips.source;
     let latency_us = pair.source.topic.setup().systems.regions.latency_us;
-    let (fetched, age_us) = pair.fetched.clone().filter(|_| pair.mirror_runs == Some(true))?;
-    if age_us >= latency_us + WRITING_US || !strip.has_cells() {
-        return None;
+    let Some((fetched, age_us)) = pair.fetched.clone() else {
+        return;
+    };
+    let is_in_flight = pair.mirror_runs == Some(true) && age_us < latency_us + WRITING_US;
+    if !is_in_flight || !strip.has_cells() {
+        return;
     }
+
     let share = (age_us as f64 / latency_us as f64).min(1.0);
     let cells = strip.visible_records();
     for (offset, cell) in cells.filter(|(offset, _)| fetched.contains(offset) && *offset >= pair.remote.stored.end) {
@@ -135,8 +146,10 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) -> Option<()> {
         let to = Point::new(cell.centre().x, column.remote_lane.centre().y);
         let rect = around(between(cell.centre(), to, share), cell.w, cell.h);
         let mut tile = sheet.keyed_tile(record.id, instance(column.origin(), true), rect, true);
-        tile.title = tile.title.filter(|_| column.origin() == Region::East);
+        // As in the logs, only a record of east can be the one that a lesson names.
+        if column.origin() != Region::East {
+            tile.title = None;
+        }
         sheet.record_once(tile.along([cell.centre()]));
     }
-    Some(())
 }

@@ -121,9 +121,10 @@ pub(super) fn draw(sheet: &mut Sheet) {
         .remote_topic()
         .is_some_and(|remote| remote.topic == sheet.focus.topic);
     let main = if shows_west { Region::West } else { Region::East };
-    let layout = Layout::new(sheet, of_west.as_ref().map(|_| main));
+    let layout = Layout::new(sheet, of_west.is_some().then_some(main));
     let pairs = [of_east].into_iter().chain(of_west);
     let columns: Vec<Column> = pairs.map(|pair| Column::new(sheet, &layout, pair)).collect();
+
     sheet.lists_keys = true;
     for region in REGIONS {
         draw_band(sheet, &layout, region);
@@ -132,9 +133,9 @@ pub(super) fn draw(sheet: &mut Sheet) {
         let mirror = link::draw_channel(sheet, &layout, column);
         logs::draw(sheet, &layout, column);
         group::draw(sheet, &layout, column);
-        mirror
-            .into_iter()
-            .for_each(|rect| link::draw_mirror(sheet, column, rect));
+        if let Some(rect) = mirror {
+            link::draw_mirror(sheet, column, rect);
+        }
     }
     clients::draw(sheet, &layout, &columns);
 }
@@ -159,14 +160,12 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
             3,
             if is_down { Ink::Bad } else { Ink::Soft },
         ));
-        shapes.extend(
-            is_down
-                .then(|| cross_symbol(centre, 0.42 * size, Ink::Bad))
-                .into_iter()
-                .flatten(),
-        );
+        if is_down {
+            shapes.extend(cross_symbol(centre, 0.42 * size, Ink::Bad));
+        }
         x += 1.25 * size;
     }
+
     let label = |text: String| text_at(x, title.y, 1.25 * layout.font, text).strong();
     let (ink, state) = if is_down {
         (Ink::Bad, " is down")

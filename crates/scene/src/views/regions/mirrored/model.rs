@@ -116,17 +116,21 @@ impl<'w> LogPair<'w> {
     /// Returns the group's offset in the source, and where it would continue or has continued in the remote log, both
     /// as source offsets. Returns `None` without a translated offset, and while both regions read.
     pub(super) fn translation(&self) -> Option<(Offset, Offset)> {
-        let own = self.remote.processed.last();
+        if !self.source.topic.setup().systems.regions.syncs_group_offsets {
+            return None;
+        }
+        let last_processed = self.remote.processed.last();
         let translated = match (self.remote.is_read, self.source.is_read) {
             (true, true) => None,
-            (true, false) => own.map(|stretch| stretch.start).or(self.remote.group_at),
+            // The group has moved, and began to process at the translated offset.
+            (true, false) => last_processed.map(|stretch| stretch.start).or(self.remote.group_at),
+            // An offset at the end of what the group has processed there is its own commit, and no translation.
             (false, _) => self
                 .remote
                 .group_at
-                .filter(|at| own.is_none_or(|stretch| stretch.end != *at)),
+                .filter(|offset| last_processed.is_none_or(|stretch| stretch.end != *offset)),
         };
-        let is_synced = self.source.topic.setup().systems.regions.syncs_group_offsets;
-        self.source.group_at.zip(translated).filter(|_| is_synced)
+        self.source.group_at.zip(translated)
     }
 }
 
@@ -144,8 +148,11 @@ impl<'w> RegionLog<'w> {
         let view = has_running_consumer(topic).then(|| topic.view());
         let position = view.and_then(|view| view.partitions.get(usize::from(index))?.position);
         let offsets = log.start()..log.end();
-        let at = position.or(committed);
-        let processed = matching_ranges(&offsets, at.unwrap_or(0), |offset| topic.has_handled(partition, offset));
+        let group_offset = position.or(committed);
+        // The offset is only a hint for where to probe, so any will do if the group has none.
+        let processed = matching_ranges(&offsets, group_offset.unwrap_or(0), |offset| {
+            topic.has_handled(partition, offset)
+        });
         let latest = &processed[processed.len().saturating_sub(MAX_STRETCHES)..];
         let to_source_range = |stretch: &Range<Offset>| to_source(stretch.start)..to_source(stretch.end);
         Some(Self {
@@ -155,7 +162,9 @@ impl<'w> RegionLog<'w> {
             is_down: is_down(topic.world()),
             stored: to_source_range(&offsets),
             // A lost region's coordinator does not respond, so fall back to the end of the last processed range.
-            group_at: at.or(latest.last().map(|stretch| stretch.end)).map(&to_source),
+            group_at: group_offset
+                .or(latest.last().map(|stretch| stretch.end))
+                .map(&to_source),
             is_read: position.is_some(),
             processed: latest.iter().map(to_source_range).collect(),
         })

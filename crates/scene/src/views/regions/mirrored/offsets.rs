@@ -37,36 +37,45 @@ pub(super) fn position_in_source(source: &Log, remote: &Log, offset: Offset) -> 
         .clamp(source.start(), source.end().max(source.start()))
 }
 
-/// Returns the ranges of offsets in `all` for which `has` is true, ascending. The offsets are sampled, so a very short
-/// range can be missed unless it includes `near` or the offset before it.
-pub(super) fn matching_ranges(all: &Range<Offset>, near: Offset, has: impl Fn(Offset) -> bool) -> Vec<Range<Offset>> {
-    let even = (0..PROBES).map(|probe| all.start + all.end.saturating_sub(all.start) * probe / PROBES);
+/// Returns the ranges of offsets in `all` for which `is_match` is true, ascending. The offsets are sampled, so a very
+/// short range can be missed unless it includes `near` or the offset before it.
+pub(super) fn matching_ranges(
+    all: &Range<Offset>,
+    near: Offset,
+    is_match: impl Fn(Offset) -> bool,
+) -> Vec<Range<Offset>> {
+    let evenly_spaced = (0..PROBES).map(|probe| all.start + all.end.saturating_sub(all.start) * probe / PROBES);
     let edges = [near.saturating_sub(1), near, all.end.saturating_sub(1)];
-    let mut probes: Vec<Offset> = even.chain(edges).filter(|offset| all.contains(offset)).collect();
+    let mut probes: Vec<Offset> = evenly_spaced
+        .chain(edges)
+        .filter(|offset| all.contains(offset))
+        .collect();
     sort(&mut probes);
-    let mut found = Vec::new();
-    let mut open = probes.first().copied().filter(|first| has(*first));
+
+    let mut ranges = Vec::new();
+    let mut open_start = probes.first().copied().filter(|first| is_match(*first));
     for pair in probes.windows(2) {
-        let mut same = pair[0];
-        let mut other = pair[1];
-        if has(other) == open.is_some() {
+        let mut before = pair[0];
+        let mut after = pair[1];
+        if is_match(after) == open_start.is_some() {
             continue;
         }
-        while other - same > 1 {
-            let middle = same.midpoint(other);
-            *if has(middle) == open.is_some() {
-                &mut same
+        // A range begins or ends between the two probes. Bisect to find where.
+        while after - before > 1 {
+            let middle = before.midpoint(after);
+            if is_match(middle) == open_start.is_some() {
+                before = middle;
             } else {
-                &mut other
-            } = middle;
+                after = middle;
+            }
         }
-        match open.take() {
-            Some(start) => found.push(start..other),
-            None => open = Some(other),
+        match open_start.take() {
+            Some(start) => ranges.push(start..after),
+            None => open_start = Some(after),
         }
     }
-    found.extend(open.map(|start| start..all.end));
-    found
+    ranges.extend(open_start.map(|start| start..all.end));
+    ranges
 }
 
 #[cfg(test)]

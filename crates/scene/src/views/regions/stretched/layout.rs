@@ -28,12 +28,15 @@ impl Layout {
         let map = Rect::new(0.0, 0.0, width, height - waits_height - 4.0).inset(ground + 5.0);
         let w = (0.26 * width).clamp(122.0, 280.0);
         let h = (0.28 * map.h).clamp(54.0, 112.0);
+
+        // The sites move apart with the latency, from side by side to the edges of the map.
         let spread = (model.farthest_us() as f64 / FARTHEST_US).min(1.0).sqrt();
-        let reach = |near: f64, far: f64| near + (far - near).max(0.0) * spread;
-        let dx = reach(w / 2.0 + 0.5 * ground, (map.w - w) / 2.0);
-        let dy = reach(h / 2.0 + 0.5 * ground, (map.h - h) / 2.0);
+        let distance = |near: f64, far: f64| near + (far - near).max(0.0) * spread;
+        let dx = distance(w / 2.0 + 0.5 * ground, (map.w - w) / 2.0);
+        let dy = distance(h / 2.0 + 0.5 * ground, (map.h - h) / 2.0);
         let Point { x, y } = map.centre();
         let sites = [(x, y + dy), (x - dx, y - dy), (x + dx, y - dy)].map(|(x, y)| around(Point::new(x, y), w, h));
+
         let producer = beside(
             &sites,
             model.leader.unwrap_or(0),
@@ -60,13 +63,13 @@ impl Layout {
 
 /// Returns the bounds of the producer, close to the leader: beside the lower site, or below an upper one.
 fn beside(sites: &[Rect; MAX_SITES], leader: usize, (w, h): (f64, f64), gap: f64) -> Rect {
-    let low = sites[0];
-    let own = sites[leader];
-    let below = (own.bottom() + 0.6 * h).min(low.bottom() - h);
+    let lower_site = sites[0];
+    let leader_site = sites[leader];
+    let below = (leader_site.bottom() + 0.6 * h).min(lower_site.bottom() - h);
     match leader {
-        0 => Rect::new(low.x - gap - w, low.centre().y - h / 2.0, w, h),
-        1 => Rect::new(own.x.min(low.x - gap - w), below, w, h),
-        _ => Rect::new((own.right() - w).max(low.right() + gap), below, w, h),
+        0 => Rect::new(lower_site.x - gap - w, lower_site.centre().y - h / 2.0, w, h),
+        1 => Rect::new(leader_site.x.min(lower_site.x - gap - w), below, w, h),
+        _ => Rect::new((leader_site.right() - w).max(lower_site.right() + gap), below, w, h),
     }
 }
 

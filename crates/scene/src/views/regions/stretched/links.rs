@@ -18,14 +18,17 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         shapes.push(Ink::Edge.stroke(1.5).dashed().path(line));
         let on_line = between(from, to, 0.5);
         let latency = time_down(model.latency_us(one, other)).replace(".0 ", " ");
-        let away = if from.y == to.y {
+
+        // The label stands beside the link, towards the middle of the triangle.
+        let distance_ems = if from.y == to.y {
             2.2
         } else if sheet.is_narrow() {
             2.8
         } else {
             4.2
-        } * sheet.font;
-        let at = between(on_line, middle, away / on_line.distance(middle).max(1.0));
+        };
+        let distance = distance_ems * sheet.font;
+        let at = between(on_line, middle, distance / on_line.distance(middle).max(1.0));
         let label = text_at(at.x, at.y, 1.1 * sheet.font, &latency).middle();
         let is_free = layout
             .sites
@@ -46,9 +49,9 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
 /// the record to the leader.
 fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize) -> Option<Vec<Shape>> {
     let leader = model.leader.filter(|leader| *leader != follower)?;
-    let own = &model.sites[follower];
-    let led = &model.sites[leader];
-    if own.is_down || led.is_down {
+    let follower_site = &model.sites[follower];
+    let leader_site = &model.sites[leader];
+    if follower_site.is_down || leader_site.is_down {
         return None;
     }
     let (from, to) = layout.link(leader, follower);
@@ -57,20 +60,25 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
     if length < 2.5 * sheet.font {
         return None;
     }
-    let aside = |point: Point, by: f64| {
-        let by = by / length;
-        Point::new(point.x + by * (to.y - from.y), point.y - by * (to.x - from.x))
+
+    // Moves a point at a right angle to the link, so that the two arrows run side by side.
+    let aside = |point: Point, distance: f64| {
+        let scale = distance / length;
+        Point::new(point.x + scale * (to.y - from.y), point.y - scale * (to.x - from.x))
     };
     let [out_from, out_to] = [from, to].map(|end| aside(end, 2.0 * width));
-    if let Some((_, share)) = own.incoming {
+    if let Some((_, share)) = follower_site.incoming {
         // The record is the head of this arrow.
         let course = Course::Arc(out_from, between(out_from, out_to, share), 0.0);
         return Some(vec![Ink::Soft.stroke(width).path(course.path())]);
     }
-    let copied_us = model.round_trips.replicated_us(model.partition, own.broker);
-    let since_us = sheet
-        .now
-        .saturating_sub(copied_us.filter(|_| own.log.end() >= led.log.end())?);
+
+    // Only a follower that has caught up confirms the last record.
+    if follower_site.log.end() < leader_site.log.end() {
+        return None;
+    }
+    let copied_us = model.round_trips.replicated_us(model.partition, follower_site.broker)?;
+    let since_us = sheet.now.saturating_sub(copied_us);
     let share = (since_us as f64 / model.latency_us(leader, follower).max(1) as f64).min(1.0);
     let start = aside(to, -2.0 * width);
     let tip = aside(between(to, from, share), -2.0 * width);

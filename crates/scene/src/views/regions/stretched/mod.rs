@@ -49,16 +49,17 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         shapes.extend(sheet.edge(&[course], if is_live { 5.0 } else { 0.0 }));
     }
     shapes.extend(client(Client::Producer, rect, "producer", sheet.font, false));
-    let in_row = MAX_WAITING / 2;
-    let pitch = rect.w / (MAX_WAITING / 2) as f64;
+
+    let per_row = MAX_WAITING / 2;
+    let pitch = rect.w / per_row as f64;
     let pile = model
         .unanswered
         .iter()
         .take(MAX_WAITING)
         .enumerate()
         .map(|(index, sample)| {
-            let column = (index % in_row) as f64;
-            let row = (index / in_row) as f64;
+            let column = (index % per_row) as f64;
+            let row = (index / per_row) as f64;
             let centre = Point::new(
                 rect.x + (column + 0.5) * pitch,
                 rect.bottom() + (row + 0.7) * 1.15 * pitch,
@@ -69,6 +70,7 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         });
     shapes.extend(draw_tiles(pile.collect::<Vec<_>>().iter()));
     sheet.layer("producer", shapes);
+
     let unanswered = sheet.run.projections().traffic.unacknowledged(model.partition);
     let description = format!(
         "The producer has no acknowledgement for {}.",

@@ -56,6 +56,7 @@ impl<'w> Stretched<'w> {
             // Only the first `MAX_SITES` replicas are drawn, and the leader must be among them.
             brokers.swap(index, index.min(MAX_SITES - 1));
         }
+
         let mut flights = Vec::new();
         focus.flights(&mut flights);
         flights.retain(|flight| flight.kind == FlightKind::Replicate && flight.partition == id);
@@ -68,11 +69,19 @@ impl<'w> Stretched<'w> {
                 log: focus.world().replica_at(*broker, id)?.log(),
                 is_down,
                 is_in_sync: row.isr.contains(broker),
-                session_left: session_left(sheet, *broker).filter(|_| is_down),
-                incoming: flight.filter(|_| !is_down).map(|flight| progress(flight, sheet.now)),
+                session_left: if is_down { session_left(sheet, *broker) } else { None },
+                incoming: if is_down {
+                    None
+                } else {
+                    flight.map(|flight| progress(flight, sheet.now))
+                },
             })
         };
         let sites: Vec<Site> = brokers.iter().take(MAX_SITES).filter_map(site).collect();
+        if sites.is_empty() {
+            return None;
+        }
+
         let sent = projections
             .traffic
             .sent
@@ -83,7 +92,7 @@ impl<'w> Stretched<'w> {
             .copied()
             .collect();
         unanswered.reverse();
-        (!sites.is_empty()).then(|| Self {
+        Some(Self {
             partition: row.index,
             leader: sites.iter().position(|site| Some(site.broker) == row.leader),
             sites,
@@ -134,6 +143,7 @@ impl<'w> Stretched<'w> {
     }
 }
 
+/// Returns the number of records in `flight`, and the fraction of the distance that they have covered.
 fn progress(flight: &Flight, now: Micros) -> (u32, f64) {
     let whole_us = flight.arrives_us.saturating_sub(flight.sent_us).max(1);
     (
@@ -142,6 +152,7 @@ fn progress(flight: &Flight, now: Micros) -> (u32, f64) {
     )
 }
 
+/// Returns the fraction of a broker's session timeout that is left, or `None` if it has no session.
 fn session_left(sheet: &Sheet, broker: BrokerId) -> Option<f64> {
     let world = sheet.run.world();
     let active = world.active_controller()?;

@@ -68,12 +68,12 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
     let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
     shapes.push(Ink::Text.text(title));
     if leads {
-        let rule = if site.is_down {
+        let state = if site.is_down {
             CrownState::Unresponsive
         } else {
             CrownState::Active
         };
-        shapes.push(crown(Point::new(crown_x, y), 1.2 * size, rule));
+        shapes.push(crown(Point::new(crown_x, y), 1.2 * size, state));
     }
     shapes
 }
@@ -90,7 +90,6 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
     );
     let instance = u16::from(site.broker.0);
     let leads = model.leader == Some(index);
-    let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, index));
     sheet.log(&LogPicture {
         instance,
         symptom: (site.is_in_sync && !site.is_down).then_some(Ink::Ok),
@@ -98,13 +97,19 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
         ..LogPicture::new(&format!("replica-{index}"), site.log, &strip)
     });
 
-    let (Some((records, share)), Some((from, to)), Some(leader)) = (site.incoming, link, model.leader) else {
+    if leads {
+        return;
+    }
+    let (Some((records, share)), Some(leader)) = (site.incoming, model.leader) else {
         return;
     };
+    let (from, to) = layout.link(leader, index);
     let slot = strip.slot(strip.border(site.log.end()));
     let rect = around(between(from, to, share), slot.w, slot.h);
     // The first record stands for its batch.
-    if let Some(record) = StoredRecord::at(model.sites[leader].log, site.log.end()).filter(|_| records > 0) {
+    if records > 0
+        && let Some(record) = StoredRecord::at(model.sites[leader].log, site.log.end())
+    {
         let tile = sheet.keyed_tile(record.id, instance, rect, true).without_name();
         sheet.record_once(tile.along([from]));
     }
