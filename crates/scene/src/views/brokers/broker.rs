@@ -29,37 +29,39 @@ pub(super) struct BrokerLook {
 }
 
 impl BrokerLook {
+    /// Works out the names, the colour and the fault texts of `broker`, from its process state and its disk.
     pub(super) fn new(sheet: &Sheet, broker: &BrokerView) -> Self {
         let view = &sheet.shown.view;
         let status = ProcessStatus::from_broker(broker, view);
         let symptoms = sheet.shown.marked_symptoms();
-        let disk = symptoms
+        let disk_severity = symptoms
             .iter()
-            .find(|one| one.kind == SymptomKind::DiskLimited && one.nodes.contains(&broker.id.into()));
-        let disk = disk.map(|symptom| symptom.severity);
-        let version = sheet
-            .focus
-            .version_of(broker.id.into())
-            .filter(|_| sheet.focus.uses_versions());
-        let version = version.map(KafkaVersion::name);
+            .find(|symptom| symptom.kind == SymptomKind::DiskLimited && symptom.nodes.contains(&broker.id.into()))
+            .map(|symptom| symptom.severity);
+        let version = if sheet.focus.uses_versions() {
+            sheet.focus.version_of(broker.id.into()).map(KafkaVersion::name)
+        } else {
+            None
+        };
 
-        let word = match (status, disk) {
+        let fault = match (status, disk_severity) {
             (ProcessStatus::Paused, _) => Some("frozen".to_owned()),
             (ProcessStatus::Running, Some(Severity::Fault)) => Some("disk full".to_owned()),
             (ProcessStatus::Running, Some(Severity::Warning)) => Some("slow disk".to_owned()),
             _ => status.notice(),
         };
-        let is_fenced = !broker.unfenced
-            && (sheet.style.details.has(Detail::Sync) || sheet.style.details.has(Detail::Heartbeats))
-            && !matches!(
-                status,
-                ProcessStatus::Starting | ProcessStatus::Fenced | ProcessStatus::Removed
-            );
-        let faults = word.map_or_else(Vec::new, |word| {
-            let short = [word, status.simple_label()];
+        let shows_fencing = sheet.style.details.has(Detail::Sync) || sheet.style.details.has(Detail::Heartbeats);
+        let status_implies_fencing = matches!(
+            status,
+            ProcessStatus::Starting | ProcessStatus::Fenced | ProcessStatus::Removed
+        );
+        let mentions_fencing = !broker.unfenced && shows_fencing && !status_implies_fencing;
+        let faults = fault.map_or_else(Vec::new, |fault| {
+            let short = [fault, status.simple_label()];
             let long = match version {
-                Some(version) => Vec::from_iter(short.iter().map(|word| format!("{version}, {word}"))),
-                None => Vec::from_iter(is_fenced.then(|| format!("{}, fenced", short[0]))),
+                Some(version) => Vec::from_iter(short.iter().map(|fault| format!("{version}, {fault}"))),
+                None if mentions_fencing => vec![format!("{}, fenced", short[0])],
+                None => Vec::new(),
             };
             [&long[..], &short].concat()
         });
@@ -68,7 +70,7 @@ impl BrokerLook {
         Self {
             status,
             ink: match status {
-                ProcessStatus::Running => disk.map(severity_ink),
+                ProcessStatus::Running => disk_severity.map(severity_ink),
                 ProcessStatus::Stopped if sheet.shown.intended.has(IntendedSymptom::Stopped) => Some(Ink::Soft),
                 status => Some(status.ink()),
             },
@@ -95,14 +97,15 @@ impl BrokerLook {
 
         // The countdown could reveal the answer to an open question.
         let session = Session::of(broker, &sheet.shown.view, sheet.focus);
-        let is_asking = sheet.style.is_simplified && sheet.style.hides_results;
-        let counts =
-            session.state == SessionState::Expiring && sheet.style.details.has(Detail::Countdown) && !is_asking;
-        let mut shapes = match counts {
-            true => symbols::ring(centre, 0.87 * radius, session.left, Ink::Bad).to_vec(),
-            false => symbols::session(centre, radius, session.left, session.state, None),
+        let has_open_question = sheet.style.is_simplified && sheet.style.hides_results;
+        let shows_countdown =
+            session.state == SessionState::Expiring && sheet.style.details.has(Detail::Countdown) && !has_open_question;
+        let mut shapes = if shows_countdown {
+            symbols::ring(centre, 0.87 * radius, session.left, Ink::Bad).to_vec()
+        } else {
+            symbols::session(centre, radius, session.left, session.state, None)
         };
-        if counts {
+        if shows_countdown {
             let seconds = session.left_us.div_ceil(1_000_000);
             let label = |text: String| {
                 text_at(centre.x, centre.y, sheet.min_font.max(0.55 * radius), text)
@@ -132,30 +135,31 @@ pub(super) fn add_hotspot(sheet: &mut Sheet, broker: &BrokerView, all: Rect, hea
 /// Draws badges for a broker's other roles, coordinator and active controller, leftwards from `right`. The labels are
 /// abbreviated if they need more than `width`.
 pub(super) fn role_badges(sheet: &Sheet, broker: &BrokerView, right: Point, width: f64) -> Vec<Shape> {
+    if !sheet.style.details.has(Detail::Offices) {
+        return Vec::new();
+    }
+
     let is_controller = broker.controller.is_some() && broker.controller == sheet.shown.view.active_controller;
     let badges = |[coordinator, controller]: [&str; 2]| {
         let badge = |text: &str, is_filled| Badge {
             is_filled,
             ..sheet.badge(text, Ink::Soft)
         };
-        let coordinator = broker.coordinates.then(|| badge(coordinator, false));
-        Vec::from_iter(
-            coordinator
-                .into_iter()
-                .chain(is_controller.then(|| badge(controller, true))),
-        )
+        let mut badges = Vec::new();
+        if broker.coordinates {
+            badges.push(badge(coordinator, false));
+        }
+        if is_controller {
+            badges.push(badge(controller, true));
+        }
+        badges
     };
     let fits = |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + BADGE_GAP).sum::<f64>() <= width;
     let variants = [["coordinator", "controller"], ["coord.", "ctrl"]].map(badges);
 
     let mut shapes = Vec::new();
     let mut x = right.x;
-    for badge in variants
-        .into_iter()
-        .find(fits)
-        .filter(|_| sheet.style.details.has(Detail::Offices))
-        .unwrap_or_default()
-    {
+    for badge in variants.into_iter().find(fits).unwrap_or_default() {
         x -= badge.width() + BADGE_GAP;
         shapes.extend(badge.shapes(Point::new(x, right.y)));
     }

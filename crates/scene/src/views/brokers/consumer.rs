@@ -12,13 +12,15 @@ use partitura_engine::observe::{ClusterView, ConsumerView, Drain};
 use partitura_format::{compact_down, grouped};
 use partitura_lesson::Detail;
 
+/// Draws the card of `consumer` in `rect`, with its state, its symptom and its lag, and makes it clickable.
 pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
     let number = consumer.node.number();
     let symptoms = sheet.shown.marked_symptoms();
-    let of_group = symptoms
+    let group_fault = symptoms
         .iter()
         .find(|symptom| symptom.is_of_group && symptom.is_fault());
     let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
+
     let mut look = ConsumerLook {
         name: consumer
             .client_id
@@ -27,7 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
         busy: utilization(sheet.run, sheet.focus, number),
         severity: symptoms
             .of_consumer(number)
-            .or(of_group)
+            .or(group_fault)
             .map(|symptom| symptom.severity),
         ..ConsumerLook::new(
             Some(consumer.node),

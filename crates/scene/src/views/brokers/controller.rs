@@ -36,6 +36,7 @@ pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Cours
     sheet.layer(format!("wire-{}", broker.id.0), shapes);
 
     let sent_us = *broker.heartbeats_us.first()?;
+    // The heartbeat has arrived if the controller last heard from the broker after it was sent.
     let has_arrived = session.silence_us.is_some_and(|silence| sent_us + silence <= sheet.now);
     let reach = if session.is_heard || has_arrived {
         1.0
@@ -59,7 +60,7 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
         .iter()
         .find(|one| Some(one.number) == view.active_controller);
     let has_majority = sheet.focus.controllers_have_majority();
-    let (id, names, ink, subtitle) = match active {
+    let (layer_id, [full_name, short_name], ink, subtitle) = match active {
         None => (
             "quorum-lost",
             ["No active controller", "No controller"],
@@ -77,7 +78,7 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
                 (Some(broker), _) if !sheet.style.is_simplified => {
                     format!("runs on broker {}", view.broker_ids.of(broker))
                 }
-                (None, all @ 2..) if !sheet.style.is_simplified => format!("number {} of {all}", active.number),
+                (None, count @ 2..) if !sheet.style.is_simplified => format!("number {} of {count}", active.number),
                 _ => "picks the leaders".to_owned(),
             };
             ("active-controller", ["Controller"; 2], Ink::Text, subtitle)
@@ -91,23 +92,23 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
         (true, Some(_)) => "Controller",
     };
 
-    let line = |down: f64, ink: Ink, text: &str| {
+    let line = |offset_ems: f64, ink: Ink, text: &str| {
         sheet
-            .text(rect.centre().x, rect.centre().y + down * sheet.font, ink, text)
+            .text(rect.centre().x, rect.centre().y + offset_ems * sheet.font, ink, text)
             .middle()
     };
-    let subtitle = Some(line(0.65, Ink::Soft, &subtitle));
-    let subtitle = subtitle.filter(|label| rect.h >= TWO_LINES_EMS * sheet.font && label.width() <= rect.w);
-    let [name, short, shortest] = [names[0], names[1], shortest]
-        .map(|name| line(if subtitle.is_some() { -0.65 } else { 0.0 }, ink, name).strong());
+    let subtitle = line(0.65, Ink::Soft, &subtitle);
+    let has_subtitle = rect.h >= TWO_LINES_EMS * sheet.font && subtitle.width() <= rect.w;
+    let name_offset_ems = if has_subtitle { -0.65 } else { 0.0 };
+    let [name, short, shortest] =
+        [full_name, short_name, shortest].map(|name| line(name_offset_ems, ink, name).strong());
+
     let mut shapes = symbols::card(rect, active.is_none() || !has_majority, None);
-    shapes.extend(
-        [name.or(short.or(shortest, rect.w), rect.w)]
-            .into_iter()
-            .chain(subtitle)
-            .map(Shape::Text),
-    );
-    sheet.layer(id, shapes);
+    shapes.push(Shape::Text(name.or(short.or(shortest, rect.w), rect.w)));
+    if has_subtitle {
+        shapes.push(Shape::Text(subtitle));
+    }
+    sheet.layer(layer_id, shapes);
     sheet.keep_clear(rect);
 }
 
@@ -125,33 +126,38 @@ pub(super) fn draw_lost_quorum(sheet: &mut Sheet, left: Point, width: f64) {
 /// if that fits into `width`.
 pub(super) fn draw_dedicated(sheet: &mut Sheet, right: Point, width: f64) {
     let view = &sheet.shown.view;
-    let dedicated = || view.controllers.iter().rev().filter(|one| one.with_broker.is_none());
+    let dedicated = || {
+        view.controllers
+            .iter()
+            .rev()
+            .filter(|voter| voter.with_broker.is_none())
+    };
     let long_width = sheet.badge("controller 1", Ink::Soft).width() + BADGE_GAP;
-    let word = if long_width * dedicated().count() as f64 <= width {
+    let prefix = if long_width * dedicated().count() as f64 <= width {
         "controller "
     } else {
         "K"
     };
 
     let mut shapes = Vec::new();
-    let mut at = right;
+    let mut position = right;
     for controller in dedicated() {
         let number = controller.number;
         let badge = match ProcessStatus::from(controller.process).runs() {
             true => Badge {
                 is_filled: view.active_controller == Some(number),
-                ..sheet.badge(format!("{word}{number}"), Ink::Soft)
+                ..sheet.badge(format!("{prefix}{number}"), Ink::Soft)
             },
             false => sheet.badge(format!("✕{number}"), Ink::Bad),
         };
-        at.x -= badge.width() + BADGE_GAP;
-        shapes.extend(badge.shapes(at));
+        position.x -= badge.width() + BADGE_GAP;
+        shapes.extend(badge.shapes(position));
 
         let description = descriptions::of_controller(view, number);
         let click = Click::on(Target::Controller(number));
         sheet.hotspot(
             format!("controller-{number}"),
-            badge.frame(at).inset(-1.0),
+            badge.frame(position).inset(-1.0),
             description,
             click,
         );

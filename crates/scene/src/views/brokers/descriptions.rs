@@ -28,33 +28,33 @@ pub(super) fn describe(sheet: &mut Sheet, rows: &[PartitionRow], rolling: Option
     let view = &*sheet.shown.view;
     let partitions = counted(view.partitions.len() as u64, "partition");
     let brokers = counted(view.brokers.len() as u64, "broker");
-    let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds_down(view.now_us))];
-    said.extend(sheet.shown.marked_symptoms().description());
-    said.extend(rolling);
+    let mut sentences = vec![format!("At {}: {partitions} on {brokers}.", seconds_down(view.now_us))];
+    sentences.extend(sheet.shown.marked_symptoms().description());
+    sentences.extend(rolling);
 
     let is_unusual = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) != ProcessStatus::Running;
-    said.extend(
+    sentences.extend(
         view.brokers
             .iter()
             .filter(is_unusual)
             .map(|broker| of_broker(view, broker)),
     );
     if view.active_controller.is_none() && !view.controllers.is_empty() {
-        said.push("No active controller: no new leaders.".to_owned());
+        sentences.push("No active controller: no new leaders.".to_owned());
     }
 
-    said.extend(rows.iter().map(|row| of_row(sheet, row)));
-    said.push(of_producers(sheet));
+    sentences.extend(rows.iter().map(|row| of_row(sheet, row)));
+    sentences.push(of_producers(sheet));
     if has_consumers {
-        said.push(of_group(view));
-        said.extend(
+        sentences.push(of_group(view));
+        sentences.extend(
             view.consumers
                 .iter()
                 .take(rows.len() + 4)
                 .map(|consumer| of_consumer(sheet, consumer)),
         );
     }
-    sheet.drawing.sentences.extend(said);
+    sheet.drawing.sentences.extend(sentences);
 }
 
 pub(super) fn load_ink(permille: u32) -> Ink {
@@ -81,6 +81,7 @@ pub(super) fn generation(group: &GroupView) -> Option<String> {
     group.coordinator.map(|_| format!("{name} {}", group.generation))
 }
 
+/// Describes a broker: its state, the partitions that it leads, its load, and its role as a controller.
 pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
     let status = ProcessStatus::from_broker(broker, view);
     let in_rack = broker
@@ -103,7 +104,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
         (broker.queue_us >= QUEUE_TO_SAY_US).then(|| format!("new writes wait {}", seconds_down(broker.queue_us))),
     ];
 
-    let office = broker
+    let controller = broker
         .controller
         .map(|number| format!(" {}", of_controller(view, number)));
     let id = view.broker_ids.of(broker.id);
@@ -111,14 +112,15 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
     format!(
         "Broker {id}{in_rack}: {}.{}",
         facts.join(", "),
-        office.unwrap_or_default()
+        controller.unwrap_or_default()
     )
 }
 
+/// Describes the controller `number`: its role in the quorum, or that it does not run.
 pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
     let controller = view.controllers.iter().find(|one| one.number == number);
     match controller.map(|one| (one, ProcessStatus::from(one.process))) {
-        Some((one, status)) if status.runs() => {
+        Some((controller, status)) if status.runs() => {
             let active = if view.active_controller == Some(number) {
                 "the active controller: "
             } else {
@@ -126,8 +128,8 @@ pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
             };
             format!(
                 "Controller {number} is {active}{} in quorum epoch {}.",
-                one.role.name(),
-                one.epoch
+                controller.role.name(),
+                controller.epoch
             )
         }
         Some((_, status @ (ProcessStatus::Paused | ProcessStatus::Stopped))) => {
@@ -137,6 +139,7 @@ pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
     }
 }
 
+/// Describes a partition: its leader, its ISR, its load and its symptom.
 pub(super) fn of_row(sheet: &Sheet, row: &PartitionRow) -> String {
     let view = &*sheet.shown.view;
     let partition = row.partition;
@@ -182,71 +185,77 @@ pub(super) fn of_row(sheet: &Sheet, row: &PartitionRow) -> String {
     )
 }
 
+/// Describes a replica: its role, the group's committed offset, and any divergence from the leader.
 pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica: &ReplicaView, role: Role) -> String {
-    let mut said = format!(
-        "P{} on broker {}: {}",
+    let (_, _, role_description) = role.row();
+    let mut text = format!(
+        "P{} on broker {}: {role_description}",
         replica.partition,
-        view.broker_ids.of(replica.broker),
-        role.row().2
+        view.broker_ids.of(replica.broker)
     );
     if role.has_crown() {
-        said += &format!(", epoch {}", partition.leader_epoch);
+        text += &format!(", epoch {}", partition.leader_epoch);
     }
-    said.push('.');
+    text.push('.');
 
     if let Some(committed) = partition.committed {
-        said += &format!(
+        text += &format!(
             " Committed {}: the next record to read after a restart.",
             grouped(committed)
         );
     }
     if partition.position.is_none() && partition.committed.is_some() {
-        said += " No consumer owns it now.";
+        text += " No consumer owns it now.";
     }
 
     if replica.diverges_at < replica.log_end {
-        said += &format!(
+        text += &format!(
             " The leader does not have the last {}.",
             replica.log_end - replica.diverges_at
         );
     }
-    if let Some(cut) = &replica.truncated {
-        said += &format!(
+    if let Some(truncation) = &replica.truncated {
+        text += &format!(
             " Truncated to offset {}: {} deleted.",
-            cut.to,
-            counted(cut.records, "record")
+            truncation.to,
+            counted(truncation.records, "record")
         );
     }
-    said
+    text
 }
 
 /// Describes the offsets of a replica that lags `behind` records behind the longest one. The text follows that of
 /// [`of_replica`].
 pub(super) fn offsets(partition: &PartitionView, replica: &ReplicaView, behind: u64) -> String {
-    let mut said = format!(
+    let mut text = format!(
         " Log {} to {}, high watermark {}.",
         replica.log_start, replica.log_end, replica.high_watermark
     );
     if behind > 0 {
-        said += &format!(" It is {} behind.", grouped(behind));
+        text += &format!(" It is {} behind.", grouped(behind));
     }
     if let Some(position) = partition.position {
-        said += &format!(" Position {}: the next one to process.", grouped(position));
+        text += &format!(" Position {}: the next one to process.", grouped(position));
     }
-    said
+    text
 }
 
+/// Describes the producers of the shown topic: who they are, their rate, and what holds them back.
 pub(super) fn of_producers(sheet: &Sheet) -> String {
     let focus = sheet.focus;
-    let all = &sheet.shown.view.producers;
-    let (who, rate) = match producer_names(focus) {
+    let producers = &sheet.shown.view.producers;
+    // Real clients have names, but no configured rate.
+    let (senders, rate) = match producer_names(focus) {
         Some(names) => (names, focus.measured_rate()),
-        None => (counted(all.len() as u64, "producer"), focus.rate()),
+        None => (counted(producers.len() as u64, "producer"), focus.rate()),
     };
-    let blocked = all.iter().filter(|producer| producer.blocked).count();
-    let is_throttled = all.iter().any(|producer| producer.throttled_until_us > Some(sheet.now));
+    let blocked = producers.iter().filter(|producer| producer.blocked).count();
+    let is_throttled = producers
+        .iter()
+        .any(|producer| producer.throttled_until_us > Some(sheet.now));
+
     let facts = [
-        Some(format!("{who} · {} records/s", grouped(rate.into()))),
+        Some(format!("{senders} · {} records/s", grouped(rate.into()))),
         focus
             .is_record_limit_reached()
             .then(|| format!("stopped at {} records", grouped(focus.setup().limits.records))),
@@ -254,6 +263,7 @@ pub(super) fn of_producers(sheet: &Sheet) -> String {
         (blocked > 0).then(|| format!("send() blocks in {blocked}")),
         is_throttled.then(|| "throttled".to_owned()),
     ];
+
     let symptoms = sheet.shown.marked_symptoms();
     let symptom = symptoms
         .of_producers()
@@ -269,9 +279,12 @@ pub(super) fn of_producers(sheet: &Sheet) -> String {
 /// if no test is running.
 fn perf_test(focus: Focus) -> Option<String> {
     let producer = focus.console_producer()?;
-    let total = &Some(producer.test()?.report())
-        .filter(|report| !report.has_ended)?
-        .total;
+    let report = producer.test()?.report();
+    if report.has_ended {
+        return None;
+    }
+
+    let total = &report.total;
     let rate = total.records * 1_000_000 / focus.now().saturating_sub(total.from_us).max(1);
     Some(format!(
         "{} records/s in a perf test · to {}",
@@ -288,6 +301,7 @@ pub(super) fn other_groups(view: &ClusterView) -> Option<String> {
     (!others.is_empty()).then(|| others.join(", "))
 }
 
+/// Describes the shown group: its members, its state and its generation, and the lag of the other groups.
 pub(super) fn of_group(view: &ClusterView) -> String {
     let group = &view.group;
     let state = if group.state.is_empty() {
@@ -304,38 +318,41 @@ pub(super) fn of_group(view: &ClusterView) -> String {
     format!("Group {}: {members}, {state}{generation}.{others}", group.id)
 }
 
+/// Describes a consumer: its partitions, its lag, its state, and when up to three of its backlogs will be gone.
 pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
     let number = consumer.node.number();
     let status = ProcessStatus::from_consumer(consumer);
     let mut owned: Vec<u16> = consumer.owned.iter().map(|owned| owned.partition).collect();
     sort(&mut owned);
-    let owns = match owned[..] {
+    let assignment = match owned[..] {
         [] if consumer.owned_elsewhere > 0 => format!("{} elsewhere", consumer.owned_elsewhere),
         [] => "nothing".to_owned(),
+        // Four or more consecutive partitions are written as a range.
         [first, _, _, .., last] if usize::from(last - first) + 1 == owned.len() => format!("P{first}–P{last}"),
         _ => Vec::from_iter(owned.iter().map(|index| format!("P{index}"))).join(" "),
     };
 
-    let real = consumer
+    let real_client = consumer
         .client_id
         .as_ref()
         .map(|id| format!(", the real client {}", client_name(&sheet.focus, id, LONG_NAME)));
     let state = status.notice().map(|word| format!(", {word}")).unwrap_or_default();
-    let mut said = format!(
-        "Consumer {number}{}: owns {owns}, lag {}{state}.",
-        real.unwrap_or_default(),
+    let mut text = format!(
+        "Consumer {number}{}: owns {assignment}, lag {}{state}.",
+        real_client.unwrap_or_default(),
         grouped(super::consumer::unprocessed(&sheet.shown.view, consumer))
     );
-    said.extend(status.consumer_meaning().map(|meaning| format!(" {meaning}")));
+    text.extend(status.consumer_meaning().map(|meaning| format!(" {meaning}")));
 
-    let late = sheet
+    let backlogs = sheet
         .shown
         .drains
         .iter()
         .filter(|drain| drain.when != DrainTime::Empty && owned.contains(&drain.partition));
-    said.extend(
-        late.take(3)
+    text.extend(
+        backlogs
+            .take(3)
             .map(|drain| format!(" P{}: {}.", drain.partition, drains::describe(drain))),
     );
-    said
+    text
 }

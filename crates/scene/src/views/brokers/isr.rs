@@ -20,16 +20,23 @@ pub(super) fn draw(
     margin: f64,
     has_label: bool,
 ) -> Option<()> {
+    if !sheet.style.details.has(Detail::Sync) {
+        return None;
+    }
+
+    // Neighbouring members share one box.
     let is_member = |(broker, _): &(BrokerId, Rect)| partition.isr.contains(broker);
     let runs = cells
         .chunk_by(|a, b| is_member(a) == is_member(b))
         .filter(|run| is_member(&run[0]));
-    let runs = Vec::from_iter(runs.map(|run| run[0].1.union(&run[run.len() - 1].1).inset(-margin)));
-    let (first, last) = runs
-        .first()
-        .copied()
-        .zip(runs.last().copied())
-        .filter(|_| sheet.style.details.has(Detail::Sync))?;
+    let bounds_of = |run: &[(BrokerId, Rect)]| {
+        let (_, first_cell) = run[0];
+        let (_, last_cell) = run[run.len() - 1];
+        first_cell.union(&last_cell).inset(-margin)
+    };
+    let runs = Vec::from_iter(runs.map(bounds_of));
+    let first = *runs.first()?;
+    let last = *runs.last()?;
 
     let (left, top, right, bottom) = (first.x, first.y, last.right(), last.bottom());
     let mut union = PathData::default();
@@ -38,9 +45,11 @@ pub(super) fn draw(
     }
     // A thin bar joins replicas that are not neighbours.
     if runs.len() > 1 {
-        let bar = match first.x < last.x {
-            true => Rect::new(left + BAR_INSET, top, right - left - 2.0 * BAR_INSET, margin / 2.0),
-            false => Rect::new(left, top + BAR_INSET, margin / 2.0, bottom - top - 2.0 * BAR_INSET),
+        let is_row = first.x < last.x;
+        let bar = if is_row {
+            Rect::new(left + BAR_INSET, top, right - left - 2.0 * BAR_INSET, margin / 2.0)
+        } else {
+            Rect::new(left, top + BAR_INSET, margin / 2.0, bottom - top - 2.0 * BAR_INSET)
         };
         union.add_box(bar, 0.0);
     }

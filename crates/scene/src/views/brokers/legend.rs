@@ -6,19 +6,20 @@ use partitura_draw::symbols::{self, Badge, CrownState, SessionState, Stack};
 use partitura_draw::{Ink, Point, RecordLook, around};
 use partitura_lesson::Detail;
 
+/// Returns the entries of the legend. A symbol that belongs to a detail is listed only if `details` has it.
 pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
-    let at = SAMPLE.centre();
+    let centre = SAMPLE.centre();
     let tile = |look| sample_tile("", look).numbered(41).shapes();
-    let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, at.y)).to_vec();
-    let waiting = Stack::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
+    let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, centre.y)).to_vec();
+    let waiting = Stack::with_side(around(centre, 36.0, 24.0), 6.0).squares(20);
 
     let always = [
         (
-            vec![symbols::crown(at, 24.0, CrownState::Active)],
+            vec![symbols::crown(centre, 24.0, CrownState::Active)],
             "The leader. Producers write to this replica.",
         ),
         (
-            vec![symbols::crown(at, 24.0, CrownState::Unresponsive)],
+            vec![symbols::crown(centre, 24.0, CrownState::Unresponsive)],
             "A leader that does not answer.",
         ),
         (
@@ -30,7 +31,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "The leader does not have this record. This replica will delete it.",
         ),
         (
-            symbols::no_entry_symbol(at, 11.0).to_vec(),
+            symbols::no_entry_symbol(centre, 11.0).to_vec(),
             "The replica that the waiting records wait for.",
         ),
     ];
@@ -53,17 +54,17 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Watermark,
-            vec![symbols::watermark(at.x, (4.0, 32.0), true)],
+            vec![symbols::watermark(centre.x, (4.0, 32.0), true)],
             "The high watermark (HW): everything to its left is committed.",
         ),
         (
             Detail::Heartbeats,
-            vec![symbols::heart(at, 20.0)],
+            vec![symbols::heart(centre, 20.0)],
             "A heartbeat on its way to the controller. It is drawn much slower than it is.",
         ),
         (
             Detail::Heartbeats,
-            symbols::session(at, 16.0, 0.7, SessionState::Alive, None),
+            symbols::session(centre, 16.0, 0.7, SessionState::Alive, None),
             "What is left of the session timeout. Each heartbeat fills the ring again.",
         ),
         (
@@ -78,16 +79,16 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Commits,
-            symbols::commit_mark(at.x, SAMPLE.inset(8.0)).to_vec(),
+            symbols::commit_mark(centre.x, SAMPLE.inset(8.0)).to_vec(),
             "The committed offset of the group: after a crash it reads on from here.",
         ),
     ];
 
     let drawn = optional.into_iter().filter(|(detail, ..)| details.has(*detail));
-    let own = entries(
+    let own_entries = entries(
         always
             .into_iter()
             .chain(drawn.map(|(_, sample, meaning)| (sample, meaning))),
     );
-    [log_symbols(), own].concat()
+    [log_symbols(), own_entries].concat()
 }

@@ -26,6 +26,7 @@ use partition::RowCandidates;
 /// Pixels per second.
 const DOT_SPEED: f64 = 240.0;
 
+/// Draws the stack for a single or an opened partition, and else the grid.
 pub(super) fn draw(sheet: &mut Sheet) {
     let view = &*sheet.shown.view;
     if view.brokers.is_empty() {
@@ -35,14 +36,14 @@ pub(super) fn draw(sheet: &mut Sheet) {
     sheet.dot_speed = DOT_SPEED;
     let rolling = RollingFacts::from_world(sheet.focus);
     let alerts = Lamp::all(sheet.focus, view);
-    let wanted = RowCandidates::wanted(sheet);
+    let candidates = RowCandidates::wanted(sheet);
 
     // Restarts, versions and alerts are about whole brokers, which only the grid shows.
     let is_about_brokers = rolling.is_some() || !alerts.is_empty() || sheet.focus.uses_versions();
-    let is_single = wanted.count() == 1 && view.brokers.len() <= stack::MAX_BROKERS && !is_about_brokers;
-    if wanted.is_opened || is_single {
-        stack::draw(sheet, wanted);
+    let is_single = candidates.count() == 1 && view.brokers.len() <= stack::MAX_BROKERS && !is_about_brokers;
+    if candidates.is_opened || is_single {
+        stack::draw(sheet, candidates);
     } else {
-        grid::draw(sheet, wanted, rolling.as_ref(), &alerts);
+        grid::draw(sheet, candidates, rolling.as_ref(), &alerts);
     }
 }

@@ -68,9 +68,14 @@ impl<'v> RowCandidates<'v> {
         )
         .targets;
         pinned.extend(sheet.style.pinned_partition.map(Target::Partition));
+
         let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
         let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
-        let opened = sheet.request.choices.replicas.filter(|_| !sheet.style.is_simplified);
+        let opened = if sheet.style.is_simplified {
+            None
+        } else {
+            sheet.request.choices.replicas
+        };
         let opened = opened.and_then(|index| shown.view.partitions.get(usize::from(index)));
         if let Some(partition) = opened {
             partitions = vec![partition];
@@ -93,13 +98,15 @@ impl<'v> RowCandidates<'v> {
     pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<PartitionRow<'v>>, Vec<&'v PartitionView>) {
         let mut others = self.partitions;
         let symptoms = sheet.shown.marked_symptoms();
-        let mut first = 0;
+        let mut page_start = 0;
         if others.len() > rows {
             let is_pinned = |index| self.pinned.iter().any(|target| target.partition() == Some(index));
             sort_by_cached_key(&mut others, |partition| {
                 (Reverse(is_pinned(partition.index)), rank(partition, &symptoms))
             });
-            first = (sheet.request.choices.page % others.len().div_ceil(rows) * rows).min(others.len() - rows);
+            // The pages wrap around. The last one overlaps the one before, so that it is full.
+            let page = sheet.request.choices.page % others.len().div_ceil(rows);
+            page_start = (page * rows).min(others.len() - rows);
         }
 
         // The ledger reads the logs, which is slow with many partitions.
@@ -109,35 +116,39 @@ impl<'v> RowCandidates<'v> {
         let ledger_of = |index: u16| ledgers.get(usize::from(index)).copied().unwrap_or_default();
 
         // The counts could reveal the answer to an open question.
-        let may_tell = !(sheet.style.is_simplified && sheet.style.hides_results);
+        let may_reveal_outcome = !(sheet.style.is_simplified && sheet.style.hides_results);
         let row = |(row_index, partition): (usize, &'v PartitionView)| {
-            let ledger = needs_counts.then(|| ledger_of(partition.index));
-            let ledger = ledger.unwrap_or_default();
-            let on_their_way = ledger
+            let ledger = if needs_counts {
+                ledger_of(partition.index)
+            } else {
+                Default::default()
+            };
+            let in_flight = ledger
                 .sent
                 .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
             let stuck = sheet.shown.symptoms.waiting_for(partition.index);
             // Search the end of the log first, which is cheap. The ledger then confirms that a write was duplicated.
             let repeats = duplicates(sheet.focus, partition.index);
             let has_duplicates =
-                may_tell && !repeats.is_empty() && ledger_of(partition.index).outcomes.stored_twice > 0;
+                may_reveal_outcome && !repeats.is_empty() && ledger_of(partition.index).outcomes.stored_twice > 0;
             Some(PartitionRow {
                 id: sheet.focus.topic_id()?.partition_at(partition.index),
                 index: row_index,
                 partition,
-                waiting: if stuck > 0 { stuck } else { on_their_way },
+                waiting: if stuck > 0 { stuck } else { in_flight },
                 duplicates: if has_duplicates { repeats } else { Vec::new() },
-                lost: if may_tell { ledger.outcomes.lost } else { 0 },
+                lost: if may_reveal_outcome { ledger.outcomes.lost } else { 0 },
             })
         };
 
         // The rows keep their order when one gets worse than another.
-        let mut shown: Vec<&PartitionView> = others.drain(first..first + rows).collect();
+        let mut shown: Vec<&PartitionView> = others.drain(page_start..page_start + rows).collect();
         sort_by_key(&mut shown, |partition| partition.index);
         (shown.into_iter().enumerate().filter_map(row).collect(), others)
     }
 }
 
+/// Returns the offsets near the end of the leader's log that repeat an earlier record. Empty without a leader.
 fn duplicates(focus: Focus, partition: u16) -> Vec<Offset> {
     /// How many offsets at the end of the log are searched for duplicates. A producer has at most five requests in
     /// flight, so the duplicate of a small batch follows soon.

@@ -86,20 +86,17 @@ impl<'v> Replica<'v> {
         let running = replicas
             .iter()
             .filter(|replica| ProcessStatus::from(replica.broker.process).runs());
-        let shortest = running
-            .map(|replica| replica.view)
-            .map(|view| view.log_end.min(view.diverges_at))
+        let shortest_end = running
+            .map(|replica| replica.view.log_end.min(replica.view.diverges_at))
             .min();
+        // The shortest log keeps its last record in view.
+        let last_of_shortest = shortest_end.map(|end| end.saturating_sub(1));
         let content = StripContent {
             offsets: views().map(|view| view.log_start).min().unwrap_or(0)..end,
-            // The shortest log keeps its last record in view.
-            cursor: shortest
-                .map(|end| end.saturating_sub(1))
-                .into_iter()
-                .chain(cursor)
-                .min(),
+            cursor: last_of_shortest.into_iter().chain(cursor).min(),
             per_s: stored_per_s(row.partition),
         };
+
         let index = row.partition.index;
         let forecast = sheet
             .style
@@ -161,16 +158,17 @@ impl<'v> Replica<'v> {
         strip: &Strip,
         cursor: Option<Offset>,
     ) -> Rect {
-        let (view, world) = (self.view, sheet.focus);
+        let view = self.view;
+        let focus = sheet.focus;
         let is_down = ProcessStatus::from(self.broker.process).is_gone();
         let is_acknowledged = |offset| {
-            world
+            focus
                 .record_in(row.id, self.log, offset)
                 .is_some_and(|record| record.acknowledged)
         };
         let is_uncommitted = |offset| match is_down {
             // A dead broker has only the high watermark of its last checkpoint.
-            true => offset >= world.readable_end(row.id) && !is_acknowledged(offset),
+            true => offset >= focus.readable_end(row.id) && !is_acknowledged(offset),
             false => offset >= view.high_watermark,
         };
         let look = |record: &StoredRecord| match record.offset {
@@ -182,6 +180,7 @@ impl<'v> Replica<'v> {
             offset if cursor.is_some_and(|cursor| offset < cursor) => RecordLook::Read,
             _ => RecordLook::Plain,
         };
+
         let id = format!("records-{}", self.id());
         let named = named_offsets(sheet, row);
         let picture = LogPicture {
@@ -197,30 +196,38 @@ impl<'v> Replica<'v> {
 
     /// Draws the records of a recent truncation as they fall out of the strip.
     fn draw_fallen(&self, sheet: &mut Sheet, strip: &Strip) {
-        let cut = self.view.truncated.as_ref();
-        let gone = sheet.progress(
+        let truncation = self.view.truncated.as_ref();
+        let progress = sheet.progress(
             (self.view.partition, self.broker.id),
-            cut.map_or(0, |cut| cut.at_us),
+            truncation.map_or(0, |truncation| truncation.at_us),
             FALL_MS,
         );
-        let Some(cut) = cut else { return };
-        let slots =
-            (0..cut.first.len()).map(|index| strip.slot(strip.border(cut.to) + strip.pitch.cell * index as f64));
+        let Some(truncation) = truncation else { return };
+
+        let is_falling = progress < 1.0;
+        let slots = (0..truncation.first.len())
+            .map(|index| strip.slot(strip.border(truncation.to) + strip.pitch.cell * index as f64));
         let tiles = slots
-            .filter(|slot| gone < 1.0 && slot.right() <= strip.rect.right())
+            .filter(|slot| is_falling && slot.right() <= strip.rect.right())
             .map(|slot| {
-                let y = slot.y + FALL_DISTANCE * gone;
-                Ink::Bad.fill().faded(1.0 - gone).record(Rect { y, ..slot })
+                let y = slot.y + FALL_DISTANCE * progress;
+                Ink::Bad.fill().faded(1.0 - progress).record(Rect { y, ..slot })
             });
-        sheet
-            .front
-            .push(Shape::group((self.id(), cut.at_us), Placement::Layout, tiles.collect()));
+        sheet.front.push(Shape::group(
+            (self.id(), truncation.at_us),
+            Placement::Layout,
+            tiles.collect(),
+        ));
     }
 
     /// Returns the x of the leader's high watermark if the step draws it, and lets a step point at it in any case.
     pub(super) fn watermark(&self, sheet: &mut Sheet, strip: &Strip) -> Option<f64> {
         const TARGET_WIDTH: f64 = 8.0;
-        let x = Some(strip.border(self.view.high_watermark)).filter(|_| self.role.has_crown())?;
+        if !self.role.has_crown() {
+            return None;
+        }
+
+        let x = strip.border(self.view.high_watermark);
         let bounds = Rect {
             x: x - TARGET_WIDTH / 2.0,
             w: TARGET_WIDTH,

@@ -25,6 +25,7 @@ partitura_format::table! {
 }
 
 impl Role {
+    /// Returns the role of `replica`, from its own view, the controller's view, and the state of its `broker`.
     pub(super) fn of(
         replica: &ReplicaView,
         partition: &PartitionView,
@@ -32,17 +33,26 @@ impl Role {
         view: &ClusterView,
     ) -> Self {
         let status = ProcessStatus::from_broker(broker, view);
-        let is_chosen = partition.leader == Some(broker.id);
-        match replica.is_leader {
-            _ if is_chosen && (!status.runs() || !broker.unfenced || broker.is_starting) => Self::Absent,
-            _ if status.is_gone() => Self::Offline,
-            true if is_chosen => Self::Leader,
+        let is_elected = partition.leader == Some(broker.id);
+        let can_serve = status.runs() && broker.unfenced && !broker.is_starting;
+
+        if is_elected && !can_serve {
+            Self::Absent
+        } else if status.is_gone() {
+            Self::Offline
+        } else if replica.is_leader && is_elected {
+            Self::Leader
+        } else if replica.is_leader {
             // The replica still acts as the leader, because it has not learnt of the new election yet.
-            true => Self::Deposed,
-            false if !broker.unfenced => Self::Fenced,
-            false if replica.in_sync => Self::InSync,
-            false if partition.elr.contains(&broker.id) => Self::Eligible,
-            false => Self::OutOfSync,
+            Self::Deposed
+        } else if !broker.unfenced {
+            Self::Fenced
+        } else if replica.in_sync {
+            Self::InSync
+        } else if partition.elr.contains(&broker.id) {
+            Self::Eligible
+        } else {
+            Self::OutOfSync
         }
     }
 

@@ -74,7 +74,14 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
         let broker = view.brokers.iter().find(|broker| broker.id == id);
         broker.is_some_and(|broker| ProcessStatus::from(broker.process).runs() && !broker.is_starting)
     };
-    let newest = |id| Some(replica(id)?.last.last()?.sent_us).filter(|_| runs(id) && runs(leader));
+    // The send time of a replica's newest record, if both its broker and the leader run.
+    let newest_sent_us = |id| {
+        if !runs(id) || !runs(leader) {
+            return None;
+        }
+        Some(replica(id)?.last.last()?.sent_us)
+    };
+
     let mut routes = Vec::new();
     let mut add = |kind, to, passed_us| {
         routes.extend(courses_of(kind, leader, to).map(|courses| TrafficRoute {
@@ -86,23 +93,24 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
         }));
     };
 
-    add(
-        FlightKind::Produce,
-        leader.into(),
-        newest(leader).filter(|_| row.blocking_symptom(sheet).is_none()),
-    );
+    let is_blocked = row.blocking_symptom(sheet).is_some();
+    let written_us = if is_blocked { None } else { newest_sent_us(leader) };
+    add(FlightKind::Produce, leader.into(), written_us);
+
     for &follower in row.partition.replicas.iter().filter(|id| **id != leader) {
         // A deposed leader takes writes until it hears of its successor, and replicates nothing.
         if replica(follower).is_some_and(|replica| replica.is_leader) && runs(follower) {
-            add(FlightKind::Produce, follower.into(), newest(follower));
+            add(FlightKind::Produce, follower.into(), newest_sent_us(follower));
             continue;
         }
 
-        // A follower that catches up gets old records.
-        let both = replica(follower).zip(replica(leader));
-        let is_behind = both.is_some_and(|(follower, leader)| !follower.in_sync && follower.log_end < leader.log_end);
-        let replicated_us = newest(follower).filter(|_| !is_cut(view, leader.into(), follower.into()));
-        let just_now = if is_behind {
+        // A follower that catches up gets old records. Its route is live all the same.
+        let replicas = replica(follower).zip(replica(leader));
+        let is_behind =
+            replicas.is_some_and(|(follower, leader)| !follower.in_sync && follower.log_end < leader.log_end);
+        let is_cut_off = is_cut(view, leader.into(), follower.into());
+        let replicated_us = if is_cut_off { None } else { newest_sent_us(follower) };
+        let earliest_us = if is_behind {
             sheet.now.saturating_sub(LIVE_US - 1)
         } else {
             0
@@ -110,7 +118,7 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
         add(
             FlightKind::Replicate,
             follower.into(),
-            replicated_us.map(|at_us| at_us.max(just_now)),
+            replicated_us.map(|at_us| at_us.max(earliest_us)),
         );
     }
 
@@ -124,7 +132,11 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
         .filter(|one| one.owned.iter().any(|owned| owned.partition == partition))
     {
         let is_reading = ProcessStatus::from(consumer.process).runs() && runs(leader);
-        add(FlightKind::Consume, consumer.node, read_us.filter(|_| is_reading));
+        add(
+            FlightKind::Consume,
+            consumer.node,
+            if is_reading { read_us } else { None },
+        );
     }
     routes
 }
@@ -156,6 +168,7 @@ pub(super) fn followed_side(sheet: &Sheet) -> f64 {
     (0.06 * sheet.size.1).clamp(18.0, 36.0)
 }
 
+/// Draws dots on `route` for a sample of the records that have passed, or that the lookahead knows will arrive.
 fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
     if let (FlightKind::Produce, Some(arrivals)) = (route.kind, sheet.run.arrivals()) {
         let is_own = |one: &&Arrival| (one.partition, one.leader.into()) == (route.partition, route.to);
@@ -165,9 +178,13 @@ fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
     if !route.is_live(sheet.now) {
         return;
     }
+
+    // Level n has every 2^n-th record. Take the lowest whose samples last for as long as a dot crosses the picture.
+    let records_in_flight = f64::from(sheet.focus.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
+    let sample_level = (records_in_flight / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
+
+    // Records from before the last leader change took another route.
     let projections = sheet.run.projections();
-    let on_the_way = f64::from(sheet.focus.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
-    let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
     let since_us = projections
         .leader_change(route.partition)
         .map_or(0, |change| change.at_us);
@@ -178,7 +195,7 @@ fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
         &traffic.sent
     };
     let passed = samples
-        .newest(level)
+        .newest(sample_level)
         .filter(|sample| sample.partition == route.partition)
         .filter(|sample| Some(sample.at_us) <= route.passed_us && sample.at_us >= since_us);
     sheet.stream(
@@ -203,14 +220,15 @@ fn batches(sheet: &Sheet, routes: &[TrafficRoute], side: f64) -> Vec<Shape> {
             continue;
         };
         // The tile of a followed record stands for its batch.
-        if sheet
+        let is_followed = sheet
             .run
             .legs()
             .iter()
-            .any(|leg| route.carries(leg) && leg.time.end == flight.arrives_us)
-        {
+            .any(|leg| route.carries(leg) && leg.time.end == flight.arrives_us);
+        if is_followed {
             continue;
         }
+
         let route = Rc::new(Route::along(&route.courses));
         let progress = sheet.now.saturating_sub(flight.sent_us) as f64
             / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;

@@ -100,7 +100,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
     let route = Rc::new(Route::along(courses));
     let side = (0.6 * width).clamp(7.0, 16.0);
     let draw = |centre| vec![ink.fill().edged(Ink::Paper, 1.0).record(around(centre, side, side))];
-    let mut parcels = Vec::new();
+    let mut travellers = Vec::new();
     let mut last_age_us = None;
     for (age_us, _) in transfers.recent(sheet.now, travel_us) {
         // Transfers whose symbols would overlap are drawn as one.
@@ -109,10 +109,10 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
         }
         last_age_us = Some(age_us);
         let distance = route.length() * age_us as f64 / travel_us as f64;
-        parcels.push(Route::traveller(&route, sheet.now - age_us, distance, &draw));
+        travellers.push(Route::traveller(&route, sheet.now - age_us, distance, &draw));
     }
     let id = format!("parcels-{:.0?}-{:.0?}", route.at(0.0), route.at(route.length()));
-    sheet.layer(id, parcels);
+    sheet.layer(id, travellers);
 }
 
 /// Draws waiting records as a stack of squares, as many as fit into `bounds`.

@@ -29,61 +29,99 @@ struct Gate<'r> {
     clients: Vec<NodeId>,
 }
 
-/// The x coordinates of the columns, and the scale of the bands.
+/// The left edge and the width of a column, in pixels.
+#[derive(Clone, Copy)]
+struct Column {
+    x: f64,
+    width: f64,
+}
+
+/// The positions of the columns, and the scale of the bands.
 struct Columns {
-    pile: (f64, f64),
-    client: (f64, f64),
-    gate: f64,
-    broker: (f64, f64),
-    row: f64,
+    /// The column of the records that wait.
+    pile: Column,
+    client: Column,
+    /// The x of the centre of the gates.
+    gate_x: f64,
+    broker: Column,
+    /// The height of a client's row.
+    row_height: f64,
+    /// The width of a band for each byte per second, in pixels.
     width_per_byte: f64,
 }
 
+impl Columns {
+    /// Divides `width`. The bands are scaled so that one of `max_rate` bytes per second fits into its row.
+    fn new(width: f64, row_height: f64, max_rate: u64) -> Self {
+        let is_narrow = width < 560.0;
+        let (pile_share, client_left_share, client_share) = if is_narrow {
+            (0.13, 0.14, 0.26)
+        } else {
+            (0.17, 0.18, 0.18)
+        };
+        let widest_band = (0.36 * row_height).min(56.0);
+        Self {
+            pile: Column {
+                x: MARGIN,
+                width: pile_share * width - MARGIN,
+            },
+            client: Column {
+                x: client_left_share * width,
+                width: client_share * width,
+            },
+            gate_x: 0.57 * width,
+            broker: Column {
+                x: 0.76 * width,
+                width: 0.24 * width - MARGIN,
+            },
+            row_height,
+            width_per_byte: widest_band / max_rate as f64,
+        }
+    }
+}
+
+/// Draws a row for each client, a gate for each `client.id`, and the brokers on the right.
 pub(super) fn draw(sheet: &mut Sheet) {
     let gates = gates(sheet);
     let rows: usize = gates.iter().map(|gate| gate.clients.len()).sum();
     if rows == 0 {
         return sheet.nothing_to_show("This run has no producer.");
     }
+
     let brokers: Vec<NodeId> = sheet.focus.brokers().map(|broker| broker.id().into()).collect();
     let (width, height) = sheet.drawing.size;
     let height = height.max(2.0 * MARGIN + (MIN_ROW * rows as f64).max(MIN_BROKER * brokers.len() as f64));
     sheet.grow_to(height);
-    let row = (height - 2.0 * MARGIN) / rows as f64;
-    let busiest = gates
+    let row_height = (height - 2.0 * MARGIN) / rows as f64;
+
+    // The scale includes the scenario's highest rates, so that the band of a throttled client stays thinner.
+    let client_rates = gates
         .iter()
         .flat_map(|gate| &gate.clients)
         .map(|client| rate(sheet, *client));
-    let loads = sheet
+    let planned_rates = sheet
         .focus
         .topics()
         .map(|topic| highest_load(topic) / u64::from(topic.topic().producers.max(1)));
-    let is_narrow = width < 560.0;
-    let columns = Columns {
-        pile: (MARGIN, if is_narrow { 0.13 } else { 0.17 } * width - MARGIN),
-        client: if is_narrow {
-            (0.14 * width, 0.26 * width)
-        } else {
-            (0.18 * width, 0.18 * width)
-        },
-        gate: 0.57 * width,
-        broker: (0.76 * width, 0.24 * width - MARGIN),
-        row,
-        width_per_byte: (0.36 * row).min(56.0) / busiest.chain(loads).fold(1, u64::max) as f64,
-    };
-    let step = (height - 2.0 * MARGIN) / brokers.len() as f64;
+    let columns = Columns::new(width, row_height, client_rates.chain(planned_rates).fold(1, u64::max));
+
+    let broker_pitch = (height - 2.0 * MARGIN) / brokers.len() as f64;
     let boxes = brokers.iter().zip(0..).map(|(broker, index)| {
         let centre = Point::new(
-            columns.broker.0 + columns.broker.1 / 2.0,
-            MARGIN + step * (f64::from(index) + 0.5),
+            columns.broker.x + columns.broker.width / 2.0,
+            MARGIN + broker_pitch * (f64::from(index) + 0.5),
         );
-        (*broker, around(centre, columns.broker.1, (step - 16.0).min(280.0)))
+        (
+            *broker,
+            around(centre, columns.broker.width, (broker_pitch - 16.0).min(280.0)),
+        )
     });
     let boxes: Vec<(NodeId, Rect)> = boxes.collect();
+
     let mut top = MARGIN;
     for gate in &gates {
         draw_gate(sheet, gate, &columns, top, &boxes);
-        top += row * gate.clients.len() as f64;
+        top += row_height * gate.clients.len() as f64;
     }
     for (broker, (node, rect)) in sheet.focus.world().brokers().zip(boxes) {
         draw_broker(sheet, node, rect, broker.capacity().bytes_per_s);
@@ -138,64 +176,82 @@ fn rate(sheet: &Sheet, client: NodeId) -> u64 {
         .sum()
 }
 
+/// Draws a gate, its clients from the y `top` on, and their bands through the gate to the `brokers`.
 fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, brokers: &[(NodeId, Rect)]) {
-    let high = columns.row * gate.clients.len() as f64;
-    let height = sheet.drawing.size.1;
-    let centre = Point::new(columns.gate, top + high / 2.0);
-    let total: u64 = gate.clients.iter().map(|client| rate(sheet, *client)).sum();
-    let mut edge = centre.y - total as f64 * columns.width_per_byte / 2.0;
-    let mut used = Vec::new();
+    let rows_height = columns.row_height * gate.clients.len() as f64;
+    let picture_height = sheet.drawing.size.1;
+    let centre = Point::new(columns.gate_x, top + rows_height / 2.0);
+    let total_rate: u64 = gate.clients.iter().map(|client| rate(sheet, *client)).sum();
+
+    // The bands pass through the gate side by side, centred on it.
+    let mut band_top = centre.y - total_rate as f64 * columns.width_per_byte / 2.0;
+    let mut used_brokers = Vec::new();
     let mut is_throttling = false;
     for (client, index) in gate.clients.iter().zip(0..) {
-        let y = top + columns.row * (f64::from(index) + 0.5);
+        let y = top + columns.row_height * (f64::from(index) + 0.5);
         let ink = topic_ink(sheet, *client);
         for (broker, transfers) in partners(sheet, *client) {
             let Some((_, rect)) = brokers.iter().find(|(node, _)| *node == broker) else {
                 continue;
             };
             let width = transfers.bytes_per_s(sheet.now) as f64 * columns.width_per_byte;
-            let from = Point::new(columns.client.0 + columns.client.1, y);
-            let through = Point::new(columns.gate, edge + width / 2.0);
-            let to = Point::new(rect.x, rect.y + rect.h * (0.25 + 0.5 * y / height));
+            let at_client = Point::new(columns.client.x + columns.client.width, y);
+            let at_gate = Point::new(columns.gate_x, band_top + width / 2.0);
+            // The lower the client's row, the lower its band meets the broker, within the middle half of the box.
+            let at_broker = Point::new(rect.x, rect.y + rect.h * (0.25 + 0.5 * y / picture_height));
             let courses = match gate.kind {
-                QuotaType::Produce => [Course::Horizontal(from, through), Course::Horizontal(through, to)],
-                QuotaType::Fetch => [Course::Horizontal(to, through), Course::Horizontal(through, from)],
+                QuotaType::Produce => [
+                    Course::Horizontal(at_client, at_gate),
+                    Course::Horizontal(at_gate, at_broker),
+                ],
+                QuotaType::Fetch => [
+                    Course::Horizontal(at_broker, at_gate),
+                    Course::Horizontal(at_gate, at_client),
+                ],
             };
             band(sheet, &courses, width.max(1.5), ink, transfers);
-            edge += width;
-            used.push(broker);
+            band_top += width;
+            used_brokers.push(broker);
         }
         is_throttling |= draw_client(sheet, *client, columns, y);
     }
-    sort(&mut used);
-    used.dedup();
-    let widest = (0.42 * high).min(110.0).min(high - 52.0);
+    sort(&mut used_brokers);
+    used_brokers.dedup();
+
+    // The gate is two posts, one above and one below its opening.
+    let max_opening = (0.42 * rows_height).min(110.0).min(rows_height - 52.0);
     let opening = match gate.quota {
-        0 => widest,
+        0 => max_opening,
         // A quota applies per broker, so the opening grows with the number of brokers that the clients use.
-        quota => ((quota * used.len().max(1) as u64) as f64 * columns.width_per_byte + 4.0).min(widest),
+        quota => ((quota * used_brokers.len().max(1) as u64) as f64 * columns.width_per_byte + 4.0).min(max_opening),
     };
     let paint = match gate.quota {
         0 => Ink::Edge.stroke(1.5).dashed(),
         _ if is_throttling => Ink::Warn.fill(),
         _ => Ink::Soft.fill(),
     };
-    let post = (widest - opening) / 2.0 + 10.0;
+    let post_height = (max_opening - opening) / 2.0 + 10.0;
     for side in [-1.0, 1.0] {
-        let middle = Point::new(centre.x, centre.y + side * (opening + post) / 2.0);
-        sheet.front.push(paint.rect(around(middle, 14.0, post), 3.0));
+        let middle = Point::new(centre.x, centre.y + side * (opening + post_height) / 2.0);
+        sheet.front.push(paint.rect(around(middle, 14.0, post_height), 3.0));
     }
-    let away = widest / 2.0 + 10.0 + 0.7 * sheet.font;
-    let label_width = 2.0 * (columns.broker.0 - columns.gate) - 8.0;
+
+    let label_distance = max_opening / 2.0 + 10.0 + 0.7 * sheet.font;
+    let label_width = 2.0 * (columns.broker.x - columns.gate_x) - 8.0;
     let limit = match gate.quota {
         0 => "no quota".to_owned(),
         quota => format!("quota {}", per_second(quota)),
     };
-    title(sheet, Point::new(centre.x, centre.y - away), label_width, gate.id);
+    title(
+        sheet,
+        Point::new(centre.x, centre.y - label_distance),
+        label_width,
+        gate.id,
+    );
     text(
         sheet,
         Ink::Soft,
-        Point::new(centre.x, centre.y + away),
+        Point::new(centre.x, centre.y + label_distance),
         label_width,
         limit.clone(),
     );
@@ -206,16 +262,16 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
     sheet.say(format!(
         "The client id {} has {limit}, and uses {} in all.",
         gate.id,
-        per_second(total)
+        per_second(total_rate)
     ));
 }
 
 /// Draws a client with its waiting records. Returns whether a broker currently throttles it.
 fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> bool {
     let (waiting, is_throttled) = match (client, sheet.focus.producer(client.number())) {
-        (NodeId::Producer(number), Some(own)) => (
-            own.waiting() + sheet.focus.producer_backlog(number),
-            own.throttled_until(sheet.now).is_some(),
+        (NodeId::Producer(number), Some(producer)) => (
+            producer.waiting() + sheet.focus.producer_backlog(number),
+            producer.throttled_until(sheet.now).is_some(),
         ),
         _ => (
             unread(sheet, client.number()),
@@ -225,23 +281,30 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
                 .is_some_and(|consumer| consumer.is_throttled(sheet.now)),
         ),
     };
+
     let ink = topic_ink(sheet, client);
-    let line = sheet.font + 4.0;
-    let (x, width) = columns.client;
+    let line_height = sheet.font + 4.0;
+    let Column { x, width } = columns.client;
     let centre = Point::new(x + width / 2.0, y);
-    card(sheet, client, around(centre, width, 3.0 * line + 12.0), Some(ink));
-    name_with_symbol(sheet, Point::new(centre.x, y - line), width - 4.0, client);
+    card(
+        sheet,
+        client,
+        around(centre, width, 3.0 * line_height + 12.0),
+        Some(ink),
+    );
+    name_with_symbol(sheet, Point::new(centre.x, y - line_height), width - 4.0, client);
     text(sheet, Ink::Soft, centre, width - 4.0, purpose(sheet, client));
     text(
         sheet,
         Ink::Text,
-        Point::new(centre.x, y + line),
+        Point::new(centre.x, y + line_height),
         width - 4.0,
         per_second(rate(sheet, client)),
     );
-    let high = (columns.row - line - 16.0).min(126.0);
-    let top = (y + 1.5 * line + 6.0 - high).max(y - columns.row / 2.0 + 4.0);
-    let bounds = Rect::new(columns.pile.0, top, columns.pile.1, high);
+
+    let pile_height = (columns.row_height - line_height - 16.0).min(126.0);
+    let pile_top = (y + 1.5 * line_height + 6.0 - pile_height).max(y - columns.row_height / 2.0 + 4.0);
+    let bounds = Rect::new(columns.pile.x, pile_top, columns.pile.width, pile_height);
     stack(sheet, bounds, waiting, ink);
     if waiting > 0 {
         let text = if bounds.w > 90.0 {
@@ -251,12 +314,13 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
         };
         let label = text_at(
             bounds.right(),
-            (bounds.bottom() + line / 2.0 + 2.0).min(sheet.drawing.size.1 - 0.6 * sheet.font),
+            (bounds.bottom() + line_height / 2.0 + 2.0).min(sheet.drawing.size.1 - 0.6 * sheet.font),
             sheet.font,
             text,
         );
         sheet.front.push(Ink::Soft.text(label.end()));
     }
+
     let throttled = if is_throttled { " It is throttled." } else { "" };
     let sentence = format!(
         "{} records wait for {}.{throttled}",
@@ -270,7 +334,7 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
 /// A broker as a tank. Each sender fills it with its bytes per second, up to the broker's capacity. Without a limit,
 /// the tank holds what all producers send.
 fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64>) {
-    let line = sheet.font + 4.0;
+    let line_height = sheet.font + 4.0;
     let x = rect.centre().x;
     let now = sheet.now;
     let rates = sheet
@@ -280,34 +344,43 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
         .transfers()
         .map(|(from, to, transfers)| (from, to, transfers.bytes_per_s(now)));
     let rates: Vec<(NodeId, NodeId, u64)> = rates.collect();
-    let taken = || rates.iter().filter(|(_, to, _)| *to == node);
-    let total: u64 = taken().map(|(.., rate)| rate).sum();
+    let incoming = || rates.iter().filter(|(_, to, _)| *to == node);
+    let total_rate: u64 = incoming().map(|(.., rate)| rate).sum();
     let written = rates.iter().filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
-    let max = capacity
+    let tank_size = capacity
         .unwrap_or_else(|| written.map(|(.., rate)| rate).sum())
-        .max(total)
+        .max(total_rate)
         .max(1);
-    let percent = capacity.map(|_| 100 * total / max);
+    let percent = capacity.map(|_| 100 * total_rate / tank_size);
     let is_full = percent.is_some_and(|percent| percent >= FULL_PERCENT);
+
     card(sheet, node, rect, is_full.then_some(Ink::Warn));
-    name_with_symbol(sheet, Point::new(x, rect.y + line), rect.w, node);
-    let tank = Rect::new(rect.x + 12.0, rect.y + 1.8 * line, rect.w - 24.0, rect.h - 3.5 * line);
+    name_with_symbol(sheet, Point::new(x, rect.y + line_height), rect.w, node);
+    let tank = Rect::new(
+        rect.x + 12.0,
+        rect.y + 1.8 * line_height,
+        rect.w - 24.0,
+        rect.h - 3.5 * line_height,
+    );
     sheet.front.push(Ink::Cell.fill().rect(tank, 4.0));
+
+    // Each sender is a layer in the colour of its topic.
     let mut level = tank.bottom();
-    for (from, _, rate) in taken().rev().filter(|(.., rate)| *rate > 0) {
-        let high = tank.h * *rate as f64 / max as f64;
-        level -= high;
+    for (from, _, rate) in incoming().rev().filter(|(.., rate)| *rate > 0) {
+        let layer_height = tank.h * *rate as f64 / tank_size as f64;
+        level -= layer_height;
         let paint = topic_ink(sheet, *from).fill().edged(Ink::Panel, 1.5);
         sheet
             .front
-            .push(paint.rect(Rect::new(tank.x, level, tank.w, high), 3.0));
+            .push(paint.rect(Rect::new(tank.x, level, tank.w, layer_height), 3.0));
     }
-    let load = percent.map_or_else(|| per_second(total), |percent| format!("{percent} % busy"));
+
+    let load = percent.map_or_else(|| per_second(total_rate), |percent| format!("{percent} % busy"));
     let ink = if is_full { Ink::Warn } else { Ink::Soft };
     text(
         sheet,
         ink,
-        Point::new(x, rect.bottom() - 0.85 * line),
+        Point::new(x, rect.bottom() - 0.85 * line_height),
         rect.w - 4.0,
         load.clone(),
     );

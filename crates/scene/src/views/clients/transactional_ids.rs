@@ -38,32 +38,35 @@ impl Lane {
     }
 }
 
+/// Draws a row for each transactional producer: its card, the lane of its transactions, and its key.
 pub(super) fn draw(sheet: &mut Sheet) {
     let world = sheet.focus.world();
     let producers = (1..=u8::MAX).map_while(|number| Some((number, world.producer(number)?)));
-    let producers: Vec<(u8, &Producer)> = producers.filter(|(_, own)| own.transaction().is_some()).collect();
+    let producers: Vec<(u8, &Producer)> = producers.filter(|(_, client)| client.transaction().is_some()).collect();
     if producers.is_empty() {
         return sheet.nothing_to_show("No producer has a transactional.id.");
     }
+
     let (width, height) = sheet.drawing.size;
     let rows = producers.len() as f64;
-    let row = ((height - FOOT - MARGIN) / rows).clamp(MIN_ROW, MAX_ROW);
-    sheet.grow_to(rows * row + FOOT + MARGIN);
-    let top = (sheet.drawing.size.1 - FOOT - rows * row) / 2.0;
+    let row_height = ((height - FOOT - MARGIN) / rows).clamp(MIN_ROW, MAX_ROW);
+    sheet.grow_to(rows * row_height + FOOT + MARGIN);
+    let top = (sheet.drawing.size.1 - FOOT - rows * row_height) / 2.0;
     let left_column = (0.18 * width).max(86.0);
-    let key = (0.15 * width).max(72.0);
+    let key_column = (0.15 * width).max(72.0);
     let left = MARGIN + left_column + 8.0;
-    let high = 0.74 * row;
+    let lane_height = 0.74 * row_height;
     let lanes = producers.iter().zip(0..).map(|((producer, _), slot)| Lane {
         producer: *producer,
         rect: Rect::new(
             left,
-            top + row * f64::from(slot) + (row - high) / 2.0,
-            width - left - key,
-            high,
+            top + row_height * f64::from(slot) + (row_height - lane_height) / 2.0,
+            width - left - key_column,
+            lane_height,
         ),
     });
     let lanes: Vec<Lane> = lanes.collect();
+
     for lane in &lanes {
         sheet.back.push(Ink::Cell.fill().rect(lane.rect, 8.0));
         draw_transactions(sheet, lane);
@@ -78,24 +81,19 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
 }
 
+/// Draws a block in the lane for each of its producer's transactions that is in the time window.
 fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
     let now = sheet.now;
     let rect = lane.rect;
-    for span in sheet
-        .run
-        .projections()
-        .clients
-        .transactions(lane.producer)
-        .into_iter()
-        .flat_map(|own| &own.spans)
-    {
-        let from = lane.x(span.from_us, now);
-        let until = lane.x(span.end.map_or(now, |(at_us, _)| at_us), now);
-        if until > rect.x {
+    let history = sheet.run.projections().clients.transactions(lane.producer);
+    for span in history.into_iter().flat_map(|history| &history.spans) {
+        let left = lane.x(span.from_us, now);
+        let right = lane.x(span.end.map_or(now, |(at_us, _)| at_us), now);
+        if right > rect.x {
             let block = Rect::new(
-                from,
+                left,
                 rect.y + 0.45 * rect.h,
-                (until - from - 1.0).max(2.0),
+                (right - left - 1.0).max(2.0),
                 0.42 * rect.h,
             );
             draw_block(sheet, block, span.end.map(|(_, outcome)| outcome));
@@ -107,28 +105,33 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
 /// while it is open.
 fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome>) {
     let Point { x, y } = block.centre();
-    let size = (0.28 * block.w.min(block.h)).min(9.0);
-    let failed = sheet.shown.ink_of(IntendedSymptom::Aborted);
+    let symbol_size = (0.28 * block.w.min(block.h)).min(9.0);
+    let failed_ink = sheet.shown.ink_of(IntendedSymptom::Aborted);
     let shapes = &mut sheet.front;
     match outcome {
         None => shapes.push(Ink::Soft.stroke(1.5).dashed().rect(block, 4.0)),
         Some(TransactionOutcome::Committed) => {
             shapes.push(Ink::Ok.fill().rect(block, 4.0));
-            let tick = PathData::lines(&[
-                (x - size, y),
-                (x - 0.3 * size, y + 0.7 * size),
-                (x + size, y - 0.7 * size),
-            ]);
-            shapes.extend((size >= 3.0).then(|| Ink::Paper.stroke(2.0).path(tick)));
+            if symbol_size >= 3.0 {
+                let tick = PathData::lines(&[
+                    (x - symbol_size, y),
+                    (x - 0.3 * symbol_size, y + 0.7 * symbol_size),
+                    (x + symbol_size, y - 0.7 * symbol_size),
+                ]);
+                shapes.push(Ink::Paper.stroke(2.0).path(tick));
+            }
         }
         Some(outcome) => {
             let ink = if outcome == TransactionOutcome::Failed {
-                failed
+                failed_ink
             } else {
                 Ink::Soft
             };
             shapes.push(ink.stroke(2.0).rect(block, 4.0));
-            shapes.push(ink.stroke(2.5).path(PathData::cross(block.centre(), size.max(3.5))));
+            shapes.push(
+                ink.stroke(2.5)
+                    .path(PathData::cross(block.centre(), symbol_size.max(3.5))),
+            );
         }
     }
 }
@@ -137,37 +140,41 @@ fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome
 /// hold an id now.
 fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     let now = sheet.now;
-    let mut all: Vec<(EpochAssignment, &Lane)> = Vec::new();
+    let mut assignments: Vec<(EpochAssignment, &Lane)> = Vec::new();
     for lane in lanes {
         let history = sheet.run.projections().clients.transactions(lane.producer);
-        all.extend(
+        assignments.extend(
             history
                 .into_iter()
-                .flat_map(|own| &own.taken)
-                .map(|taken| (*taken, lane)),
+                .flat_map(|transactions| &transactions.taken)
+                .map(|assignment| (*assignment, lane)),
         );
     }
-    sort_by_key(&mut all, |(taken, _)| taken.at_us);
+    sort_by_key(&mut assignments, |(assignment, _)| assignment.at_us);
+
     let mut line = PathData::default();
     let mut holders = Vec::new();
-    for (index, (taken, lane)) in all.iter().enumerate() {
-        let is_same_id = |other: &EpochAssignment| other.producer_id == taken.producer_id;
-        let mut later = all[index + 1..].iter();
-        let next = later.find(|(other, by)| is_same_id(other) || by.producer == lane.producer);
-        let from = lane.x(taken.at_us, now);
+    for (index, (assignment, lane)) in assignments.iter().enumerate() {
+        // A line ends when a producer gets a newer epoch of the same id, or when its own producer gets another.
+        let is_same_id = |other: &EpochAssignment| other.producer_id == assignment.producer_id;
+        let mut later = assignments[index + 1..].iter();
+        let next = later.find(|(other, next_lane)| is_same_id(other) || next_lane.producer == lane.producer);
+        let from = lane.x(assignment.at_us, now);
         let y = lane.key_y();
         match next {
             None => {
                 line.add_lines(&[(from, y), (lane.rect.right() + 10.0, y)]);
                 holders.push(lane.producer);
             }
+            // The line ended before the time window.
             Some((next, _)) if next.at_us + WINDOW_US <= now => {}
-            Some((next, by)) => {
+            Some((next, next_lane)) => {
                 let until = lane.x(next.at_us, now);
                 line.add_lines(&[(from, y), (until, y)]);
-                if is_same_id(next) && by.producer != lane.producer {
-                    line.line_to(until, by.key_y());
-                    line.add_arrow(Point::new(until, y), Point::new(until, by.key_y()), 8.0);
+                // An arrow shows that another producer has taken the id.
+                if is_same_id(next) && next_lane.producer != lane.producer {
+                    line.line_to(until, next_lane.key_y());
+                    line.add_arrow(Point::new(until, y), Point::new(until, next_lane.key_y()), 8.0);
                 }
             }
         }
@@ -178,6 +185,8 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     holders
 }
 
+/// Draws a producer's card in `bounds`, and its key at the end of its lane. `took_id_last` tells whether it has the
+/// newest epoch of its transactional id.
 fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Rect, took_id_last: bool) {
     let Some((id, state)) = producer.transaction() else {
         return;
@@ -192,31 +201,40 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Re
         _ if has_id => (Ink::Ok, "writes"),
         _ => (Ink::Bad, "fenced"),
     };
-    let centre = bounds.centre();
-    let line = sheet.font + 4.0;
-    card(sheet, node, bounds, (ink == Ink::Bad).then_some(ink));
-    name_with_symbol(sheet, Point::new(centre.x, centre.y - line), bounds.w, node);
-    text(sheet, Ink::Soft, centre, bounds.w, purpose(sheet, node));
-    text(sheet, ink, Point::new(centre.x, centre.y + line), bounds.w, status);
 
-    let space = sheet.drawing.size.0 - lane.rect.right();
-    let size = (0.13 * space).min(0.16 * lane.rect.h);
-    let x = lane.rect.right() + 10.0 + size;
+    let centre = bounds.centre();
+    let line_height = sheet.font + 4.0;
+    card(sheet, node, bounds, (ink == Ink::Bad).then_some(ink));
+    name_with_symbol(sheet, Point::new(centre.x, centre.y - line_height), bounds.w, node);
+    text(sheet, Ink::Soft, centre, bounds.w, purpose(sheet, node));
+    text(
+        sheet,
+        ink,
+        Point::new(centre.x, centre.y + line_height),
+        bounds.w,
+        status,
+    );
+
+    let key_column = sheet.drawing.size.0 - lane.rect.right();
+    let key_size = (0.13 * key_column).min(0.16 * lane.rect.h);
+    let x = lane.rect.right() + 10.0 + key_size;
     let y = lane.key_y();
     let pen = if has_id {
         Ink::Focus.stroke(4.0)
     } else {
         Ink::Edge.stroke(1.5).dashed()
     };
-    sheet.front.extend(symbols::door_key(Point::new(x, y), size, pen));
-    let below = Point::new(lane.rect.right() + space / 2.0, y + size + line);
-    title(sheet, below, space, id.to_string());
-    let epoch = producer
-        .producer_epoch()
-        .filter(|_| has_started)
-        .map(|(_, epoch)| format!("epoch {epoch}"));
-    if let Some(epoch) = epoch {
-        text(sheet, Ink::Soft, Point::new(below.x, below.y + line), space, epoch);
+    sheet.front.extend(symbols::door_key(Point::new(x, y), key_size, pen));
+    let label_centre = Point::new(lane.rect.right() + key_column / 2.0, y + key_size + line_height);
+    title(sheet, label_centre, key_column, id.to_string());
+    if has_started && let Some((_, epoch)) = producer.producer_epoch() {
+        text(
+            sheet,
+            Ink::Soft,
+            Point::new(label_centre.x, label_centre.y + line_height),
+            key_column,
+            format!("epoch {epoch}"),
+        );
     }
     sheet.say(format!(
         "{} with the transactional id {id}: {status}.",
@@ -235,23 +253,24 @@ fn draw_foot(sheet: &mut Sheet, lane: Rect) {
         time_exact(WINDOW_US) + " ago",
     );
     text(sheet, Ink::Faint, Point::new(lane.right() - 14.0, y), 60.0, "now");
+
     let kinds = [
         (Some(TransactionOutcome::Committed), "committed"),
         (Some(TransactionOutcome::Failed), "failed"),
         (None, "open"),
     ];
-    let step = 8.0 * sheet.font + 16.0;
-    let mut x = sheet.drawing.size.0 / 2.0 - 1.4 * step;
+    let entry_width = 8.0 * sheet.font + 16.0;
+    let mut x = sheet.drawing.size.0 / 2.0 - 1.4 * entry_width;
     for (outcome, word) in kinds {
         draw_block(sheet, around(Point::new(x, y + 24.0), 18.0, 18.0), outcome);
-        let width = 0.62 * sheet.font * word.len() as f64;
+        let word_width = 0.62 * sheet.font * word.len() as f64;
         text(
             sheet,
             Ink::Soft,
-            Point::new(x + 14.0 + width / 2.0, y + 24.0),
-            step,
+            Point::new(x + 14.0 + word_width / 2.0, y + 24.0),
+            entry_width,
             word,
         );
-        x += step;
+        x += entry_width;
     }
 }

@@ -29,22 +29,28 @@ const MAX_PARTITIONS: usize = 4;
 const LONGEST_DELAY_US: Micros = 600_000;
 /// The kinds of traffic, in the order in which a record passes through them.
 const KINDS: [&str; 3] = ["writes", "replication", "reads"];
+// The indexes in `KINDS`.
+const WRITES: usize = 0;
+const REPLICATION: usize = 1;
+const READS: usize = 2;
 
+/// Draws a column for each zone with its nodes, the traffic between the nodes, and the bar of cross-zone traffic.
 pub(super) fn draw(sheet: &mut Sheet) {
     let world = sheet.focus.world();
     let zones = world.setup().rack_names();
     if zones.is_empty() {
         return sheet.nothing_to_show("The brokers have no racks. Set racks to 3.");
     }
+
     sheet.grow_to(MIN_HEIGHT);
     let (width, height) = sheet.drawing.size;
-    let step = (width - MARGIN) / zones.len() as f64;
+    let zone_pitch = (width - MARGIN) / zones.len() as f64;
     let mut boxes = Vec::new();
     for (zone, column) in zones.iter().zip(0..) {
         let rect = Rect::new(
-            MARGIN + step * f64::from(column),
+            MARGIN + zone_pitch * f64::from(column),
             MARGIN,
-            step - MARGIN,
+            zone_pitch - MARGIN,
             height - bar_height(sheet) - BAR_HEADING_HEIGHT - MARGIN,
         );
         sheet.back.push(Ink::Cell.fill().rect(rect, 12.0));
@@ -57,7 +63,9 @@ pub(super) fn draw(sheet: &mut Sheet) {
         );
         boxes.extend(place_nodes(sheet, zone, rect));
     }
-    let crossing = draw_bands(sheet, &boxes, (0.06 * height).min(0.14 * step));
+
+    let widest_band = (0.06 * height).min(0.14 * zone_pitch);
+    let cross_zone_rates = draw_bands(sheet, &boxes, widest_band);
     for (node, rect) in boxes {
         match node {
             NodeId::Broker(number) => draw_broker(sheet, BrokerId(number), rect),
@@ -68,7 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
             }
         }
     }
-    draw_bar(sheet, crossing);
+    draw_bar(sheet, cross_zone_rates);
 }
 
 fn is_low(sheet: &Sheet) -> bool {
@@ -87,40 +95,47 @@ fn consumer_lines(sheet: &Sheet) -> f64 {
 /// Lays out the shown topic's producers and consumers, and the brokers, that are in `zone`.
 fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     let focus = sheet.focus;
-    let line = sheet.font + 4.0;
+    let line_height = sheet.font + 4.0;
     let producers = focus.setup().producers_of(focus.topic).map(NodeId::Producer);
     let consumers = (1..=u8::MAX).take(focus.consumer_count()).map(NodeId::Consumer);
     let consumers = consumers.filter(|node| focus.shows(*node) && focus.is_alive(*node));
     let brokers = focus.brokers().map(|broker| broker.id().into());
-    let consumer_high = consumer_lines(sheet) * line + 18.0;
+    let consumer_height = consumer_lines(sheet) * line_height + 18.0;
     let padding = if is_low(sheet) { 4.0 } else { 12.0 };
+
+    // Each row has its nodes, the y of its centre, and its height.
     let rows: [(Vec<NodeId>, f64, f64); 3] = [
         (
             producers.collect(),
-            rect.y + 24.0 + padding + line / 2.0,
-            line + padding,
+            rect.y + 24.0 + padding + line_height / 2.0,
+            line_height + padding,
         ),
         (
             brokers.collect(),
             rect.y + 0.47 * rect.h,
-            (0.2 * rect.h).max(2.0 * line + 18.0 + padding),
+            (0.2 * rect.h).max(2.0 * line_height + 18.0 + padding),
         ),
         (
             consumers.collect(),
-            rect.bottom() - 0.7 * padding - consumer_high / 2.0,
-            consumer_high,
+            rect.bottom() - 0.7 * padding - consumer_height / 2.0,
+            consumer_height,
         ),
     ];
+
     let mut boxes = Vec::new();
-    for (mut nodes, y, high) in rows {
+    for (mut nodes, centre_y, height) in rows {
         nodes.retain(|node| focus.zone_of(*node) == Some(zone));
         nodes.truncate(MAX_NODES);
-        let step = rect.w / nodes.len().max(1) as f64;
-        let wide = (step - 6.0).min((0.6 * rect.w).max(92.0));
+        let pitch = rect.w / nodes.len().max(1) as f64;
+        let width = (pitch - 6.0).min((0.6 * rect.w).max(92.0));
         for (node, index) in nodes.into_iter().zip(0..) {
             boxes.push((
                 node,
-                around(Point::new(rect.x + step * (f64::from(index) + 0.5), y), wide, high),
+                around(
+                    Point::new(rect.x + pitch * (f64::from(index) + 0.5), centre_y),
+                    width,
+                    height,
+                ),
             ));
         }
     }
@@ -138,22 +153,30 @@ fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64;
     let rates = writes.map(|(_, _, transfers)| transfers.bytes_per_s(now));
     let max_rate = rates.fold(highest_load(focus).max(1), u64::max) as f64;
     let box_of = |node| boxes.iter().find(|(own, _)| *own == node).map(|(_, rect)| *rect);
-    let mut crossing = [0; 3];
+
+    let mut cross_zone_rates = [0; 3];
     for (from, to, transfers) in activity.transfers() {
         let rate = transfers.bytes_per_s(now);
-        let Some((source, target)) = focus.zone_of(from).zip(focus.zone_of(to)).filter(|_| rate > 0) else {
+        if rate == 0 {
+            continue;
+        }
+        let Some((source_zone, target_zone)) = focus.zone_of(from).zip(focus.zone_of(to)) else {
             continue;
         };
         let kind = match (from, to) {
-            (NodeId::Broker(_), NodeId::Broker(_)) => 1,
-            (NodeId::Broker(_), _) => 2,
-            _ => 0,
+            (NodeId::Broker(_), NodeId::Broker(_)) => REPLICATION,
+            (NodeId::Broker(_), _) => READS,
+            _ => WRITES,
         };
-        crossing[kind] += if source == target { 0 } else { rate };
+        if source_zone != target_zone {
+            cross_zone_rates[kind] += rate;
+        }
+
+        // A node that has no box still counts above, but gets no band.
         let Some((start, end)) = box_of(from).zip(box_of(to)) else {
             continue;
         };
-        let ink = if source == target { Ink::Ok } else { Ink::Warn };
+        let ink = if source_zone == target_zone { Ink::Ok } else { Ink::Warn };
         let width = (widest * rate as f64 / max_rate).clamp(2.5, 2.0 * widest);
         band(sheet, &[course(start, end)], width, ink, transfers);
     }
@@ -164,7 +187,7 @@ fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64;
             sheet.back.push(line);
         }
     }
-    crossing
+    cross_zone_rates
 }
 
 /// Returns the path from one box to another.
@@ -195,7 +218,7 @@ fn read_replicas(sheet: &Sheet, consumer: u8) -> Vec<NodeId> {
 /// passed it.
 fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     let shown = sheet.shown;
-    let line = sheet.font + 4.0;
+    let line_height = sheet.font + 4.0;
     let x = rect.centre().x;
     let replicas: Vec<_> = shown
         .view
@@ -204,33 +227,50 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         .filter(|replica| replica.broker == id)
         .collect();
     let leads = replicas.iter().filter(|replica| replica.is_leader).count();
-    let (ink, role) = match leads {
-        _ if replicas.is_empty() => (Ink::Faint, "no replica".to_owned()),
-        _ if replicas.iter().any(|replica| !replica.in_sync) => (Ink::Bad, "out of sync".to_owned()),
-        0 => (Ink::Soft, "follower".to_owned()),
-        _ if leads == replicas.len() => (Ink::Text, "leader".to_owned()),
-        _ => (Ink::Text, format!("leads {leads}")),
+    let (ink, role) = if replicas.is_empty() {
+        (Ink::Faint, "no replica".to_owned())
+    } else if replicas.iter().any(|replica| !replica.in_sync) {
+        (Ink::Bad, "out of sync".to_owned())
+    } else if leads == 0 {
+        (Ink::Soft, "follower".to_owned())
+    } else if leads == replicas.len() {
+        (Ink::Text, "leader".to_owned())
+    } else {
+        (Ink::Text, format!("leads {leads}"))
     };
+
     card(sheet, id.into(), rect, (ink == Ink::Bad).then_some(ink));
-    name_with_symbol(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, id.into());
-    text(sheet, ink, Point::new(x, rect.bottom() - 0.7 * line), rect.w, role);
+    name_with_symbol(sheet, Point::new(x, rect.y + 0.75 * line_height), rect.w, id.into());
+    text(
+        sheet,
+        ink,
+        Point::new(x, rect.bottom() - 0.7 * line_height),
+        rect.w,
+        role,
+    );
     if leads > 0 {
         let crown = symbols::crown(
-            Point::new(x - 3.0 * sheet.font, rect.bottom() - 0.7 * line),
-            line,
+            Point::new(x - 3.0 * sheet.font, rect.bottom() - 0.7 * line_height),
+            line_height,
             CrownState::Active,
         );
         sheet.front.push(crown);
     }
-    let logs = Rect::new(rect.x + 6.0, rect.y + 1.4 * line, rect.w - 12.0, rect.h - 2.7 * line);
-    let row = logs.h / replicas.len().clamp(1, MAX_PARTITIONS) as f64;
+
+    let logs = Rect::new(
+        rect.x + 6.0,
+        rect.y + 1.4 * line_height,
+        rect.w - 12.0,
+        rect.h - 2.7 * line_height,
+    );
+    let row_height = logs.h / replicas.len().clamp(1, MAX_PARTITIONS) as f64;
     for (replica, index) in replicas.iter().take(MAX_PARTITIONS).zip(0..) {
         draw_log(
             sheet,
             replica,
             Rect {
-                y: logs.y + row * f64::from(index),
-                h: row - 1.0,
+                y: logs.y + row_height * f64::from(index),
+                h: row_height - 1.0,
                 ..logs
             },
         );
@@ -239,10 +279,8 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
 
 /// Draws the strip of a replica. An offset has the same place in all replicas of the partition.
 fn draw_log(sheet: &mut Sheet, replica: &ReplicaView, rect: Rect) -> Option<()> {
-    let (world, id) = (
-        sheet.focus.world(),
-        sheet.focus.topic_id()?.partition_at(replica.partition),
-    );
+    let world = sheet.focus.world();
+    let id = sheet.focus.topic_id()?.partition_at(replica.partition);
     let logs = Vec::from_iter(world.brokers().filter_map(|broker| Some(broker.replica(id)?.log())));
     let content = StripContent::aligned(&logs, sheet.focus.rate().into());
     let strip = sheet.strip(
@@ -267,39 +305,41 @@ fn draw_log(sheet: &mut Sheet, replica: &ReplicaView, rect: Rect) -> Option<()> 
 /// Draws a consumer, with a bar for the latency of its last record and a pile for its unread records.
 fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     /// The number of unread records from which a consumer counts as lagging.
-    const BEHIND: u64 = 30;
+    const MIN_LAG: u64 = 30;
     let node = NodeId::Consumer(number);
-    let line = sheet.font + 4.0;
+    let line_height = sheet.font + 4.0;
     let x = rect.centre().x;
     let unread = unread(sheet, number);
-    let high = if is_low(sheet) { 14.0 } else { 50.0 };
+    let pile_height = if is_low(sheet) { 14.0 } else { 50.0 };
     stack(
         sheet,
-        Rect::new(rect.x, rect.y - high - 4.0, rect.w, high),
+        Rect::new(rect.x, rect.y - pile_height - 4.0, rect.w, pile_height),
         unread,
         Ink::Edge,
     );
-    let behind = sheet.shown.ink_of(IntendedSymptom::Lag);
-    card(sheet, node, rect, (unread >= BEHIND).then_some(behind));
-    name_with_symbol(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, node);
+    let lag_ink = sheet.shown.ink_of(IntendedSymptom::Lag);
+    card(sheet, node, rect, (unread >= MIN_LAG).then_some(lag_ink));
+    name_with_symbol(sheet, Point::new(x, rect.y + 0.75 * line_height), rect.w, node);
     if !is_low(sheet) {
         text(
             sheet,
             Ink::Soft,
-            Point::new(x, rect.y + 1.7 * line),
+            Point::new(x, rect.y + 1.7 * line_height),
             rect.w,
             purpose(sheet, node),
         );
     }
-    let last = Point::new(x, rect.y + (consumer_lines(sheet) - 0.35) * line);
-    if unread >= BEHIND {
-        text(sheet, behind, last, rect.w, format!("{} unread", grouped(unread)));
-    } else if let Some(delay_us) = sheet.run.projections().clients.last_latency_us(number, sheet.now) {
-        let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
+
+    // The last line shows the backlog of a lagging consumer, and else its latency.
+    let last_line = Point::new(x, rect.y + (consumer_lines(sheet) - 0.35) * line_height);
+    if unread >= MIN_LAG {
+        text(sheet, lag_ink, last_line, rect.w, format!("{} unread", grouped(unread)));
+    } else if let Some(latency_us) = sheet.run.projections().clients.last_latency_us(number, sheet.now) {
+        let share = (latency_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
         let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
-        let label = |text: String| sheet.text(last.x, last.y, ink, text).middle();
-        let label = label(format!("latency {}", time_down(delay_us))).or(label(time_down(delay_us)), rect.w);
+        let label = |text: String| sheet.text(last_line.x, last_line.y, ink, text).middle();
+        let label = label(format!("latency {}", time_down(latency_us))).or(label(time_down(latency_us)), rect.w);
         sheet.front.push(Shape::Text(label));
         let bar = Rect {
             w: (track.w * share).max(2.0),
@@ -309,15 +349,18 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
             .front
             .extend([Ink::Line.fill().rect(track, 3.0), ink.fill().rect(bar, 3.0)]);
     }
+
     let focus = sheet.focus;
-    let mut sources: Vec<&str> = read_replicas(sheet, number)
+    let mut source_zones: Vec<&str> = read_replicas(sheet, number)
         .into_iter()
         .filter_map(|broker| focus.world().zone_of(broker))
         .collect();
-    sort(&mut sources);
-    sources.dedup();
-    if let Some(zone) = focus.zone_of(node).filter(|_| !sources.is_empty()) {
-        let delay = sheet
+    sort(&mut source_zones);
+    source_zones.dedup();
+    if !source_zones.is_empty()
+        && let Some(zone) = focus.zone_of(node)
+    {
+        let latency = sheet
             .run
             .projections()
             .clients
@@ -325,28 +368,29 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
             .map(|us| format!(" Its last record took {}.", time_down(us)));
         sheet.say(format!(
             "Consumer {number} in zone {zone} reads from zone {}, and has {} unread records.{}",
-            sources.join(" and "),
+            source_zones.join(" and "),
             grouped(unread),
-            delay.unwrap_or_default()
+            latency.unwrap_or_default()
         ));
     }
 }
 
 /// Draws the cross-zone throughput as a bar with a section for each kind of traffic.
-fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
+fn draw_bar(sheet: &mut Sheet, cross_zone_rates: [u64; 3]) {
     let (width, height) = sheet.drawing.size;
     let focus = sheet.focus;
-    let total: u64 = crossing.iter().sum();
+    let total: u64 = cross_zone_rates.iter().sum();
     // A record crosses zones at most once to reach its leader, once per follower, and once per group.
     let crossings = u64::from(focus.topic().replication_factor) + focus.groups().count() as u64;
     let max_rate = (highest_load(focus) * crossings).max(total).max(1);
-    let high = bar_height(sheet);
-    let track = Rect::new(MARGIN, height - high - 4.0, width - 2.0 * MARGIN, high);
+
+    let track_height = bar_height(sheet);
+    let track = Rect::new(MARGIN, height - track_height - 4.0, width - 2.0 * MARGIN, track_height);
     let heading = format!("Between zones: {}", per_second(total));
     title(sheet, Point::new(width / 2.0, track.y - 12.0), width, heading);
     sheet.front.push(Ink::Cell.fill().rect(track, 4.0));
     let mut x = track.x;
-    for (kind, rate) in KINDS.into_iter().zip(crossing).filter(|(_, rate)| *rate > 0) {
+    for (kind, rate) in KINDS.into_iter().zip(cross_zone_rates).filter(|(_, rate)| *rate > 0) {
         let part = Rect::new(x, track.y, track.w * rate as f64 / max_rate as f64, track.h);
         sheet
             .front
@@ -356,7 +400,8 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
         }
         x = part.right();
     }
-    let [writes, replication, reads] = crossing.map(per_second);
+
+    let [writes, replication, reads] = cross_zone_rates.map(per_second);
     let sentence =
         format!("Between zones travel {writes} of writes, {replication} of replication, and {reads} of reads.");
     sheet.say(sentence);

@@ -15,6 +15,7 @@ use partitura_format::counted;
 /// The offset added to a broker's id to get its animation id, which keeps it apart from the controllers' ids.
 const FIRST_PART: u32 = 100;
 
+/// Draws a card for each broker that fits, with its wire to the active controller, and then the `partition`'s replicas.
 pub(super) fn draw<'r>(
     sheet: &mut Sheet<'r>,
     view: &ClusterView,
@@ -30,6 +31,7 @@ pub(super) fn draw<'r>(
     for (broker, rect) in placed {
         let status = ProcessStatus::from_broker(broker, view);
         let id = broker.id;
+        // A broker's metadata image has the committed entries that it has applied, so none of them is hollow.
         let fetched = sheet.focus.broker_of(id).map_or(0, |own| own.image().offset);
         let replica_log = ReplicaLog {
             part: FIRST_PART + u32::from(id.0),
@@ -39,18 +41,22 @@ pub(super) fn draw<'r>(
             source: active.map(log_strip),
             runs: status.runs(),
         };
+
         let session = Session::of(broker, view, sheet.focus);
         let mut shapes = wire(view, session.is_heard, rect, layout);
         shapes.extend(card(rect, !status.runs(), None));
         shapes.extend(head(sheet, view, broker, session, strip(rect, 0.04, 0.32)));
         shapes.extend(log.shapes(sheet, &replica_log));
         sheet.layer(format!("broker-{}", id.0), shapes);
+
         let name = view.broker_ids.of(id);
         let state = status.broker_text(broker);
-        let role = match partition.leader {
-            Some(leader) if leader == id => "leads",
-            _ if partition.isr.contains(&id) => "is in the ISR of",
-            _ => "is not in the ISR of",
+        let role = if partition.leader == Some(id) {
+            "leads"
+        } else if partition.isr.contains(&id) {
+            "is in the ISR of"
+        } else {
+            "is not in the ISR of"
         };
         let description = format!("Broker {name}: {state}. It {role} P{}.", partition.index);
         sheet.say(description.clone());
@@ -64,6 +70,7 @@ pub(super) fn draw<'r>(
             )
             .value = Some(fetched);
     }
+
     replicas(sheet, partition, layout);
     leader(sheet, view, partition, layout);
     let left_out = view.brokers.len() - layout.brokers.len();
@@ -82,8 +89,9 @@ fn wire(view: &ClusterView, is_heard: bool, rect: Rect, layout: &ControllersLayo
     let end = Point::new(rect.centre().x, rect.y - 2.0);
     let active = view.active_controller.and_then(|number| layout.controller(number));
     let start = active.map_or(Point::new(end.x, layout.quorum.bottom()), |card| {
-        let across = (end.x - layout.quorum.centre().x) / layout.quorum.w;
-        Point::new(card.centre().x + across * card.w * 0.6, card.bottom())
+        // The wires fan out: each starts on the side of the controller's card that faces its broker.
+        let offset_share = (end.x - layout.quorum.centre().x) / layout.quorum.w;
+        Point::new(card.centre().x + offset_share * card.w * 0.6, card.bottom())
     });
     let course = Course::Vertical(start, end);
     if is_heard {
@@ -103,22 +111,24 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     let radius = (bounds.h * 0.38).min(bounds.w * 0.13);
     let centre = Point::new(bounds.x + radius * 1.2, bounds.centre().y);
     let mut shapes = symbols::session(centre, 1.15 * radius, session.left, session.state, None);
+
     let status = ProcessStatus::from_broker(broker, view);
     let id = view.broker_ids.of(broker.id);
-    let start = centre.x + radius * 1.2 + 4.0;
-    let size = sheet.font.min(bounds.h * 0.45).max(sheet.min_font);
-    let has_space = bounds.h >= 22.0 && bounds.right() - start >= 4.0 * size;
-    let state = status.notice().filter(|_| has_space);
-    let line = |down: f64, text: String| text_at(start, centre.y + down * size, size, text);
-    let up = if state.is_some() { -0.55 } else { 0.0 };
-    let width = bounds.right() - start;
-    let name = line(up, format!("Broker {id}")).strong();
-    shapes.push(Ink::Text.text(name.or(line(up, format!("B{id}")).strong(), width)));
-    let state = state.map(|word| line(0.55, status.broker_text(broker)).or(line(0.55, word), width));
+    let left = centre.x + radius * 1.2 + 4.0;
+    let font = sheet.font.min(bounds.h * 0.45).max(sheet.min_font);
+    let has_second_line = bounds.h >= 22.0 && bounds.right() - left >= 4.0 * font;
+    let state = if has_second_line { status.notice() } else { None };
+    let line = |offset_ems: f64, text: String| text_at(left, centre.y + offset_ems * font, font, text);
+    let name_offset_ems = if state.is_some() { -0.55 } else { 0.0 };
+    let width = bounds.right() - left;
+    let name = line(name_offset_ems, format!("Broker {id}")).strong();
+    shapes.push(Ink::Text.text(name.or(line(name_offset_ems, format!("B{id}")).strong(), width)));
+    let state = state.map(|notice| line(0.55, status.broker_text(broker)).or(line(0.55, notice), width));
     shapes.extend(state.map(|label| if status.runs() { Ink::Warn } else { Ink::Bad }.text(label)));
     shapes
 }
 
+/// Returns the centre and the width of the crown in a replica's cell.
 fn crown_position(cell: Rect) -> (Point, f64) {
     let width = (cell.h * 0.75).min(cell.w * 0.25);
     (Point::new(cell.x + width * 0.7, cell.centre().y), width)
@@ -126,20 +136,20 @@ fn crown_position(cell: Rect) -> (Point, f64) {
 
 /// Draws the log of each broker that has a replica of the partition. A replica that is in sync is green.
 fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLayout) -> Option<()> {
-    let (world, id) = (
-        sheet.focus.world(),
-        sheet.focus.topic_id()?.partition_at(partition.index),
-    );
+    let world = sheet.focus.world();
+    let id = sheet.focus.topic_id()?.partition_at(partition.index);
     let replicas = layout.brokers.iter();
     let replicas = Vec::from_iter(
         replicas.filter_map(|&(broker, card)| Some((broker, card, world.replica_at(broker, id)?.log()))),
     );
     let logs = Vec::from_iter(replicas.iter().map(|(.., log)| *log));
     let content = StripContent::aligned(&logs, partition.in_per_s.into());
+
     for (broker, card, log) in replicas {
         let cell = replica_bounds(card);
-        let crown = 1.5 * crown_position(cell).1;
-        let bounds = Rect::new(cell.x + crown, cell.y, cell.w - crown - 2.0, cell.h);
+        let (_, crown_width) = crown_position(cell);
+        let indent = 1.5 * crown_width;
+        let bounds = Rect::new(cell.x + indent, cell.y, cell.w - indent - 2.0, cell.h);
         let strip = sheet.strip(
             "replicas",
             bounds,
@@ -156,23 +166,18 @@ fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLa
     Some(())
 }
 
+/// Draws the crown on the partition's leader, if its broker has a card.
 fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layout: &ControllersLayout) {
     let leader = view.brokers.iter().find(|broker| Some(broker.id) == partition.leader);
     let Some((leader, rect)) = leader.and_then(|broker| Some((broker, layout.broker(broker.id)?))) else {
         return;
     };
     let (centre, width) = crown_position(replica_bounds(rect));
-    sheet.layer(
-        "leader",
-        vec![crown(
-            centre,
-            width,
-            if ProcessStatus::from(leader.process).runs() {
-                CrownState::Active
-            } else {
-                CrownState::Unresponsive
-            },
-        )],
-    );
+    let state = if ProcessStatus::from(leader.process).runs() {
+        CrownState::Active
+    } else {
+        CrownState::Unresponsive
+    };
+    sheet.layer("leader", vec![crown(centre, width, state)]);
     sheet.target(Target::Partition(partition.index), replica_bounds(rect));
 }

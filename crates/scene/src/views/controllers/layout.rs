@@ -22,47 +22,57 @@ pub(super) struct ControllersLayout {
 }
 
 const NARROWEST_BROKER: f64 = 62.0;
+/// The width of a controller's card for each slot of its log.
+const SLOT_WIDTH: f64 = 30.0;
 /// The width of a client's card, in multiples of the font size.
 const CLIENT_EMS: f64 = 8.2;
 
 impl ControllersLayout {
+    /// Divides the picture into three rows: the quorum, the brokers, and the clients.
     pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView) -> Self {
         let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
         let bounds = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
         let gap = (bounds.w * 0.022).clamp(4.0, 22.0);
+
         let quorum = Rect {
             h: bounds.h * 0.37,
             ..bounds
         };
-        let seats = Rect::new(
+        let controllers_row = Rect::new(
             bounds.x + gap,
             bounds.y + bounds.h * 0.1,
             bounds.w - 2.0 * gap,
             bounds.h * 0.245,
         );
-        let controllers = row(seats, view.controllers.len(), gap, 320.0);
+        let controllers = row(controllers_row, view.controllers.len(), gap, 320.0);
+
         // The brokers stay near the middle, so that an entry from the active controller has no long way.
         let indent = (bounds.w * 0.13).clamp(46.0, 130.0) + gap;
         let top = bounds.y + bounds.h * 0.47;
-        let middle = Rect::new(bounds.x + indent, top, bounds.w - 2.0 * indent, bounds.h * 0.36);
+        let brokers_row = Rect::new(bounds.x + indent, top, bounds.w - 2.0 * indent, bounds.h * 0.36);
+
+        // If not all brokers fit, the leader and the other replicas get the cards.
         let mut ids: Vec<BrokerId> = view.brokers.iter().map(|broker| broker.id).collect();
         sort_by_key(&mut ids, |id| {
             (partition.leader != Some(*id), !partition.replicas.contains(id))
         });
-        ids.truncate((((middle.w + gap) / (NARROWEST_BROKER + gap)) as usize).max(1));
+        let max_brokers = ((brokers_row.w + gap) / (NARROWEST_BROKER + gap)) as usize;
+        ids.truncate(max_brokers.max(1));
         sort(&mut ids);
-        let cards = row(middle, ids.len(), gap, 260.0);
-        let (width, height) = (CLIENT_EMS * sheet.font, ProducerCard::height(sheet.font, false));
+        let broker_cards = row(brokers_row, ids.len(), gap, 260.0);
+
+        let width = CLIENT_EMS * sheet.font;
+        let height = ProducerCard::height(sheet.font, false);
         let client_at = |x: f64| Rect::new(x, bounds.bottom() - height, width, height);
         let narrowest = controllers.iter().map(|card| card.w).fold(bounds.w, f64::min);
         Self {
             quorum,
-            slots: ((narrowest / 30.0) as usize).clamp(3, 6),
+            slots: ((narrowest / SLOT_WIDTH) as usize).clamp(3, 6),
             controllers,
-            brokers: ids.into_iter().zip(cards).collect(),
+            brokers: ids.into_iter().zip(broker_cards).collect(),
             producer: client_at(bounds.x),
             consumer: client_at(bounds.right() - width),
-            brokers_bottom: middle.bottom(),
+            brokers_bottom: brokers_row.bottom(),
         }
     }
 

@@ -35,6 +35,7 @@ pub(super) struct ReplicaLog<'r> {
 const FRESH_US: Micros = 10_000_000;
 
 impl<'r> MetadataLog<'r> {
+    /// Takes the last `slots` entries of the log of the active controller, or else of the longest log.
     pub(super) fn new(sheet: &Sheet<'r>, slots: usize) -> Self {
         let world = sheet.focus.world();
         let active = world.active_controller();
@@ -69,8 +70,9 @@ impl<'r> MetadataLog<'r> {
     pub(super) fn shapes(&mut self, sheet: &Sheet, replica: &ReplicaLog) -> Vec<Shape> {
         let shown = replica.entries.iter().enumerate().skip(self.first_offset);
         for (index, (offset, entry)) in shown.take(self.slots).enumerate() {
-            let own = self.slot(replica.rect, index);
-            let above = Point::new(own.centre().x, own.y - own.h);
+            let slot = self.slot(replica.rect, index);
+            // A new entry flies in from the same slot of the replica that is fetched from, or else from above.
+            let above = Point::new(slot.centre().x, slot.y - slot.h);
             let from = replica.source.map_or(above, |source| self.slot(source, index).centre());
             let opacity = if replica.runs && is_fresh(sheet, entry) {
                 1.0
@@ -78,14 +80,16 @@ impl<'r> MetadataLog<'r> {
                 0.4
             };
             let transit = Transit {
-                route: Rc::new(Route::new([from, own.centre()])),
-                distance: from.distance(own.centre()),
+                route: Rc::new(Route::new([from, slot.centre()])),
+                distance: from.distance(slot.centre()),
                 is_departing: true,
             };
-            let shapes = tile(sheet, entry, own, ((offset as Offset) < replica.committed, opacity));
+            let is_committed = (offset as Offset) < replica.committed;
+            let shapes = tile(sheet, entry, slot, is_committed, opacity);
             self.tiles
                 .push(Shape::group((replica.part, offset), Placement::Route(transit), shapes));
         }
+
         let empty = |index: usize| {
             Ink::Edge
                 .stroke(1.0)
@@ -108,19 +112,24 @@ fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
 }
 
 /// Returns the tile of a metadata entry. The colour shows its epoch, and the label what has changed.
-fn tile(sheet: &Sheet, entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64)) -> Vec<Shape> {
-    let ink = Ink::Key(Colour::from_rank([4, 6, 7][entry.epoch as usize % 3]));
-    let (paint, symbol) = if is_committed {
+fn tile(sheet: &Sheet, entry: &MetadataEntry, rect: Rect, is_committed: bool, opacity: f64) -> Vec<Shape> {
+    /// The ranks of the colours that the epochs take in turn.
+    const EPOCH_COLOURS: [usize; 3] = [4, 6, 7];
+    let ink = Ink::Key(Colour::from_rank(
+        EPOCH_COLOURS[entry.epoch as usize % EPOCH_COLOURS.len()],
+    ));
+    let (paint, label_ink) = if is_committed {
         (ink.fill().faded(opacity), Ink::OnKey)
     } else {
         (Ink::Paper.fill().edged(ink, 2.0), Ink::Text)
     };
-    let symbol = if opacity < 1.0 { Ink::Soft } else { symbol };
+    let label_ink = if opacity < 1.0 { Ink::Soft } else { label_ink };
     let mut shapes = vec![Ink::Paper.fill().record(rect), paint.record(rect)];
+
     let text = match &entry.record {
         MetadataRecord::LeaderChange { .. } => {
             shapes.push(
-                symbol
+                label_ink
                     .fill()
                     .path(crown_outline(rect.centre(), rect.w.min(rect.h) * 0.7)),
             );
@@ -134,8 +143,10 @@ fn tile(sheet: &Sheet, entry: &MetadataEntry, rect: Rect, (is_committed, opacity
         MetadataRecord::ProducerIds { .. } => "id".to_owned(),
         _ => "set".to_owned(),
     };
-    let size = (rect.h * 0.4).min(14.0).max(sheet.min_font);
-    let label = text_at(rect.centre().x, rect.centre().y, size, text).strong().middle();
-    shapes.extend((label.width() + 2.0 <= rect.w && rect.h >= size + 2.0).then(|| symbol.text(label)));
+    let font = (rect.h * 0.4).min(14.0).max(sheet.min_font);
+    let label = text_at(rect.centre().x, rect.centre().y, font, text).strong().middle();
+    if label.width() + 2.0 <= rect.w && rect.h >= font + 2.0 {
+        shapes.push(label_ink.text(label));
+    }
     shapes
 }

@@ -24,6 +24,7 @@ fn asks_for_votes(controller: &ControllerView) -> bool {
     runs(controller) && matches!(controller.role, QuorumRole::Prospective | QuorumRole::Candidate)
 }
 
+/// Draws the quorum: its frame, the arrows between the controllers, and a card with the metadata log of each.
 pub(super) fn draw<'r>(
     sheet: &mut Sheet<'r>,
     view: &ClusterView,
@@ -37,23 +38,26 @@ pub(super) fn draw<'r>(
         .flat_map(|from| view.controllers.iter().map(move |to| (from, to)));
     let links = pairs.flat_map(|(from, to)| link(view, layout, from, to));
     sheet.layer("links", links.collect());
+
     let active = view.active_controller.and_then(|number| layout.controller(number));
-    let all = view.controllers.iter().zip(sheet.focus.world().controllers());
-    for ((seen, controller), &rect) in all.zip(&layout.controllers) {
+    let controllers = view.controllers.iter().zip(sheet.focus.world().controllers());
+    for ((controller_view, controller), &rect) in controllers.zip(&layout.controllers) {
         let replica_log = ReplicaLog {
-            part: seen.number.into(),
+            part: controller_view.number.into(),
             rect: log_strip(rect),
             entries: controller.metadata_log(),
             // A controller that has stopped or just restarted does not know its high watermark.
-            committed: Some(seen.high_watermark)
-                .filter(|known| *known > 0)
-                .unwrap_or(seen.log_end),
+            committed: if controller_view.high_watermark > 0 {
+                controller_view.high_watermark
+            } else {
+                controller_view.log_end
+            },
             source: active.filter(|active| *active != rect).map(log_strip),
-            runs: runs(seen),
+            runs: runs(controller_view),
         };
-        let mut shapes = head(sheet, view, seen, rect);
+        let mut shapes = head(sheet, view, controller_view, rect);
         shapes.extend(log.shapes(sheet, &replica_log));
-        sheet.layer(format!("controller-{}", seen.number), shapes);
+        sheet.layer(format!("controller-{}", controller_view.number), shapes);
     }
     crowns(sheet, view, layout, log);
 }
@@ -61,10 +65,10 @@ pub(super) fn draw<'r>(
 /// Draws the quorum's frame: green while a controller is active, and red while no majority is running.
 fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
     let running = view.controllers.iter().filter(|one| runs(one)).count();
-    let all = view.controllers.len();
+    let total = view.controllers.len();
     let (ink, state) = match view.active_controller {
         Some(number) => (Ink::Ok, format!("Controller {number} is active")),
-        None if 2 * running > all => (Ink::Warn, "No controller is active".to_owned()),
+        None if 2 * running > total => (Ink::Warn, "No controller is active".to_owned()),
         None => (Ink::Bad, "That is no majority, so no controller is active".to_owned()),
     };
     let edge = ink.stroke(2.0).dashed_if(ink != Ink::Ok);
@@ -72,7 +76,7 @@ fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
         "quorum",
         vec![ink.fill().faded(0.1).rect(rect, 14.0), edge.rect(rect, 14.0)],
     );
-    let description = format!("{running} of {all} controllers run. {state}.");
+    let description = format!("{running} of {total} controllers run. {state}.");
     sheet.part("quorum", rect, description, Click::NOTHING);
 }
 
@@ -81,17 +85,22 @@ fn link(view: &ClusterView, layout: &ControllersLayout, from: &ControllerView, t
     let [sender, receiver] = [from, to].map(|one| NodeId::Controller(one.number));
     let is_reached = runs(to) && !is_cut(view, sender, receiver);
     let leads = view.active_controller == Some(from.number) && to.role == QuorumRole::Follower && is_reached;
-    let ends = layout.controller(from.number).zip(layout.controller(to.number));
-    let Some((start, end)) = ends.filter(|_| sender != receiver && (leads || asks_for_votes(from))) else {
+    if sender == receiver || !(leads || asks_for_votes(from)) {
+        return Vec::new();
+    }
+    let Some((start, end)) = layout.controller(from.number).zip(layout.controller(to.number)) else {
         return Vec::new();
     };
-    let side = (end.x - start.x).signum();
+
+    // The arc between neighbours is short and low. One that skips a controller passes above it.
+    let direction = (end.x - start.x).signum();
     let is_far = from.number.abs_diff(to.number) > 1;
-    let inwards = side * start.w * if is_far { 0.0 } else { 0.2 };
+    let inwards = direction * start.w * if is_far { 0.0 } else { 0.2 };
     let rise = (start.y - layout.quorum.y) * if is_far { 0.85 } else { 0.5 };
     let [start, end] =
-        [(start, inwards), (end, -inwards)].map(|(card, by)| Point::new(card.centre().x + by, card.y - 3.0));
+        [(start, inwards), (end, -inwards)].map(|(card, shift)| Point::new(card.centre().x + shift, card.y - 3.0));
     let course = Course::Arc(start, end, rise);
+
     let mut arrow = PathData::default();
     arrow.add_arrow(course.at(0.95), end, 8.0);
     let paint = if leads {
@@ -100,12 +109,12 @@ fn link(view: &ClusterView, layout: &ControllersLayout, from: &ControllerView, t
         Ink::Warn.stroke(2.0)
     };
     let mut shapes = vec![paint.dashed_if(!leads).path(course.path()), paint.path(arrow)];
-    let size = (rise * 0.7).clamp(12.0, 20.0);
+    let symbol_size = (rise * 0.7).clamp(12.0, 20.0);
     if !leads {
-        shapes.extend(ballot(course.at(0.3), size));
+        shapes.extend(ballot(course.at(0.3), symbol_size));
     }
     if !is_reached {
-        shapes.extend(cross_symbol(course.at(0.8), size * 0.45, Ink::Bad));
+        shapes.extend(cross_symbol(course.at(0.8), symbol_size * 0.45, Ink::Bad));
     }
     shapes
 }
@@ -121,38 +130,49 @@ fn ballot(centre: Point, size: f64) -> [Shape; 2] {
     ]
 }
 
+/// Returns the centre and the width of the crown in a controller's card.
 fn crown_position(card: Rect) -> (Point, f64) {
     let bounds = strip(card, 0.08, 0.5);
     let width = (bounds.h * 1.05).min(bounds.w * 0.24);
     (Point::new(bounds.x + width / 2.0, bounds.centre().y), width)
 }
 
+/// Returns a controller's card with its name and its role, and makes the card clickable.
 fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect: Rect) -> Vec<Shape> {
     let status = ProcessStatus::from(controller.process);
     let number = controller.number;
-    let (role, ink) = match view.active_controller {
-        _ if !status.runs() => (status.label(), Ink::Bad),
-        Some(active) if active == number => ("active".to_owned(), Ink::Ok),
-        _ if asks_for_votes(controller) => ("asks for votes".to_owned(), Ink::Warn),
-        Some(_) => ("follows".to_owned(), Ink::Soft),
-        None => ("waits".to_owned(), Ink::Warn),
+    let (role, ink) = if !status.runs() {
+        (status.label(), Ink::Bad)
+    } else if view.active_controller == Some(number) {
+        ("active".to_owned(), Ink::Ok)
+    } else if asks_for_votes(controller) {
+        ("asks for votes".to_owned(), Ink::Warn)
+    } else if view.active_controller.is_some() {
+        ("follows".to_owned(), Ink::Soft)
+    } else {
+        ("waits".to_owned(), Ink::Warn)
     };
-    let (centre, crown) = crown_position(rect);
-    let left = centre.x + crown * 0.65;
+
+    let (centre, crown_width) = crown_position(rect);
+    let left = centre.x + crown_width * 0.65;
     let width = rect.right() - 5.0 - left;
-    let size = sheet.font.min(rect.h * 0.2).max(sheet.min_font);
+    let font = sheet.font.min(rect.h * 0.2).max(sheet.min_font);
     // In a low card, the crown and the frame tell the role.
-    let has_role = rect.h >= 4.0 * size;
-    let line = |down: f64, text: &str| text_at(left, centre.y + down * size, size, text);
+    let has_role = rect.h >= 4.0 * font;
+    let line = |offset_ems: f64, text: &str| text_at(left, centre.y + offset_ems * font, font, text);
     let name = line(if has_role { -0.55 } else { 0.0 }, &format!("Controller {number}")).strong();
     let name = name.clone().or(name.text(format!("Ctrl {number}")), width);
-    let short = match status.runs() {
+    let short_role = match status.runs() {
         true => role.rsplit(' ').next().unwrap_or_default(),
         false => "off",
     };
+
     let mut shapes = card(rect, !status.runs(), None);
     shapes.push(Ink::Text.text(name));
-    shapes.extend(has_role.then(|| ink.text(line(0.55, &role).or(line(0.55, short), width))));
+    if has_role {
+        shapes.push(ink.text(line(0.55, &role).or(line(0.55, short_role), width)));
+    }
+
     let description = format!(
         "Controller {number}: {role}. Its metadata log has {} entries.",
         controller.log_end
@@ -174,20 +194,20 @@ fn crowns(sheet: &mut Sheet, view: &ClusterView, layout: &ControllersLayout, log
         return;
     };
     let is_down = |number: &u8| view.controllers.iter().any(|one| one.number == *number && !runs(one));
-    let before = log.leaders().find(|number| *number != wearer).filter(is_down);
+    let former = log.leaders().find(|number| *number != wearer).filter(is_down);
     let position_of = |number| layout.controller(number).map(crown_position);
     let mut shapes = Vec::from_iter(
-        before
+        former
             .and_then(position_of)
             .map(|(centre, width)| crown(centre, width, CrownState::Former)),
     );
     if let Some((centre, width)) = position_of(wearer) {
-        shapes.push(crown(
-            centre,
-            width,
-            view.active_controller
-                .map_or(CrownState::Unresponsive, |_| CrownState::Active),
-        ));
+        let state = if view.active_controller.is_some() {
+            CrownState::Active
+        } else {
+            CrownState::Unresponsive
+        };
+        shapes.push(crown(centre, width, state));
     }
     sheet.layer("crowns", shapes);
 }

@@ -30,8 +30,8 @@ pub(super) const LARGEST: f64 = 30.0;
 
 /// Returns the smallest block size out of 1, 2, 5, 10, 20 and so on at which `records` fit in `blocks` blocks.
 pub(super) fn records_per_block(records: u64, blocks: u64) -> u64 {
-    let mut round = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
+    let mut round_sizes = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
     // A range that starts in the middle of a block needs one more block.
-    let fits = |each: &u64| records.div_ceil(*each) + u64::from(*each > 1) <= blocks;
-    round.find(fits).unwrap_or(u64::MAX)
+    let fits = |size: &u64| records.div_ceil(*size) + u64::from(*size > 1) <= blocks;
+    round_sizes.find(fits).unwrap_or(u64::MAX)
 }

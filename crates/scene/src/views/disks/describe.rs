@@ -38,9 +38,10 @@ impl DisksScene {
 }
 
 impl Machine {
+    /// Describes the machine: its replicas of the topic, where their records are, and how full its disk is.
     pub(super) fn description(&self) -> String {
-        let own = || self.lanes.iter().filter(|lane| lane.partition.is_some());
-        let replicas = own().filter_map(|lane| {
+        let topic_lanes = || self.lanes.iter().filter(|lane| lane.partition.is_some());
+        let replicas = topic_lanes().filter_map(|lane| {
             let role = match lane.role {
                 ReplicaRole::Leader => " (leads)",
                 ReplicaRole::CatchingUp => " (catches up)",
@@ -53,7 +54,9 @@ impl Machine {
         if replicas.is_empty() {
             return format!("{name} has no replica of the topic.");
         }
-        let [on_disk, in_memory, lost] = [0, 1, 2].map(|part| own().map(|lane| lane.records[part]).sum::<u64>());
+
+        let [on_disk, in_memory, lost] =
+            [0, 1, 2].map(|index| topic_lanes().map(|lane| lane.records[index]).sum::<u64>());
         let mut text = format!("{name} has {}: {}", replicas.join(", "), counted(on_disk, "record"));
         if self.layout.memory.is_some() {
             text += &format!(" on its disk, and {} only in memory", grouped(in_memory));

@@ -17,16 +17,20 @@ pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], boun
         let wire = |machine: &Machine| {
             let frame = machine.layout.frame;
             let limit = machine.level.as_ref().and_then(|level| level.limit);
-            if let Some(y) = limit.filter(|_| lamp.metric == AlertMetric::Disk) {
+            if lamp.metric == AlertMetric::Disk
+                && let Some(y) = limit
+            {
                 return vec![Point::new(machine.layout.disk.right(), y), Point::new(bounds.x, y)];
             }
-            let step = 4.0 * f64::from(lamp.metric as u8);
-            let x = frame.right() - 12.0 - 2.0 * step;
-            let y = frame.y - 6.0 - step;
+
+            // Each metric has its own offset, so that the wires of different lamps do not overlap.
+            let offset = 4.0 * f64::from(lamp.metric as u8);
+            let x = frame.right() - 12.0 - 2.0 * offset;
+            let y = frame.y - 6.0 - offset;
             vec![Point::new(x, frame.y), Point::new(x, y), Point::new(bounds.x, y)]
         };
-        let meant = machines.iter().filter(|machine| lamp.brokers.contains(&machine.broker));
-        meant.map(wire).collect()
+        let concerned = machines.iter().filter(|machine| lamp.brokers.contains(&machine.broker));
+        concerned.map(wire).collect()
     };
     draw_lamps(sheet, &Vec::from_iter(shown.cloned()), bounds, wires_of);
 }

@@ -37,29 +37,35 @@ impl DiskLevel {
     pub(super) fn new(focus: Focus, id: BrokerId, partitions: &[PartitionView], disk: Rect) -> Option<Self> {
         let percent = focus.disk_percent(id)?;
         let broker = focus.broker_of(id)?;
-        let size = focus.setup().broker.disk_bytes;
-        let used = broker.stored_bytes(focus.now());
-        let in_logs: u64 = broker.replicas().map(|(_, replica)| replica.log().bytes()).sum();
-        let of_row = |row: &PartitionView| {
+        let disk_bytes = focus.setup().broker.disk_bytes;
+        let used_bytes = broker.stored_bytes(focus.now());
+        let log_bytes: u64 = broker.replicas().map(|(_, replica)| replica.log().bytes()).sum();
+        let partition_layer = |row: &PartitionView| {
             let bytes = replica_of(&focus, id, row.index)?.log().bytes();
             Some((DiskContent::Log(Some(row.index)), bytes))
         };
-        let own: Vec<(DiskContent, u64)> = partitions.iter().filter_map(of_row).collect();
-        let deleted = used.saturating_sub(in_logs);
-        let others = in_logs.saturating_sub(own.iter().map(|(_, bytes)| bytes).sum());
+        let partition_layers: Vec<(DiskContent, u64)> = partitions.iter().filter_map(partition_layer).collect();
+        let deleted_bytes = used_bytes.saturating_sub(log_bytes);
+        let other_bytes = log_bytes.saturating_sub(partition_layers.iter().map(|(_, bytes)| bytes).sum());
+
+        // The layers are stacked from the bottom. A disk that holds more than its size is drawn as exactly full.
         let inner = Rect::new(disk.x + 2.0, disk.y + 2.0, disk.w - 4.0, disk.h - 5.0);
         let mut surface = inner.bottom();
-        let mut stack = |(kind, bytes): (DiskContent, u64)| {
-            let height = inner.h * bytes as f64 / size.max(used) as f64;
+        let mut add_layer = |(kind, bytes): (DiskContent, u64)| {
+            let height = inner.h * bytes as f64 / disk_bytes.max(used_bytes) as f64;
             surface -= height;
             (kind, Rect::new(inner.x, surface, inner.w, height))
         };
-        let parts = [(DiskContent::Deleted, deleted), (DiskContent::Log(None), others)];
-        let layers = parts.into_iter().chain(own).map(&mut stack).collect();
+        let parts = [
+            (DiskContent::Deleted, deleted_bytes),
+            (DiskContent::Log(None), other_bytes),
+        ];
+        let layers = parts.into_iter().chain(partition_layers).map(&mut add_layer).collect();
+
         let limit = inner.bottom() - inner.h * AlertMetric::DISK_LIMIT_PERCENT as f64 / 100.0;
         Some(Self {
             percent,
-            deleted_percent: (deleted * 100 / size).min(percent),
+            deleted_percent: (deleted_bytes * 100 / disk_bytes).min(percent),
             layers,
             surface,
             limit: focus.setup().systems.has_alerts.then_some(limit),
@@ -73,11 +79,12 @@ impl MachineLayout {
     /// space to grow.
     pub(super) fn with_disk_of(&self, focus: Focus) -> Self {
         let size = focus.setup().broker.disk_bytes;
-        let later = focus.setup().commands.iter().filter_map(|(_, command)| match command {
+        let scripted_sizes = focus.setup().commands.iter().filter_map(|(_, command)| match command {
             Command::DiskSize(bytes) => Some(*bytes),
             _ => None,
         });
-        let largest = later.fold(size, u64::max);
+        let largest = scripted_sizes.fold(size, u64::max);
+        // A size of 0 means no limit.
         if size == 0 || self.memory.is_some() {
             return *self;
         }

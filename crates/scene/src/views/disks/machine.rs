@@ -88,9 +88,9 @@ pub(super) fn log_boundaries(focus: Focus, broker: &BrokerView, replica: &Replic
     let is_off = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
     // What no replica has any more stays in the picture until new records take its offsets.
     let is_gone = |to| to == log.end() && focus.ledger().outcomes.lost > 0;
-    let lost = replica
+    let truncation = replica
         .truncation()
-        .filter(|cut| has_memory && (is_off(cut.at_us) || is_gone(cut.to)));
+        .filter(|truncation| has_memory && (is_off(truncation.at_us) || is_gone(truncation.to)));
     let on_disk = if has_memory {
         log.on_disk(focus.now())
     } else {
@@ -100,7 +100,7 @@ pub(super) fn log_boundaries(focus: Focus, broker: &BrokerView, replica: &Replic
         log.start(),
         on_disk.max(log.start()),
         log.end(),
-        log.end() + lost.map_or(0, |cut| cut.records),
+        log.end() + truncation.map_or(0, |truncation| truncation.records),
     ]
 }
 
@@ -116,6 +116,7 @@ impl MachineLayout {
     pub(super) const HEAD: f64 = 26.0;
     const FOOT: f64 = 22.0;
 
+    /// Divides `frame` below its header between the disk and, with `has_memory`, the memory above it.
     pub(super) fn new(frame: Rect, has_memory: bool) -> Self {
         let pad = (frame.w * 0.04).clamp(3.0, 12.0);
         let inner = Rect::new(
@@ -133,30 +134,43 @@ impl MachineLayout {
         }
         let gap = (inner.h * 0.11).clamp(16.0, 44.0);
         // The memory holds half as many blocks as the disk.
-        let height = ((inner.h - gap - Self::FOOT - 14.0) / 3.0).max(0.0) + 8.0;
+        let memory_height = ((inner.h - gap - Self::FOOT - 14.0) / 3.0).max(0.0) + 8.0;
         Self {
             frame,
-            memory: Some(Rect { h: height, ..inner }),
-            disk: Rect::new(inner.x, inner.y + height + gap, inner.w, inner.h - height - gap),
+            memory: Some(Rect {
+                h: memory_height,
+                ..inner
+            }),
+            disk: Rect::new(
+                inner.x,
+                inner.y + memory_height + gap,
+                inner.w,
+                inner.h - memory_height - gap,
+            ),
         }
     }
 
     /// Returns the bounds of lane `index` on the disk and, if the memory is drawn, in the memory.
     pub(super) fn lane(&self, index: usize, lanes: usize) -> (Rect, Option<Rect>) {
-        let width = (self.disk.w - 6.0) / lanes as f64;
-        let gap = (width * 0.06).min(3.0);
-        let x = self.disk.x + 3.0 + index as f64 * width + gap;
-        let w = width - 2.0 * gap;
-        let top = if self.memory.is_some() {
+        let pitch = (self.disk.w - 6.0) / lanes as f64;
+        let gap = (pitch * 0.06).min(3.0);
+        let x = self.disk.x + 3.0 + index as f64 * pitch + gap;
+        let lane_width = pitch - 2.0 * gap;
+        let top_padding = if self.memory.is_some() {
             6.0
         } else {
             (self.disk.h * 0.06).max(10.0)
         };
-        let on_disk = Rect::new(x, self.disk.y + top, w, self.disk.h - top - Self::FOOT);
+        let on_disk = Rect::new(
+            x,
+            self.disk.y + top_padding,
+            lane_width,
+            self.disk.h - top_padding - Self::FOOT,
+        );
         (
             on_disk,
             self.memory
-                .map(|memory| Rect::new(x, memory.y + 4.0, w, memory.h - 8.0)),
+                .map(|memory| Rect::new(x, memory.y + 4.0, lane_width, memory.h - 8.0)),
         )
     }
 }
@@ -165,23 +179,32 @@ impl Machine {
     /// Builds a machine with the broker's replicas of `partitions`. If `scale` has an extra lane, that lane shows the
     /// other topics.
     pub(super) fn new(
-        (world, shown): (Focus, &ShownRun),
+        (focus, shown): (Focus, &ShownRun),
         broker: &BrokerView,
         partitions: &[PartitionView],
         layout: MachineLayout,
         scale: &MachineScale,
     ) -> Self {
-        let own = partitions.iter().filter(|row| row.replicas.contains(&broker.id));
-        let mut lanes: Vec<_> = own
+        let hosted = partitions.iter().filter(|row| row.replicas.contains(&broker.id));
+        let mut lanes: Vec<_> = hosted
             .clone()
-            .map(|row| replica_lane(world, broker, row, &layout, scale))
+            .map(|row| replica_lane(focus, broker, row, &layout, scale))
             .collect();
         if scale.lanes > partitions.len() {
-            lanes.extend(other_topics(world, broker.id, &layout, scale));
+            lanes.extend(other_topics(focus, broker.id, &layout, scale));
         }
-        let ways = own.filter_map(|row| flush_mode(world, broker, replica_of(&world, broker.id, row.index)?));
+
+        // Only a picture with the memory shows how records get from there to the disk.
+        let flush_mode = if layout.memory.is_some() {
+            hosted
+                .filter_map(|row| flush_mode(focus, broker, replica_of(&focus, broker.id, row.index)?))
+                .reduce(FlushMode::sooner)
+        } else {
+            None
+        };
         let status = ProcessStatus::from_broker(broker, &shown.view);
-        let level = DiskLevel::new(world, broker.id, partitions, layout.disk);
+        let level = DiskLevel::new(focus, broker.id, partitions, layout.disk);
+        // The fill level then replaces the blocks.
         if level.is_some() && layout.memory.is_none() {
             lanes.iter_mut().for_each(|lane| lane.blocks.clear());
         }
@@ -191,7 +214,7 @@ impl Machine {
             status,
             state: status.broker_text(broker),
             level,
-            flush_mode: ways.reduce(FlushMode::sooner).filter(|_| layout.memory.is_some()),
+            flush_mode,
             layout,
             lanes,
         }
@@ -224,6 +247,7 @@ impl FlushMode {
     }
 }
 
+/// Returns how a replica's records reach the disk; `None` if nothing is being written.
 fn flush_mode(focus: Focus, broker: &BrokerView, replica: &Replica) -> Option<FlushMode> {
     let config = &focus.setup().broker;
     // With `flush.messages=1` every write is flushed, so nothing waits for the write-back.
@@ -237,6 +261,7 @@ fn flush_mode(focus: Focus, broker: &BrokerView, replica: &Replica) -> Option<Fl
     Some(FlushMode::WrittenBack((left_us as f64 / longest_us).min(1.0)))
 }
 
+/// Builds the lane of the broker's replica of the partition `row`, with its blocks on the disk and in the memory.
 fn replica_lane(
     focus: Focus,
     broker: &BrokerView,
@@ -249,16 +274,33 @@ fn replica_lane(
     let [start, on_disk, end, lost_end] = replica.map_or([0; 4], |replica| {
         log_boundaries(focus, broker, replica, in_memory.is_some())
     });
-    let each = scale.records_per_block;
-    let first = start / each;
-    let after = |offset: Offset| if offset > start { offset.div_ceil(each) } else { first };
+
+    let per_block = scale.records_per_block;
+    let first_block = start / per_block;
+    let blocks_end = |offset: Offset| {
+        if offset > start {
+            offset.div_ceil(per_block)
+        } else {
+            first_block
+        }
+    };
     // A block takes the worst state of any of its records.
-    let first_in_memory = if on_disk < lost_end { on_disk / each } else { after(end) };
+    let first_in_memory = if on_disk < lost_end {
+        on_disk / per_block
+    } else {
+        blocks_end(end)
+    };
     let block = |number: u64| {
-        let (area, slot, state) = match in_memory.filter(|_| number >= first_in_memory) {
-            Some(area) if lost_end > end => (area, number - first_in_memory, BlockState::Lost),
-            Some(area) => (area, number - first_in_memory, BlockState::InMemory),
-            None => (rect, number - first, BlockState::Stored),
+        let (area, slot, state) = match in_memory {
+            Some(area) if number >= first_in_memory => {
+                let state = if lost_end > end {
+                    BlockState::Lost
+                } else {
+                    BlockState::InMemory
+                };
+                (area, number - first_in_memory, state)
+            }
+            _ => (rect, number - first_block, BlockState::Stored),
         };
         RecordBlock {
             number,
@@ -267,6 +309,7 @@ fn replica_lane(
             from: None,
         }
     };
+
     let runs = ProcessStatus::from(broker.process).runs();
     ReplicaLane {
         partition: Some(row.index),
@@ -276,17 +319,22 @@ fn replica_lane(
             _ => ReplicaRole::Follower,
         },
         rect,
-        blocks: (first..after(lost_end)).map(block).collect(),
+        blocks: (first_block..blocks_end(lost_end)).map(block).collect(),
         records: [on_disk - start, end - on_disk, lost_end - end],
     }
 }
 
+/// Builds the last lane, with a block for each of the broker's replicas of other topics; `None` if it has none.
 fn other_topics(focus: Focus, broker: BrokerId, layout: &MachineLayout, scale: &MachineScale) -> Option<ReplicaLane> {
     let partitions = focus.authoritative_image().partitions.iter();
     let others =
         partitions.filter(|(id, state)| Some(id.topic) != focus.topic_id() && state.replicas.contains(&broker));
     let replica_count = others.count() as u64;
-    let rect = layout.lane(scale.lanes - 1, scale.lanes).0;
+    if replica_count == 0 {
+        return None;
+    }
+
+    let (rect, _) = layout.lane(scale.lanes - 1, scale.lanes);
     let stack = Stack::fitting(rect, replica_count.max(20), LARGEST);
     let block = |number| RecordBlock {
         number,
@@ -294,7 +342,7 @@ fn other_topics(focus: Focus, broker: BrokerId, layout: &MachineLayout, scale: &
         state: BlockState::Stored,
         from: None,
     };
-    (replica_count > 0).then(|| ReplicaLane {
+    Some(ReplicaLane {
         partition: None,
         role: ReplicaRole::Follower,
         rect,

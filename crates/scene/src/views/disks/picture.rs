@@ -19,13 +19,16 @@ use partitura_format::grouped;
 /// Below this width, a machine has no space for the names of its parts.
 const NARROW: f64 = 170.0;
 
+/// Lays out and draws the view *Disks*: the racks, the machines, the lamps and the legend.
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if sheet.shown.view.brokers.is_empty() {
         return sheet.nothing_to_show("No broker is running yet.");
     }
+
     let scene = DisksScene::from_world(sheet.focus, sheet.shown, sheet.style.details, sheet.size);
     sheet.grow_to(scene.size.1);
     sheet.say(scene.description());
+
     for rack in &scene.racks {
         let name = text_at(
             rack.rect.centre().x,
@@ -39,10 +42,9 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
             Ink::Soft.text(name.fit(rack.rect.w)),
         ]);
     }
-    scene
-        .receipts
-        .iter()
-        .for_each(|receipts| draw_receipts(sheet, receipts));
+    if let Some(receipts) = &scene.receipts {
+        draw_receipts(sheet, receipts);
+    }
     scene.machines.iter().for_each(|machine| draw_machine(sheet, machine));
     for (partition, [from, bend, to]) in &scene.catch_up_arrows {
         let mut arrow = PathData::default();
@@ -52,10 +54,10 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
             .front
             .push(Ink::Key(colour(Some(*partition))).stroke(2.5).path(arrow));
     }
-    scene
-        .lamps
-        .iter()
-        .for_each(|(all, bounds)| lamps::draw(sheet, all, &scene.machines, *bounds));
+    if let Some((all_lamps, bounds)) = &scene.lamps {
+        lamps::draw(sheet, all_lamps, &scene.machines, *bounds);
+    }
+
     let legend = text_at(
         scene.size.0 / 2.0,
         scene.size.1 - 9.0,
@@ -100,6 +102,7 @@ fn tile(block: &RecordBlock, lane_id: u16, colour: Colour) -> Tile {
     .along(block.from)
 }
 
+/// Draws the producers' box: the acknowledged records as blocks, with their number and that of the lost ones.
 fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     let rect = receipts.rect;
     let y = receipts.rect.y + 11.0;
@@ -124,7 +127,10 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     .strong()
     .end();
     let shows_losses = !sheet.style.hides_losses;
-    shapes.extend((shows_losses && receipts.lost > 0).then(|| Ink::Bad.text(lost)));
+    if shows_losses && receipts.lost > 0 {
+        shapes.push(Ink::Bad.text(lost));
+    }
+
     let blocks = receipts
         .blocks
         .iter()
@@ -132,6 +138,7 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     let tiles = Vec::from_iter(blocks.map(|block| tile(block, 0, colour(Some(0)))));
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("receipts", shapes);
+
     sheet.target(Target::Producers, rect);
     let description = format!(
         "The producers: {} acknowledged, {} lost.",
@@ -146,6 +153,7 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     );
 }
 
+/// Draws one broker's machine with the blocks of its records. A removed broker has only its frame and its header.
 fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     let font = sheet.badge_font();
     let layout = machine.layout;
@@ -159,45 +167,36 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     };
     shapes.extend(head(machine, font));
     if status != ProcessStatus::Removed {
-        shapes.extend(
-            layout
-                .memory
-                .into_iter()
-                .flat_map(|memory| memory_box(machine, memory, font)),
-        );
-        let bow = (layout.disk.w * 0.03).min(6.0);
+        if let Some(memory) = layout.memory {
+            shapes.extend(memory_box(machine, memory, font));
+        }
+
+        let lid_height = (layout.disk.w * 0.03).min(6.0);
         let body = Rect {
-            h: layout.disk.h - bow / 2.0,
+            h: layout.disk.h - lid_height / 2.0,
             ..layout.disk
         };
-        let [side, whole] = symbols::cylinder_paths(body, bow, body.y);
+        let [side, outline] = symbols::cylinder_paths(body, lid_height, body.y);
         let is_full = machine.level.as_ref().is_some_and(|level| level.percent >= 99);
         shapes.push(Ink::Cell.fill().path(side));
-        shapes.extend(
-            machine
-                .level
-                .iter()
-                .flat_map(|one| level(one, layout.disk, machine.has_only_level(), font)),
-        );
-        shapes.push(
-            if is_full {
-                Ink::Bad.stroke(4.0)
-            } else {
-                Ink::Soft.stroke(1.5)
-            }
-            .path(whole),
-        );
-        shapes.extend(
-            machine
-                .lanes
-                .iter()
-                .filter(|_| !machine.has_only_level())
-                .flat_map(|one| lane(one, font)),
-        );
+        if let Some(disk_level) = &machine.level {
+            shapes.extend(level(disk_level, layout.disk, machine.has_only_level(), font));
+        }
+        let pen = if is_full {
+            Ink::Bad.stroke(4.0)
+        } else {
+            Ink::Soft.stroke(1.5)
+        };
+        shapes.push(pen.path(outline));
+        if !machine.has_only_level() {
+            shapes.extend(machine.lanes.iter().flat_map(|replica| lane(replica, font)));
+        }
     }
     sheet.layer(&id, shapes);
-    for (lane, partition) in machine.lanes.iter().map(|lane| (lane, lane.partition.unwrap_or(255))) {
-        let lane_id = u16::from(machine.broker.0) << 8 | partition;
+
+    for lane in &machine.lanes {
+        // The high byte is the broker, and the low byte the partition, or 255 for the other topics.
+        let lane_id = u16::from(machine.broker.0) << 8 | lane.partition.unwrap_or(255);
         lane.blocks
             .iter()
             .for_each(|block| sheet.record(tile(block, lane_id, colour(lane.partition))));
@@ -224,32 +223,33 @@ fn head(machine: &Machine, font: f64) -> Vec<Shape> {
     ];
     let frame = machine.layout.frame;
     let is_off = machine.status == ProcessStatus::PoweredOff;
-    let at = Point::new(frame.x + 13.0, frame.y + 13.0);
-    let mut shapes = vec![
-        if is_off { Ink::Edge } else { Ink::Ok }
-            .fill()
-            .path(PathData::scaled_lines(at, 8.0, &BOLT).closed()),
-    ];
-    shapes.extend(is_off.then(|| {
-        Ink::Bad
-            .stroke(2.5)
-            .path(PathData::scaled_lines(at, 7.0, &[(-1.0, -1.0), (1.0, 1.0)]))
-    }));
-    let full = if frame.w >= NARROW { " full" } else { "" };
-    let used = machine.level.as_ref().map(|level| format!("{} %{full}", level.percent));
+    let bolt = Point::new(frame.x + 13.0, frame.y + 13.0);
+    let bolt_ink = if is_off { Ink::Edge } else { Ink::Ok };
+    let mut shapes = vec![bolt_ink.fill().path(PathData::scaled_lines(bolt, 8.0, &BOLT).closed())];
+    if is_off {
+        let strike = PathData::scaled_lines(bolt, 7.0, &[(-1.0, -1.0), (1.0, 1.0)]);
+        shapes.push(Ink::Bad.stroke(2.5).path(strike));
+    }
+
+    // The notice on the right gets its space first, and the name gets the rest.
+    let suffix = if frame.w >= NARROW { " full" } else { "" };
+    let usage = machine
+        .level
+        .as_ref()
+        .map(|level| format!("{} %{suffix}", level.percent));
     let ink = if machine.status.notice().is_some() {
         machine.status.ink()
     } else {
         Ink::Soft
     };
     let right = frame.right() - if machine.status.is_gone() { 15.0 } else { 6.0 };
-    let notice = machine
-        .status
-        .notice()
-        .or(used)
-        .map(|text| text_at(right, at.y, font, text).end().fit_parts(right - at.x - 28.0));
-    let space = notice.as_ref().map_or(right, |notice| notice.bounds().x) - at.x - 9.0;
-    let name = text_at(at.x + 8.0, at.y, font.max(13.0), &machine.name).strong();
+    let notice = machine.status.notice().or(usage).map(|text| {
+        text_at(right, bolt.y, font, text)
+            .end()
+            .fit_parts(right - bolt.x - 28.0)
+    });
+    let space = notice.as_ref().map_or(right, |notice| notice.bounds().x) - bolt.x - 9.0;
+    let name = text_at(bolt.x + 8.0, bolt.y, font.max(13.0), &machine.name).strong();
     shapes.push(Ink::Text.text(name.clone().or(name.text(machine.name.replace("Broker ", "B")), space)));
     shapes.extend(notice.map(|notice| ink.text(notice)));
     shapes
@@ -269,16 +269,24 @@ fn memory_box(machine: &Machine, memory: Rect, font: f64) -> Vec<Shape> {
     ];
     let disk = machine.layout.disk;
     let mut shapes = vec![Ink::Paper.fill().edged(Ink::Edge, 1.0).rect(memory, 5.0)];
+
+    // The arrow is in the gap below the memory: on the right if the name fits beside it, and else in the middle.
     let gap = disk.y - memory.bottom();
-    let at = Point::new(memory.centre().x, memory.bottom() + 0.46 * gap);
+    let y = memory.bottom() + 0.46 * gap;
     let radius = (0.32 * gap).min(12.0);
-    let name = text_at(memory.x, at.y - 2.0, font, "memory");
+    let name = text_at(memory.x, y - 2.0, font, "memory");
     let has_space = name.bounds().right() + 1.5 * radius <= memory.right() - 1.2 * radius;
-    let at = Point::new(if has_space { memory.right() - 1.2 * radius } else { at.x }, at.y);
-    let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::scaled_lines(at, size, &ARROW).closed());
+    let x = if has_space {
+        memory.right() - 1.2 * radius
+    } else {
+        memory.centre().x
+    };
+    let centre = Point::new(x, y);
+
+    let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::scaled_lines(centre, size, &ARROW).closed());
     match machine.flush_mode {
-        Some(FlushMode::WrittenBack(left)) => shapes.extend(
-            symbols::ring(at, radius, left, Ink::Warn)
+        Some(FlushMode::WrittenBack(time_left)) => shapes.extend(
+            symbols::ring(centre, radius, time_left, Ink::Warn)
                 .into_iter()
                 .chain([arrow(Ink::Soft, 0.55 * radius)]),
         ),
@@ -310,12 +318,17 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool, font: f64) -> Vec<Shape>
             DiskContent::Deleted => {
                 shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*bounds, 0.0));
                 let name = text_at(x, bounds.centre().y, font, "deleted").middle();
-                shapes.extend((is_alone && bounds.h >= 24.0).then(|| Ink::Text.text(name)));
+                if is_alone && bounds.h >= 24.0 {
+                    shapes.push(Ink::Text.text(name));
+                }
             }
         }
     }
-    let inflow = PathData::lines(&[(x, disk.y - 6.0), (x, level.surface)]);
-    shapes.extend((is_alone && level.is_filling).then(|| Ink::Soft.stroke(7.0).flat().dashed().path(inflow)));
+
+    if is_alone && level.is_filling {
+        let inflow = PathData::lines(&[(x, disk.y - 6.0), (x, level.surface)]);
+        shapes.push(Ink::Soft.stroke(7.0).flat().dashed().path(inflow));
+    }
     shapes.extend(level.limit.map(|y| {
         Ink::Text
             .stroke(2.0)
@@ -325,23 +338,27 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool, font: f64) -> Vec<Shape>
     shapes
 }
 
+/// Returns the background of a replica's lane, and below it the crown and the partition's name, as far as they fit.
 fn lane(lane: &ReplicaLane, font: f64) -> Vec<Shape> {
     let rect = lane.rect;
     let ink = Ink::Key(colour(lane.partition));
     let leads = lane.role == ReplicaRole::Leader;
     let mut shapes = vec![ink.fill().faded(0.1).rect(rect, 3.0)];
-    shapes.extend((lane.role == ReplicaRole::CatchingUp).then(|| ink.stroke(1.5).dashed().rect(rect, 3.0)));
-    let has_both = rect.w >= 44.0;
+    if lane.role == ReplicaRole::CatchingUp {
+        shapes.push(ink.stroke(1.5).dashed().rect(rect, 3.0));
+    }
+
+    let fits_crown_and_name = rect.w >= 44.0;
     let x = rect.centre().x;
     let y = rect.bottom() + 10.0;
     if leads {
         shapes.push(symbols::crown(
-            Point::new(if has_both { x - 11.0 } else { x }, y),
+            Point::new(if fits_crown_and_name { x - 11.0 } else { x }, y),
             rect.w.min(16.0),
             CrownState::Active,
         ));
     }
-    if has_both || (!leads && rect.w >= 20.0) {
+    if fits_crown_and_name || (!leads && rect.w >= 20.0) {
         let name = lane.partition.map_or("…".to_owned(), |index| format!("P{index}"));
         shapes.push(Ink::Soft.text(text_at(if leads { x + 9.0 } else { x }, y, font, name).middle()));
     }

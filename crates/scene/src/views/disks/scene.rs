@@ -74,18 +74,20 @@ impl DisksScene {
         let view = &shown.view;
         let partitions = &view.partitions[..view.partitions.len().min(MAX_PARTITIONS)];
         let has_memory = details.has(Detail::PageCache);
+
         let margin = (width * 0.02).clamp(6.0, 18.0);
         let has_receipts = details.has(Detail::Acks) && height > 260.0;
         let lamps = Lamp::all(focus, view);
-        let side = if lamps.is_empty() { 0.0 } else { lamps_width(width) };
+        let lamps_column = if lamps.is_empty() { 0.0 } else { lamps_width(width) };
         let receipts = Rect::new(
             margin,
             LINE,
-            width - side - 2.0 * margin,
+            width - lamps_column - 2.0 * margin,
             (height * 0.15).clamp(44.0, 84.0),
         );
-        let above = if has_receipts { receipts.bottom() + 4.0 } else { LINE };
-        let top = above + (height * if has_memory { 0.04 } else { 0.12 }).min(64.0);
+        let receipts_bottom = if has_receipts { receipts.bottom() + 4.0 } else { LINE };
+        let top = receipts_bottom + (height * if has_memory { 0.04 } else { 0.12 }).min(64.0);
+
         let mut brokers: Vec<&BrokerView> = view.brokers.iter().collect();
         sort_by_key(&mut brokers, |broker| &broker.rack);
         let frames = frames(&brokers, Rect::new(margin, top, receipts.w, height - top - LINE));
@@ -93,11 +95,13 @@ impl DisksScene {
             .iter()
             .map(|frame| MachineLayout::new(*frame, has_memory).with_disk_of(focus))
             .collect();
-        let lanes = (partitions.len() + usize::from(details.is_free() || !has_memory)).max(1);
+        let has_other_topics_lane = details.is_free() || !has_memory;
+        let lanes = (partitions.len() + usize::from(has_other_topics_lane)).max(1);
         let scale = scale(focus, &brokers, partitions, &layouts[0], lanes);
         let machines = brokers.iter().zip(layouts);
         let machines =
-            machines.map(|(broker, layouts)| Machine::new((focus, shown), broker, partitions, layouts, &scale));
+            machines.map(|(broker, layout)| Machine::new((focus, shown), broker, partitions, layout, &scale));
+
         let mut scene = Self {
             size: (
                 width,
@@ -112,10 +116,10 @@ impl DisksScene {
             left_out: view.partitions.len() - partitions.len(),
         };
         for row in partitions {
-            scene.connect(row.index, above);
+            scene.connect(row.index, receipts_bottom);
         }
-        let bounds = Rect::new(width - side, top, side, height - top - LINE);
-        scene.lamps = (side > 0.0).then_some((lamps, bounds));
+        let lamp_bounds = Rect::new(width - lamps_column, top, lamps_column, height - top - LINE);
+        scene.lamps = (lamps_column > 0.0).then_some((lamps, lamp_bounds));
         scene
     }
 
@@ -126,9 +130,9 @@ impl DisksScene {
         let Some(leader) = lanes.find(|lane| lane.role == ReplicaRole::Leader).cloned() else {
             return;
         };
-        let first = leader.blocks.first().map_or(0, |block| block.number);
+        let first_block = leader.blocks.first().map_or(0, |block| block.number);
         for machine in &mut self.machines {
-            let top = machine.layout.memory.map(|memory| memory.y);
+            let memory_top = machine.layout.memory.map(|memory| memory.y);
             for lane in machine
                 .lanes
                 .iter_mut()
@@ -137,7 +141,7 @@ impl DisksScene {
                 for block in &mut lane.blocks {
                     let source = block
                         .number
-                        .checked_sub(first)
+                        .checked_sub(first_block)
                         .and_then(|n| leader.blocks.get(n as usize));
                     block.from = match lane.role {
                         ReplicaRole::Leader => Some(Point::new(block.rect.centre().x, above)),
@@ -145,7 +149,8 @@ impl DisksScene {
                     };
                 }
                 if lane.role == ReplicaRole::CatchingUp {
-                    let [from, to] = [leader.top(), lane.top()].map(|end| Point::new(end.x, top.unwrap_or(end.y)));
+                    let [from, to] =
+                        [leader.top(), lane.top()].map(|end| Point::new(end.x, memory_top.unwrap_or(end.y)));
                     // A curve rises half as far as its control point. Longer curves rise higher, so that they stay
                     // apart.
                     let rise = (to.y.min(from.y) - above) * (1.3 + 0.7 * (from.x - to.x).abs() / self.size.0);
@@ -158,24 +163,25 @@ impl DisksScene {
 }
 
 impl Receipts {
-    fn new(focus: Focus, rect: Rect, each: u64) -> Self {
+    /// Lays out the acknowledged records in `rect`, as blocks of at least `per_block` records.
+    fn new(focus: Focus, rect: Rect, per_block: u64) -> Self {
         let acknowledged = focus.writes().acknowledged;
         let lost = focus.ledger().outcomes.lost;
         // These counts cover all partitions and include deleted records, so they may need larger blocks.
-        let each = each.max(records_per_block(acknowledged, 150));
+        let per_block = per_block.max(records_per_block(acknowledged, 150));
         let area = Rect::new(
             rect.x + 0.8 * rect.h,
             rect.y + LINE,
             rect.w - 0.8 * rect.h - 6.0,
             rect.h - LINE - 4.0,
         );
-        let all = acknowledged.div_ceil(each);
-        let stack = Stack::fitting(area, all.max(100), LARGEST);
-        let kept = all.saturating_sub(lost.div_ceil(each));
+        let block_count = acknowledged.div_ceil(per_block);
+        let stack = Stack::fitting(area, block_count.max(100), LARGEST);
+        let kept_blocks = block_count.saturating_sub(lost.div_ceil(per_block));
         let block = |number| RecordBlock {
             number,
             rect: stack.slot(number),
-            state: if number < kept {
+            state: if number < kept_blocks {
                 BlockState::Stored
             } else {
                 BlockState::Lost
@@ -184,7 +190,7 @@ impl Receipts {
         };
         Self {
             rect,
-            blocks: (0..all).map(block).collect(),
+            blocks: (0..block_count).map(block).collect(),
             acknowledged,
             lost,
         }
@@ -193,35 +199,44 @@ impl Receipts {
 
 /// The frames of the machines: in one row if they fit, and else in rows of equal length.
 fn frames(brokers: &[&BrokerView], area: Rect) -> Vec<Rect> {
-    let rows = brokers
-        .len()
-        .div_ceil(((area.w / 100.0 * MACHINES_PER_100) as usize).max(1));
+    let max_columns = ((area.w / 100.0 * MACHINES_PER_100) as usize).max(1);
+    let rows = brokers.len().div_ceil(max_columns);
     let columns = brokers.len().div_ceil(rows);
+
+    // A rack's frame needs space around its machines, and a line below them for its name.
     let has_racks = brokers.iter().any(|broker| broker.rack.is_some());
-    let (around, below) = if has_racks { (4.0, LINE) } else { (0.0, 4.0) };
+    let (rack_padding, space_below) = if has_racks { (4.0, LINE) } else { (0.0, 4.0) };
     let min_height = if rows > 1 { 190.0 } else { 100.0 };
     let width = area.w / columns as f64;
     let height = (area.h / rows as f64).max(min_height);
-    let gap = (width * 0.025).clamp(2.0, 10.0) + around;
+    let gap = (width * 0.025).clamp(2.0, 10.0) + rack_padding;
     let frame = |index: usize| {
         let x = area.x + (index % columns) as f64 * width;
         let y = area.y + (index / columns) as f64 * height;
-        Rect::new(x + gap, y + around, width - 2.0 * gap, height - around - below - 2.0)
+        Rect::new(
+            x + gap,
+            y + rack_padding,
+            width - 2.0 * gap,
+            height - rack_padding - space_below - 2.0,
+        )
     };
     (0..brokers.len()).map(frame).collect()
 }
 
+/// Returns a frame around each run of machines that are in the same rack and in the same row.
 fn racks(brokers: &[&BrokerView], frames: &[Rect]) -> Vec<RackFrame> {
     let placed: Vec<_> = brokers
         .iter()
         .map(|broker| broker.rack.as_deref())
         .zip(frames)
         .collect();
-    let racks = placed.chunk_by(|one, next| one.0 == next.0 && one.1.x < next.1.x);
+    let racks = placed.chunk_by(|(rack, frame), (next_rack, next_frame)| rack == next_rack && frame.x < next_frame.x);
     let frame = |machines: &[(Option<&str>, &Rect)]| {
-        let around = machines[0].1.union(machines[machines.len() - 1].1).inset(-4.0);
+        let (rack, first) = machines[0];
+        let (_, last) = machines[machines.len() - 1];
+        let around = first.union(last).inset(-4.0);
         Some(RackFrame {
-            name: format!("rack {}", machines[0].0?),
+            name: format!("rack {}", rack?),
             rect: Rect {
                 h: around.h + LINE - 4.0,
                 ..around
@@ -240,29 +255,30 @@ fn scale(
     layout: &MachineLayout,
     lanes: usize,
 ) -> MachineScale {
-    let on_disk = if lanes <= 2 { 100 } else { 24 };
+    let disk_blocks = if lanes <= 2 { 100 } else { 24 };
+    let memory_blocks = disk_blocks / 2;
     let replicas = brokers
         .iter()
         .flat_map(|broker| partitions.iter().map(move |row| (*broker, row.index)));
-    let needs = replicas.filter_map(|(broker, partition)| {
+    let block_sizes = replicas.filter_map(|(broker, partition)| {
         let replica = replica_of(&focus, broker.id, partition)?;
         let [start, flushed, _, end] = log_boundaries(focus, broker, replica, layout.memory.is_some());
-        Some(records_per_block(end - start, on_disk).max(records_per_block(end - flushed, on_disk / 2)))
+        Some(records_per_block(end - start, disk_blocks).max(records_per_block(end - flushed, memory_blocks)))
     });
     let (disk, memory) = layout.lane(0, lanes);
     MachineScale {
         lanes,
-        records_per_block: needs.max().unwrap_or(1),
+        records_per_block: block_sizes.max().unwrap_or(1),
         stack: match memory {
             Some(memory) => Stack::fitting(
                 Rect {
                     h: memory.h.min(disk.h / 2.0),
                     ..disk
                 },
-                on_disk / 2,
+                memory_blocks,
                 LARGEST,
             ),
-            None => Stack::fitting(disk, on_disk, LARGEST),
+            None => Stack::fitting(disk, disk_blocks, LARGEST),
         },
     }
 }

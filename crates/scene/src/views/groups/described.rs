@@ -48,19 +48,20 @@ pub fn command(group: &str, members: bool) -> String {
 
 /// The offsets and the lag of each partition.
 pub fn offsets(group: &GroupView, topic: &str) -> DescribeTable {
-    let row = |part: &GroupPartitionView| {
+    let row = |partition: &GroupPartitionView| {
         let owner = group
             .member_list
             .iter()
-            .find(|member| member.assigned.contains(&part.partition));
+            .find(|member| member.assigned.contains(&partition.partition));
         let number = |n: Option<u64>| n.map_or_else(|| MISSING.to_owned(), |n| n.to_string());
         let mut row = vec![
             group.id.clone(),
             topic.to_owned(),
-            part.partition.to_string(),
-            number(part.committed),
-            number(part.end),
-            number(part.committed.and(part.end).map(|_| part.lag)),
+            partition.partition.to_string(),
+            number(partition.committed),
+            number(partition.end),
+            // Without a committed offset or a log end, the lag is unknown.
+            number(partition.committed.and(partition.end).map(|_| partition.lag)),
         ];
         row.extend(member_columns(group, owner));
         row
@@ -144,7 +145,7 @@ fn warning(group: &GroupView) -> Option<String> {
 impl DescribeTable {
     /// Formats the warning and the table as plain text, with columns padded by spaces.
     pub fn text(&self) -> String {
-        let wide = |column: usize| {
+        let width_of = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column));
             let cells = cells.map(|cell| cell.chars().count());
             let min_width = match self.columns[column] {
@@ -154,17 +155,19 @@ impl DescribeTable {
             };
             cells.max().unwrap_or(0).max(min_width)
         };
+
         let mut text = String::new();
         if let Some(warning) = &self.warning {
             text.push_str(warning);
             text.push_str("\n\n");
         }
+
         let last = self.columns.len() - 1;
-        let mut line = |cells: &mut dyn Iterator<Item = &str>| {
+        let mut write_line = |cells: &mut dyn Iterator<Item = &str>| {
             for (column, cell) in cells.enumerate() {
                 text.push_str(cell);
                 let pad = if column < last {
-                    wide(column) + 1 - cell.chars().count()
+                    width_of(column) + 1 - cell.chars().count()
                 } else {
                     0
                 };
@@ -172,9 +175,9 @@ impl DescribeTable {
             }
             text.push('\n');
         };
-        line(&mut self.columns.iter().copied());
+        write_line(&mut self.columns.iter().copied());
         for row in &self.rows {
-            line(&mut row.iter().map(String::as_str));
+            write_line(&mut row.iter().map(String::as_str));
         }
         text
     }

@@ -44,16 +44,17 @@ pub fn metrics(
     partitions: &[(PartitionId, String)],
     now: Micros,
 ) -> Vec<GroupMetric> {
-    let is_modern = group.protocol == "consumer";
+    let is_consumer_protocol = group.protocol == "consumer";
     let state = if group.state.is_empty() { UNKNOWN } else { group.state };
     // Only the coordinator knows the members and the generation.
     let (members, generation) = match group.coordinator {
         Some(_) => (counted(group.members.into(), "member"), group.generation.to_string()),
         None => ("no coordinator".to_owned(), UNKNOWN.to_owned()),
     };
-    let mut standing = metric("state", "State", state, members);
-    standing.is_bad = !matches!(group.state, "Stable" | "");
-    let assignor = if is_modern {
+    let mut state_metric = metric("state", "State", state, members);
+    state_metric.is_bad = !matches!(group.state, "Stable" | "");
+
+    let assignor = if is_consumer_protocol {
         run.value(Setting::GROUP_REMOTE_ASSIGNOR)
     } else {
         assignor_of(run)
@@ -63,48 +64,56 @@ pub fn metrics(
     } else {
         group.protocol
     };
-    let (epoch, of) = if is_modern {
+    let (generation_name, generation_note) = if is_consumer_protocol {
         ("Group epoch", "KIP-848")
     } else {
         ("Generation", "")
     };
-    let generation = metric("generation", epoch, generation, of);
+    let generation = metric("generation", generation_name, generation, generation_note);
     let coordinator = group.coordinator.map_or_else(
         || "none".to_owned(),
         |broker| format!("broker {}", run.world().setup().broker_ids.of(broker)),
     );
-    let mut all = vec![
-        standing,
+
+    let mut metrics = vec![
+        state_metric,
         metric("protocol", "Protocol", protocol, assignor),
         generation,
         metric("coordinator", "Coordinator", coordinator, ""),
     ];
     if let Some(history) = history {
-        all.extend(costs(history, partitions, now));
+        metrics.extend(costs(history, partitions, now));
     }
-    all
+    metrics
 }
 
 /// Returns the metrics for the cost of rebalancing: the number of rebalances, the time without an owner, and the
 /// members that the last rebalance stopped.
 fn costs(history: &GroupHistory, partitions: &[(PartitionId, String)], now: Micros) -> [GroupMetric; 3] {
-    let mut going_us = history.rebalancing_us;
+    let mut rebalancing_us = history.rebalancing_us;
+    // Add the rebalance that is still in progress.
     if let Some(last) = history.rebalances().next_back().filter(|last| last.until_us.is_none()) {
-        going_us += now - last.from_us;
+        rebalancing_us += now - last.from_us;
     }
-    let took = match going_us {
+    let duration = match rebalancing_us {
         0 => String::new(),
         us => format!("{} in all", time_down(us)),
     };
-    let rebalances = metric("rebalances", "Rebalances", grouped(history.rebalanced), took);
-    let free = partitions
+    let rebalances = metric("rebalances", "Rebalances", grouped(history.rebalanced), duration);
+
+    let unowned_times = partitions
         .iter()
         .map(|(partition, name)| (history.unowned_us(*partition, now), name));
-    let sum: Micros = free.clone().map(|(us, _)| us).sum();
-    let worst = free.max_by_key(|(us, _)| *us).filter(|(us, _)| *us > 0);
+    let total_unowned_us: Micros = unowned_times.clone().map(|(us, _)| us).sum();
+    let worst = unowned_times.max_by_key(|(us, _)| *us).filter(|(us, _)| *us > 0);
     let note = worst.map(|(us, name)| format!("worst {name} {}", time_down(us)));
-    let mut unowned = metric("unowned", "Without owner", none_or(sum), note.unwrap_or_default());
-    unowned.is_bad = sum > 0;
+    let mut unowned = metric(
+        "unowned",
+        "Without owner",
+        none_or(total_unowned_us),
+        note.unwrap_or_default(),
+    );
+    unowned.is_bad = total_unowned_us > 0;
     [rebalances, unowned, stopped(history, now)]
 }
 
@@ -176,12 +185,12 @@ const KIP_848: &str = "KIP-848";
 pub fn assignor_options(run: &Run) -> Vec<AssignorOption> {
     let protocol = Setting::GROUP_PROTOCOL;
     let strategy = Setting::PARTITION_ASSIGNMENT_STRATEGY;
-    let now = if run.value(protocol) == "consumer" {
+    let current = if run.value(protocol) == "consumer" {
         KIP_848.to_owned()
     } else {
         assignor_of(run)
     };
-    let rival = |(name, about): (&'static str, &'static str)| {
+    let option = |(name, about): (&'static str, &'static str)| {
         let settings = match name {
             KIP_848 => vec![(run.scoped(protocol), "consumer".to_owned())],
             _ => vec![
@@ -192,11 +201,11 @@ pub fn assignor_options(run: &Run) -> Vec<AssignorOption> {
         AssignorOption {
             name,
             about,
-            is_current: name == now,
-            trial: Trial::new(name, &now, settings),
+            is_current: name == current,
+            trial: Trial::new(name, &current, settings),
         }
     };
-    ALL.into_iter().map(rival).collect()
+    ALL.into_iter().map(option).collect()
 }
 
 /// Returns the first assignor in `partition.assignment.strategy`. All members have the same list.

@@ -93,6 +93,8 @@ pub(crate) struct UnownedGap {
 
 /// Gap between two lanes.
 const BETWEEN: f64 = 8.0;
+/// The gap between two rows of bars in a lane.
+const ROW_GAP: f64 = 2.0;
 /// The height of the strip of a member's states, in pixels.
 pub(crate) const STRIP: f64 = 7.0;
 /// Distance of the bars from the upper edge of a member's lane.
@@ -118,81 +120,96 @@ fn fits(text: &str, width: f64, height: f64) -> bool {
 }
 
 /// Lays out a lane for each member. `top` is the upper edge of the first lane.
-pub(crate) fn of_members(past: &ChartHistory, axis: &Axis, top: f64) -> Vec<ChartLane> {
-    let height = bar_height(past.rows.len());
+pub(crate) fn of_members(history: &ChartHistory, axis: &Axis, top: f64) -> Vec<ChartLane> {
+    let height = bar_height(history.rows.len());
     let mut y = top;
-    let lane = |person: &ChartMember| {
-        let own = past.rows.iter().filter(|(consumer, _)| *consumer == person.consumer);
+    let lane = |member: &ChartMember| {
+        // The lane has a row of bars for each partition that the member has ever owned.
+        let owned = history.rows.iter().filter(|(consumer, _)| *consumer == member.consumer);
         let mut bars = Vec::new();
         let mut rows = 0;
-        for (_, partition) in own {
-            let at = y + ABOVE_BARS + f64::from(rows) * (height + 2.0);
-            let spans = past.spans.iter();
-            let spans = spans.filter(|span| (span.consumer, span.partition) == (person.consumer, *partition));
-            let name = name_of(past, *partition);
-            row(&mut bars, spans, axis, (at, height), |_| {
+        for (_, partition) in owned {
+            let row_y = y + ABOVE_BARS + f64::from(rows) * (height + ROW_GAP);
+            let spans = history.spans.iter();
+            let spans = spans.filter(|span| (span.consumer, span.partition) == (member.consumer, *partition));
+            let name = name_of(history, *partition);
+            row(&mut bars, spans, axis, (row_y, height), |_| {
                 (partition.index, name.to_owned())
             });
             rows += 1;
         }
+
         let mut notes = Vec::new();
-        notes.extend(person.instance.clone());
+        notes.extend(member.instance.clone());
         // For a member that is not working, the symptom would only repeat its state.
-        let mark = person.mark.clone().filter(|_| person.does == MemberActivity::Working);
-        let is_plain = person.state == member_state(MemberActivity::Working).0;
-        notes.extend((mark.is_none() || !is_plain).then(|| person.state.clone()));
+        let mark = if member.does == MemberActivity::Working {
+            member.mark.clone()
+        } else {
+            None
+        };
+        let (working, _) = member_state(MemberActivity::Working);
+        if mark.is_none() || member.state != working {
+            notes.push(member.state.clone());
+        }
+
         let lines = notes.len() + usize::from(mark.is_some());
-        let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * (lines as f64 - 1.0));
+        let h = (ABOVE_BARS + f64::from(rows) * (height + ROW_GAP)).max(NAME + 12.0 * (lines as f64 - 1.0));
         let lane = ChartLane {
-            id: format!("c{}", person.consumer),
-            consumer: Some(person.consumer),
-            title: format!("consumer {}", person.consumer),
+            id: format!("c{}", member.consumer),
+            consumer: Some(member.consumer),
+            title: format!("consumer {}", member.consumer),
             notes,
             mark,
-            does: Some(person.does),
-            is_crashed: person.is_crashed,
+            does: Some(member.does),
+            is_crashed: member.is_crashed,
             y,
             h,
-            strip: strip(past, person.consumer, axis),
+            strip: strip(history, member.consumer, axis),
             bars,
             gaps: Vec::new(),
         };
         y += h + BETWEEN;
         lane
     };
-    past.members.iter().map(lane).collect()
+    history.members.iter().map(lane).collect()
 }
 
 /// Lays out a lane for each partition. `top` is the upper edge of the first lane.
-pub(crate) fn of_partitions(past: &ChartHistory, axis: &Axis, top: f64) -> Vec<ChartLane> {
-    let height = bar_height(past.partitions.len()).max(10.0);
+pub(crate) fn of_partitions(history: &ChartHistory, axis: &Axis, top: f64) -> Vec<ChartLane> {
+    let height = bar_height(history.partitions.len()).max(10.0);
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
-        let mut spans: Vec<&OwnershipSpan> = past.spans.iter().filter(|span| span.partition == *partition).collect();
+        let mut spans: Vec<&OwnershipSpan> = history
+            .spans
+            .iter()
+            .filter(|span| span.partition == *partition)
+            .collect();
         sort_by_key(&mut spans, |span| span.from_us);
         let mut bars = Vec::new();
         // Two members can own a partition at once while one has not noticed that it lost it. Their bars are then
         // stacked.
         let mut rows: Vec<Vec<&OwnershipSpan>> = Vec::new();
         for span in &spans {
-            let free = |row: &&mut Vec<&OwnershipSpan>| row.last().is_none_or(|last| last.until_us <= span.from_us);
-            match rows.iter_mut().find(free) {
+            let is_free = |row: &&mut Vec<&OwnershipSpan>| row.last().is_none_or(|last| last.until_us <= span.from_us);
+            match rows.iter_mut().find(is_free) {
                 Some(row) => row.push(span),
                 None => rows.push(vec![span]),
             }
         }
+
         for (index, spans) in rows.iter().enumerate() {
-            let at = y + index as f64 * (height + 2.0);
-            let ink = |span: &OwnershipSpan| (u16::from(span.consumer).wrapping_sub(1), format!("c{}", span.consumer));
-            row(&mut bars, spans.iter().copied(), axis, (at, height), ink);
+            let row_y = y + index as f64 * (height + ROW_GAP);
+            let ink_and_name =
+                |span: &OwnershipSpan| (u16::from(span.consumer).wrapping_sub(1), format!("c{}", span.consumer));
+            row(&mut bars, spans.iter().copied(), axis, (row_y, height), ink_and_name);
         }
-        let h = rows.len().max(1) as f64 * (height + 2.0) - 2.0;
+        let h = rows.len().max(1) as f64 * (height + ROW_GAP) - ROW_GAP;
         let lane = ChartLane {
             id: name.clone(),
             consumer: None,
             title: name.clone(),
             notes: Vec::new(),
-            mark: past.marks.get(partition).cloned(),
+            mark: history.marks.get(partition).cloned(),
             does: None,
             is_crashed: false,
             y,
@@ -204,38 +221,44 @@ pub(crate) fn of_partitions(past: &ChartHistory, axis: &Axis, top: f64) -> Vec<C
         y += h + BETWEEN;
         lane
     };
-    past.partitions.iter().map(lane).collect()
+    history.partitions.iter().map(lane).collect()
 }
 
-fn name_of(past: &ChartHistory, partition: PartitionId) -> &str {
-    let found = past.partitions.iter().find(|(id, _)| *id == partition);
+fn name_of(history: &ChartHistory, partition: PartitionId) -> &str {
+    let found = history.partitions.iter().find(|(id, _)| *id == partition);
     found.map_or("?", |(_, name)| name)
 }
 
-fn strip(past: &ChartHistory, consumer: u8, axis: &Axis) -> Vec<StateSegment> {
-    let mut pieces: Vec<StateSegment> = Vec::new();
-    for spell in past.state_periods.iter().filter(|spell| spell.consumer == consumer) {
-        let Some((from, until)) = axis.visible_range(spell.from_us, spell.until_us) else {
+/// Returns the segments of a member's state strip. A period joins the segment before it if it has the same state, or
+/// if both together are narrower than a pixel.
+fn strip(history: &ChartHistory, consumer: u8, axis: &Axis) -> Vec<StateSegment> {
+    let mut segments: Vec<StateSegment> = Vec::new();
+    for period in history
+        .state_periods
+        .iter()
+        .filter(|period| period.consumer == consumer)
+    {
+        let Some((left, right)) = axis.visible_range(period.from_us, period.until_us) else {
             continue;
         };
-        let long_us = spell.until_us - spell.from_us;
-        match pieces.last_mut() {
-            Some(last) if until - last.x < PIXEL || last.does == spell.activity => {
-                last.w = (until - last.x).max(0.0);
+        let long_us = period.until_us - period.from_us;
+        match segments.last_mut() {
+            Some(last) if right - last.x < PIXEL || last.does == period.activity => {
+                last.w = (right - last.x).max(0.0);
                 last.long_us += long_us;
             }
-            _ => pieces.push(StateSegment {
-                x: from,
-                w: until - from,
-                does: spell.activity,
+            _ => segments.push(StateSegment {
+                x: left,
+                w: right - left,
+                does: period.activity,
                 long_us,
             }),
         }
     }
-    pieces
+    segments
 }
 
-/// Appends one row of bars for `spans`, which must not overlap.
+/// Appends one row of bars for `spans`, which must not overlap. `ink_of` returns the colour and the label of a span.
 fn row<'s>(
     bars: &mut Vec<OwnershipBar>,
     spans: impl Iterator<Item = &'s OwnershipSpan>,
@@ -243,29 +266,32 @@ fn row<'s>(
     (y, h): (f64, f64),
     ink_of: impl Fn(&OwnershipSpan) -> (u16, String),
 ) {
-    let first = bars.len();
+    let row_start = bars.len();
     for span in spans {
-        let Some((from, until)) = axis.visible_range(span.from_us, span.until_us) else {
+        let Some((left, right)) = axis.visible_range(span.from_us, span.until_us) else {
             continue;
         };
         let (ink, name) = ink_of(span);
-        let before = bars.get_mut(first..).and_then(<[OwnershipBar]>::last_mut);
-        if let Some(before) =
-            before.filter(|before| until - (before.x + before.w) < PIXEL && from - before.x < 2.0 * PIXEL)
+        let previous = bars.get_mut(row_start..).and_then(<[OwnershipBar]>::last_mut);
+        // Periods that are too short to show apart share a bar.
+        if let Some(previous) = previous
+            && right - (previous.x + previous.w) < PIXEL
+            && left - previous.x < 2.0 * PIXEL
         {
-            before.w = (until - before.x).max(before.w);
-            (before.end, before.label) = (span.end, None);
-            before.count += 1;
-            before.title = format!("{name}: {} periods, too short to show apart", before.count);
+            previous.w = (right - previous.x).max(previous.w);
+            previous.end = span.end;
+            previous.label = None;
+            previous.count += 1;
+            previous.title = format!("{name}: {} periods, too short to show apart", previous.count);
             continue;
         }
         bars.push(OwnershipBar {
-            x: from,
-            w: until - from,
+            x: left,
+            w: right - left,
             y,
             h,
             ink,
-            label: Some(name.clone()).filter(|name| fits(name, until - from, h)),
+            label: fits(&name, right - left, h).then(|| name.clone()),
             end: span.end,
             count: 1,
             title: title(span, &name),
@@ -284,31 +310,37 @@ fn title(span: &OwnershipSpan, name: &str) -> String {
 /// Returns the periods in which a partition had no owner, after it was first assigned.
 fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<UnownedGap> {
     let mut gaps = Vec::new();
-    let mut free_since = None;
-    let mut add = |from: Micros, until: Micros| {
+    let mut unowned_since = None;
+    let mut add_gap = |from: Micros, until: Micros| {
         let Some((x, end)) = axis.visible_range(from, until).filter(|(x, end)| end - x >= PIXEL) else {
             return;
         };
-        let long = time_down(until - from);
-        let title = format!("{name}: no owner for {long}");
+        let duration = time_down(until - from);
+        let title = format!("{name}: no owner for {duration}");
         gaps.push(UnownedGap {
             x,
             w: end - x,
             y,
             h,
-            label: Some(long).filter(|long| fits(long, end - x, h)),
+            label: fits(&duration, end - x, h).then_some(duration),
             title,
         });
     };
+
     for span in spans {
-        if let Some(free) = free_since.filter(|free| *free < span.from_us) {
-            add(free, span.from_us);
+        if let Some(since_us) = unowned_since.filter(|since_us| *since_us < span.from_us) {
+            add_gap(since_us, span.from_us);
         }
-        free_since = free_since.max(Some(span.until_us));
+        unowned_since = unowned_since.max(Some(span.until_us));
     }
-    let owned = spans.iter().any(|span| span.end == SpanEnd::Open);
-    if let Some(free) = free_since.filter(|free| !owned && *free < axis.now_us) {
-        add(free, axis.now_us);
+
+    // The last gap lasts until now, unless the partition has an owner.
+    let is_owned = spans.iter().any(|span| span.end == SpanEnd::Open);
+    if !is_owned
+        && let Some(since_us) = unowned_since
+        && since_us < axis.now_us
+    {
+        add_gap(since_us, axis.now_us);
     }
     gaps
 }

@@ -14,17 +14,19 @@ use partitura_format::counted;
 /// The minimum width of a bar that gets a tooltip.
 const MIN_WIDTH: f64 = 4.0;
 
+/// Draws the shown group's history as a chart: the time axis, the rebalances, the lanes, and a line for now.
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
-    let (reading, window) = sheet.request.choices.chart;
-    let past = ChartHistory::from_run(sheet.run, &sheet.shown.view, &sheet.shown.marked_symptoms(), window);
-    let chart = Chart::new(&past, reading, sheet.size.0);
+    let (lane_kind, window) = sheet.request.choices.chart;
+    let history = ChartHistory::from_run(sheet.run, &sheet.shown.view, &sheet.shown.marked_symptoms(), window);
+    let chart = Chart::new(&history, lane_kind, sheet.size.0);
     sheet.grow_to(chart.height);
-    let upright = |x: f64| PathData::lines(&[(x, chart.top - 4.0), (x, chart.bottom)]);
-    for (x, moment) in &chart.ticks {
-        let label = text_at(*x, chart.bottom + 10.0, 11.0, moment).middle();
+
+    let vertical_line = |x: f64| PathData::lines(&[(x, chart.top - 4.0), (x, chart.bottom)]);
+    for (x, time) in &chart.ticks {
+        let label = text_at(*x, chart.bottom + 10.0, 11.0, time).middle();
         sheet
             .back
-            .extend([Ink::Line.stroke(1.0).path(upright(*x)), Ink::Faint.text(label)]);
+            .extend([Ink::Line.stroke(1.0).path(vertical_line(*x)), Ink::Faint.text(label)]);
     }
     chart.bands.iter().for_each(|band| draw_band(sheet, &chart, band));
     chart.lanes.iter().for_each(|lane| draw_lane(sheet, &chart, lane));
@@ -37,9 +39,12 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         );
         sheet.front.push(Ink::Soft.text(label));
     }
-    sheet
-        .front
-        .push(Ink::Soft.stroke(1.0).path(upright(chart.axis.x(chart.axis.now_us))));
+    sheet.front.push(
+        Ink::Soft
+            .stroke(1.0)
+            .path(vertical_line(chart.axis.x(chart.axis.now_us))),
+    );
+
     let lines = counted(chart.lanes.len() as u64, "line");
     let rebalances = counted(chart.bands.len() as u64, "rebalance");
     sheet.say(format!(
@@ -47,6 +52,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     ));
 }
 
+/// Draws a rebalance as a band across all lanes, with its label. A click asks for the rebalance's cause.
 fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
     let ink = if band.is_open { Ink::Warn } else { Ink::Focus };
     let mut bounds = Rect::new(band.x, chart.top - 4.0, band.w, chart.bottom - chart.top + 4.0);
@@ -75,6 +81,7 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
         .value = Some(band.generation.into());
 }
 
+/// Draws a lane with its name, its states, its gaps and its bars. Those that are wide enough get a tooltip.
 fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
     let bottom = lane.y + lane.h + 4.0;
     let mut shapes = vec![
@@ -95,6 +102,7 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
         Rect::new(1.0, lane.y - 2.0, chart.axis.x0 - 8.0, lane.h + 4.0),
     ));
     sheet.layer(format!("lane-{}", lane.id), shapes);
+
     let bars = lane
         .bars
         .iter()
@@ -112,23 +120,26 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
 fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
     let id = format!("groups-lane-{}", lane.id);
     let symptom = lane.mark.as_ref();
-    let said = [&lane.title]
+    let description = [&lane.title]
         .into_iter()
         .chain(&lane.notes)
         .chain(symptom.map(|mark| &mark.sentence));
-    let said = Vec::from_iter(said.map(String::as_str)).join(", ");
-    let (Some(number), Some(does)) = (lane.consumer, lane.does) else {
+    let description = Vec::from_iter(description.map(String::as_str)).join(", ");
+
+    // The lane of a partition has only its title and its symptom.
+    let (Some(number), Some(activity)) = (lane.consumer, lane.does) else {
         let label = text_at(rect.x, rect.centre().y, 12.0, &lane.title).strong().fit(rect.w);
         let right = label.bounds().right() + 4.0;
         let note = symptom.map(|mark| text_at(right, rect.centre().y, 10.0, mark.badge().text).ink(mark.badge().ink));
-        sheet.hotspot(id, rect, said, Click::NOTHING);
+        sheet.hotspot(id, rect, description, Click::NOTHING);
         return [label]
             .into_iter()
             .chain(note.map(|note| note.fit(rect.right() + 6.0 - right)))
             .map(Shape::Text)
             .collect();
     };
-    let status = match does {
+
+    let status = match activity {
         _ if lane.is_crashed => ConsumerStatus::Crashed,
         MemberActivity::Working => ConsumerStatus::Works,
         MemberActivity::Idle => ConsumerStatus::Spare,
@@ -152,14 +163,15 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
         |(note, index): (&String, u8)| text_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(index), 10.0, note);
     shapes.extend(notes.zip(0..).map(|note| ink.text(line(note).fit(rect.w - 27.0))));
     sheet.target(Target::Consumer(number), rect);
-    sheet.hotspot(id, rect, said, Click::on(Target::Consumer(number)));
+    sheet.hotspot(id, rect, description, Click::on(Target::Consumer(number)));
     shapes
 }
 
-fn state(rect: Rect, does: MemberActivity) -> Shape {
+/// Returns the segment of a member's state strip for one `activity`.
+fn state(rect: Rect, activity: MemberActivity) -> Shape {
     let line = |y: f64| [(rect.x, y), (rect.right(), y)];
     let middle = || PathData::lines(&line(rect.centre().y));
-    match does {
+    match activity {
         MemberActivity::Working => Ink::Ok.fill().rect(rect, 0.0),
         MemberActivity::Idle => Ink::Soft.stroke(1.0).rect(rect.inset(0.5), 0.0),
         MemberActivity::Waiting => Ink::Warn.stroke(rect.h).flat().dashed().path(middle()),
@@ -181,23 +193,33 @@ fn bar(bar: &OwnershipBar) -> Vec<Shape> {
     shapes
 }
 
+/// Returns the bar of an ownership period, with a symbol at its right end for how the period ended.
 fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
-    let at = Point::new(rect.right(), rect.centre().y);
-    let reach = rect.h / 2.0 + 1.0;
+    let right_end = Point::new(rect.right(), rect.centre().y);
+    let half_height = rect.h / 2.0 + 1.0;
     let mut shapes = vec![Ink::Key(colour).fill().rect(rect, 2.0)];
     match end {
         SpanEnd::Open => {}
         SpanEnd::Revoked => shapes.push(Ink::Text.stroke(2.0).path(PathData::scaled_lines(
-            at,
-            reach,
+            right_end,
+            half_height,
             &[(0.0, -1.0), (0.0, 1.0)],
         ))),
         SpanEnd::Lost => {
-            let broken = PathData::scaled_lines(at, reach, &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)]);
+            let broken = PathData::scaled_lines(
+                right_end,
+                half_height,
+                &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)],
+            );
             shapes.push(Ink::Warn.stroke(2.0).path(broken));
         }
-        SpanEnd::Crashed => shapes.extend(symbols::cross_symbol(at, reach.min(7.0), Ink::Bad)),
-        SpanEnd::Closed => shapes.push(Ink::Text.fill().edged(Ink::Paper, 1.0).rect(around(at, 6.0, 6.0), 0.0)),
+        SpanEnd::Crashed => shapes.extend(symbols::cross_symbol(right_end, half_height.min(7.0), Ink::Bad)),
+        SpanEnd::Closed => shapes.push(
+            Ink::Text
+                .fill()
+                .edged(Ink::Paper, 1.0)
+                .rect(around(right_end, 6.0, 6.0), 0.0),
+        ),
     }
     shapes
 }
@@ -215,22 +237,23 @@ fn no_owner(rect: Rect) -> [Shape; 2] {
     ]
 }
 
+/// Returns the entries of the legend: the members' states, the ends of an ownership, a gap, and a rebalance.
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
     use MemberActivity::{Gone, Idle, Paused, Stalled, Waiting, Working};
     let sample = |height: f64| around(SAMPLE.centre(), 50.0, height);
-    let said = |(word, meaning): (&str, &str)| format!("{word}: {meaning}");
+    let explain = |(word, meaning): (&str, &str)| format!("{word}: {meaning}");
     let states = [Working, Idle, Waiting, Paused, Stalled, Gone];
-    let states = states.map(|does| {
+    let states = states.map(|activity| {
         (
-            vec![state(sample(STRIP), does)],
-            format!("A member that is {}.", said(member_state(does))),
+            vec![state(sample(STRIP), activity)],
+            format!("A member that is {}.", explain(member_state(activity))),
         )
     });
     let ends = [SpanEnd::Revoked, SpanEnd::Lost, SpanEnd::Crashed, SpanEnd::Closed];
     let ends = ends.map(|end| {
         (
             owned(sample(14.0), Colour::from_rank(1), end),
-            format!("An ownership ends, {}.", said(ending(end))),
+            format!("An ownership ends, {}.", explain(ending(end))),
         )
     });
     let others = [

@@ -49,18 +49,18 @@ impl GroupsScene {
             names: focus.world().names(),
             topic: focus.topic_id(),
         };
-        let past = ChartHistory::from_run(run, view, symptoms, ChartWindow::default());
+        let chart = ChartHistory::from_run(run, view, symptoms, ChartWindow::default());
         let is_of_topic = group.id == focus.group().name();
         Self {
             mark: SymptomMark::from_worst(symptoms),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
-            metrics: head::metrics(group, history, run, &past.partitions, view.now_us),
+            metrics: head::metrics(group, history, run, &chart.partitions, view.now_us),
             offsets: is_of_topic.then(|| described::offsets(group, topic)),
             lags: described::lags(group),
             members: if is_of_topic {
                 described::members(group, topic)
             } else {
-                members_elsewhere(group, &past, &naming)
+                members_elsewhere(group, &chart, &naming)
             },
             assignor_options: assignor_options(run),
             group: group.id.clone(),
@@ -69,22 +69,23 @@ impl GroupsScene {
 }
 
 /// The members of a group that reads another topic. Only the history knows their partitions.
-fn members_elsewhere(group: &GroupView, past: &ChartHistory, naming: &Labels) -> DescribeTable {
+fn members_elsewhere(group: &GroupView, history: &ChartHistory, naming: &Labels) -> DescribeTable {
     let mut group = group.clone();
     for member in &mut group.member_list {
-        let own = past.spans.iter().filter(|span| span.consumer == member.consumer);
-        let own = own.filter(|span| span.end == SpanEnd::Open);
-        member.assigned = own.map(|span| span.partition.index).collect();
+        let spans = history.spans.iter().filter(|span| span.consumer == member.consumer);
+        let spans = spans.filter(|span| span.end == SpanEnd::Open);
+        member.assigned = spans.map(|span| span.partition.index).collect();
         sort(&mut member.assigned);
     }
-    let topic = past
+    let topic = history
         .partitions
         .first()
         .map(|(partition, _)| naming.names.topic(partition.topic).to_string());
     described::members(&group, &topic.unwrap_or_default())
 }
 
-fn person(consumer: u8, does: MemberActivity, view: Option<&ConsumerView>, group: &GroupView) -> ChartMember {
+/// Builds the member `consumer` of the chart, without its symptom. `view` is `None` if the snapshot does not have it.
+fn chart_member(consumer: u8, activity: MemberActivity, view: Option<&ConsumerView>, group: &GroupView) -> ChartMember {
     let member = group.member_list.iter().find(|member| member.consumer == consumer);
     let status = view
         .map(ProcessStatus::from_consumer)
@@ -97,8 +98,8 @@ fn person(consumer: u8, does: MemberActivity, view: Option<&ConsumerView>, group
         is_crashed: status == Some(ProcessStatus::Crashed),
         state: status
             .and_then(ProcessStatus::notice)
-            .unwrap_or_else(|| member_state(does).0.to_owned()),
-        does,
+            .unwrap_or_else(|| member_state(activity).0.to_owned()),
+        does: activity,
         mark: None,
     }
 }
@@ -167,26 +168,29 @@ impl ChartHistory {
             names: focus.world().names(),
             topic: focus.topic_id(),
         };
-        let mut past = history.map_or_else(ChartHistory::default, |history| {
-            let people = history.current_activities().map(|spell| {
-                let consumer = view.consumers.iter().find(|one| one.node.number() == spell.consumer);
+
+        let mut chart = history.map_or_else(ChartHistory::default, |history| {
+            let members = history.current_activities().map(|period| {
+                let consumer = view.consumers.iter().find(|one| one.node.number() == period.consumer);
                 ChartMember {
-                    mark: symptoms.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
-                    ..person(spell.consumer, spell.activity, consumer, group)
+                    mark: symptoms.of_node(NodeId::Consumer(period.consumer)).map(Into::into),
+                    ..chart_member(period.consumer, period.activity, consumer, group)
                 }
             });
-            let mut people: Vec<ChartMember> = people.collect();
-            sort_by_key(&mut people, |person| person.consumer);
+            let mut members: Vec<ChartMember> = members.collect();
+            sort_by_key(&mut members, |member| member.consumer);
             let reasons = &run.projections().reasons;
-            ChartHistory::from_history(history, reasons, view.now_us, window, people, |partition| {
+            ChartHistory::from_history(history, reasons, view.now_us, window, members, |partition| {
                 naming.partition(partition)
             })
         });
-        (past.now_us, past.window) = (view.now_us, window);
-        past.is_modern = group.protocol == "consumer";
-        past.drop_departed_members();
-        past.wait_during(run.projections().watch.outages());
-        let of_topic = past
+        chart.now_us = view.now_us;
+        chart.window = window;
+        chart.is_modern = group.protocol == "consumer";
+        chart.drop_departed_members();
+        chart.wait_during(run.projections().watch.outages());
+
+        let of_topic = chart
             .partitions
             .iter()
             .filter(|(partition, _)| Some(partition.topic) == naming.topic);
@@ -195,18 +199,18 @@ impl ChartHistory {
             let symptom = symptoms.of_partition(partition.index)?;
             (symptom.kind != SymptomKind::UnderReplicated).then(|| (*partition, symptom.into()))
         });
-        past.marks = marks.collect();
-        past
+        chart.marks = marks.collect();
+        chart
     }
 
-    /// Builds the chart's data from a group's history. `called` returns the display name of a partition.
+    /// Builds the chart's data from a group's history. `name_of` returns the display name of a partition.
     pub fn from_history(
         history: &GroupHistory,
         reasons: &RebalanceReasons,
         now_us: Micros,
         window: ChartWindow,
         members: Vec<ChartMember>,
-        called: impl Fn(PartitionId) -> String,
+        name_of: impl Fn(PartitionId) -> String,
     ) -> Self {
         let (from_us, _) = window.at(now_us);
         let mut partitions = Vec::new();
@@ -222,29 +226,34 @@ impl ChartHistory {
             };
             spans.push(OwnershipSpan { until_us, ..*span });
         }
+
         // Keep a partition's last period even if it ended before the window: it tells since when the partition has had
         // no owner.
-        let spans = spans.iter().enumerate().filter(|(entry, span)| {
-            let is_last = || spans[entry + 1..].iter().all(|later| later.partition != span.partition);
+        let spans = spans.iter().enumerate().filter(|(index, span)| {
+            let is_last = || spans[index + 1..].iter().all(|later| later.partition != span.partition);
             span.until_us >= from_us || is_last()
         });
         let spans: Vec<OwnershipSpan> = spans.map(|(_, span)| *span).collect();
-        let seen = history
+
+        let visible_rebalances = history
             .rebalances()
-            .filter(|one| one.until_us.is_none_or(|until| until >= from_us));
+            .filter(|rebalance| rebalance.until_us.is_none_or(|until| until >= from_us));
         Self {
             now_us,
             window,
             is_modern: false,
-            partitions: partitions.into_iter().map(|entry| (entry, called(entry))).collect(),
+            partitions: partitions
+                .into_iter()
+                .map(|partition| (partition, name_of(partition)))
+                .collect(),
             marks: ShortMap::new(),
             rows,
             spans,
-            state_periods: spells(history, now_us, from_us),
-            rebalances: seen
-                .map(|one| ExplainedRebalance {
-                    rebalance: *one,
-                    why: reasons.label(one.reason),
+            state_periods: state_periods(history, now_us, from_us),
+            rebalances: visible_rebalances
+                .map(|rebalance| ExplainedRebalance {
+                    rebalance: *rebalance,
+                    why: reasons.label(rebalance.reason),
                 })
                 .collect(),
             members,
@@ -256,38 +265,45 @@ impl ChartHistory {
     /// Marks working members as waiting during `outages`, which must be sorted. While no broker runs, a member keeps
     /// its partitions but can only wait.
     pub fn wait_during(&mut self, outages: &[Range<Micros>]) {
-        let mut spells = Vec::with_capacity(self.state_periods.len());
-        for mut spell in std::mem::take(&mut self.state_periods) {
-            let is_working = spell.activity == MemberActivity::Working;
-            for outage in outages.iter().filter(|_| is_working) {
-                let from_us = outage.start.max(spell.from_us);
-                let until_us = outage.end.min(spell.until_us);
+        let mut periods = Vec::with_capacity(self.state_periods.len());
+        for mut period in std::mem::take(&mut self.state_periods) {
+            if period.activity != MemberActivity::Working {
+                periods.push(period);
+                continue;
+            }
+            // Each outage cuts the period into a part before it, a part that waits, and the rest.
+            for outage in outages {
+                let from_us = outage.start.max(period.from_us);
+                let until_us = outage.end.min(period.until_us);
                 if from_us < until_us {
-                    spells.push(ActivitySpan {
+                    periods.push(ActivitySpan {
                         until_us: from_us,
-                        ..spell
+                        ..period
                     });
-                    spells.push(ActivitySpan {
+                    periods.push(ActivitySpan {
                         activity: MemberActivity::Waiting,
                         from_us,
                         until_us,
-                        ..spell
+                        ..period
                     });
-                    spell.from_us = until_us;
+                    period.from_us = until_us;
                 }
             }
-            spells.push(spell);
+            periods.push(period);
         }
-        spells.retain(|spell| spell.activity != MemberActivity::Working || spell.from_us < spell.until_us);
-        self.state_periods = spells;
+        // The cuts can leave empty parts.
+        periods.retain(|period| period.activity != MemberActivity::Working || period.from_us < period.until_us);
+        self.state_periods = periods;
+
         if outages.last().is_some_and(|outage| outage.contains(&self.now_us)) {
-            for person in self
+            for member in self
                 .members
                 .iter_mut()
-                .filter(|person| person.does == MemberActivity::Working)
+                .filter(|member| member.does == MemberActivity::Working)
             {
-                (person.does, person.mark) = (MemberActivity::Waiting, None);
-                "no broker".clone_into(&mut person.state);
+                member.does = MemberActivity::Waiting;
+                member.mark = None;
+                "no broker".clone_into(&mut member.state);
             }
         }
     }
@@ -301,17 +317,17 @@ impl ChartHistory {
             spans,
             ..
         } = self;
-        members.retain(|person| {
-            let seen =
-                |spell: &ActivitySpan| spell.consumer == person.consumer && spell.activity != MemberActivity::Gone;
-            person.does != MemberActivity::Gone
-                || state_periods.iter().any(seen)
+        members.retain(|member| {
+            let is_present =
+                |period: &ActivitySpan| period.consumer == member.consumer && period.activity != MemberActivity::Gone;
+            member.does != MemberActivity::Gone
+                || state_periods.iter().any(is_present)
                 || spans
                     .iter()
-                    .any(|span| span.consumer == person.consumer && span.until_us >= from_us)
+                    .any(|span| span.consumer == member.consumer && span.until_us >= from_us)
         });
         self.rows
-            .retain(|(consumer, _)| self.members.iter().any(|person| person.consumer == *consumer));
+            .retain(|(consumer, _)| self.members.iter().any(|member| member.consumer == *consumer));
     }
 }
 
@@ -323,25 +339,31 @@ fn insert<T: Ord + Copy>(all: &mut Vec<T>, new: T) {
 }
 
 /// Returns the members' state periods from the time `from` on, including times without a process.
-fn spells(history: &GroupHistory, now: Micros, from: Micros) -> Vec<ActivitySpan> {
-    let mut ended: [Option<Micros>; 256] = [None; 256];
-    let mut spells = Vec::new();
-    let present = history
-        .current_activities()
-        .map(|spell| ActivitySpan { until_us: now, ..spell });
-    for spell in history.past_activities().copied().chain(present) {
-        let before = ended[usize::from(spell.consumer)].replace(spell.until_us);
-        if let Some(before) = before.filter(|before| *before < spell.from_us && spell.from_us >= from) {
-            spells.push(ActivitySpan {
+fn state_periods(history: &GroupHistory, now: Micros, from: Micros) -> Vec<ActivitySpan> {
+    // For each consumer number: when the member's previous period ended.
+    let mut last_end_us: [Option<Micros>; 256] = [None; 256];
+    let mut periods = Vec::new();
+    let current = history.current_activities().map(|period| ActivitySpan {
+        until_us: now,
+        ..period
+    });
+    for period in history.past_activities().copied().chain(current) {
+        let previous_end_us = last_end_us[usize::from(period.consumer)].replace(period.until_us);
+        // Between two periods that do not touch, the member had no process.
+        if let Some(previous_end_us) = previous_end_us
+            && previous_end_us < period.from_us
+            && period.from_us >= from
+        {
+            periods.push(ActivitySpan {
                 activity: MemberActivity::Gone,
-                from_us: before,
-                until_us: spell.from_us,
-                ..spell
+                from_us: previous_end_us,
+                until_us: period.from_us,
+                ..period
             });
         }
-        if spell.until_us >= from {
-            spells.push(spell);
+        if period.until_us >= from {
+            periods.push(period);
         }
     }
-    spells
+    periods
 }

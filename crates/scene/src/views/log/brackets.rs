@@ -60,14 +60,16 @@ pub(crate) struct Bracket {
 /// Returns a bracket for each transaction in the strip, ordered by first column. `decided` lists the producers whose
 /// coordinators are sending markers.
 pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
-    let (mut brackets, mut unended): (Vec<Bracket>, Vec<usize>) = Default::default();
+    let mut brackets: Vec<Bracket> = Vec::new();
+    // The indexes of the brackets whose marker has not come yet.
+    let mut unended: Vec<usize> = Vec::new();
     for (index, column) in strip.columns.iter().enumerate() {
         let Some(producer) = column.transaction else { continue };
-        let known = unended
+        let existing = unended
             .iter()
             .copied()
-            .find(|known| brackets[*known].producer == producer);
-        let own = known.unwrap_or_else(|| {
+            .find(|existing| brackets[*existing].producer == producer);
+        let current = existing.unwrap_or_else(|| {
             let outcome = match BracketOutcome::at(log, producer, column.offsets.start) {
                 BracketOutcome::Open if decided.contains(&producer) => BracketOutcome::Decided,
                 outcome => outcome,
@@ -81,26 +83,29 @@ pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> V
             });
             brackets.len() - 1
         });
-        brackets[own].columns.end = index + 1;
+        brackets[current].columns.end = index + 1;
         if let ColumnContent::Marker { commit } = column.content {
-            brackets[own].outcome = if commit {
+            brackets[current].outcome = if commit {
                 BracketOutcome::Committed
             } else {
                 BracketOutcome::Aborted
             };
-            unended.retain(|other| *other != own);
+            unended.retain(|other| *other != current);
         }
     }
-    let mut ends = [0; LEVELS];
+
+    // Each bracket goes into the lowest level that is free where it starts.
+    let mut level_ends = [0; LEVELS];
     brackets.retain_mut(|bracket| {
         // An open transaction reaches to the end of the log.
         if matches!(bracket.outcome, BracketOutcome::Open | BracketOutcome::Decided) {
             bracket.columns.end = bracket.columns.end.max(strip.border(log.end()));
         }
-        let Some(level) = ends.iter().position(|end| *end <= bracket.columns.start) else {
+        let Some(level) = level_ends.iter().position(|end| *end <= bracket.columns.start) else {
             return false;
         };
-        (ends[level], bracket.level) = (bracket.columns.end, level);
+        level_ends[level] = bracket.columns.end;
+        bracket.level = level;
         true
     });
     brackets

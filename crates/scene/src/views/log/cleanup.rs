@@ -38,25 +38,31 @@ pub(crate) struct Cleanup<'a> {
 
 /// Describes a topic's cleanup policy and retention limits in one or two sentences.
 pub(crate) fn policy(config: &LogConfig) -> String {
-    let time = config
-        .retention
-        .0
-        .map(|us| format!("{} after its youngest record", time_exact(us)));
-    let size = config
-        .retention_bytes
-        .0
-        .map(|bytes| format!("when {} are left without it", bytes_down(bytes)));
-    let limits: Vec<String> = time.into_iter().chain(size).filter(|_| config.cleanup.delete).collect();
-    let compacts = if config.cleanup.compact {
+    if config.is_copy_enabled() {
+        return tiered_policy(config);
+    }
+
+    let mut limits = Vec::new();
+    if config.cleanup.delete {
+        if let Some(us) = config.retention.0 {
+            limits.push(format!("{} after its youngest record", time_exact(us)));
+        }
+        if let Some(bytes) = config.retention_bytes.0 {
+            limits.push(format!("when {} are left without it", bytes_down(bytes)));
+        }
+    }
+    let compaction = if config.cleanup.compact {
         "Compacted: the last record of each key stays. "
     } else {
         ""
     };
-    match (compacts, &limits[..]) {
-        _ if config.is_copy_enabled() => tiered_policy(config),
-        ("", []) => "Every record stays for ever.".to_owned(),
-        (_, []) => compacts.trim_end().to_owned(),
-        _ => format!("{compacts}A segment is deleted {}.", limits.join(", or ")),
+
+    if !limits.is_empty() {
+        format!("{compaction}A segment is deleted {}.", limits.join(", or "))
+    } else if config.cleanup.compact {
+        compaction.trim_end().to_owned()
+    } else {
+        "Every record stays for ever.".to_owned()
     }
 }
 
@@ -82,8 +88,8 @@ fn tiered_policy(config: &LogConfig) -> String {
     };
     let total = [config.retention.0, config.retention_bytes.0];
     let local = config.disk_limits();
-    let own = [0, 1].map(|unit| local[unit].filter(|_| local[unit] != total[unit]));
-    format!("The store keeps {}, and the disk {}.", kept(total), kept(own))
+    let local_only = [0, 1].map(|unit| if local[unit] == total[unit] { None } else { local[unit] });
+    format!("The store keeps {}, and the disk {}.", kept(total), kept(local_only))
 }
 
 impl<'a> Cleanup<'a> {
@@ -104,35 +110,58 @@ impl<'a> Cleanup<'a> {
 
     /// Returns the state of a frame's segments, and a short label for it.
     pub(crate) fn state(&self, frame: &SegmentFrame) -> (SegmentState, String) {
-        let log = self.replica.log();
-        let index = frame.segments.start;
-        let compacts = log.config().cleanup.compact;
-        let segment = &log.segments()[index];
-        let left = log
-            .expires_at(segment)
-            .filter(|_| segment.bytes > 0)
-            .map(|at| (at - self.now.cast_signed()).max(0).cast_unsigned());
         match frame.segments.len() {
             0 if frame.is_freed => (SegmentState::Deleted, "freed".to_owned()),
             0 => (SegmentState::Deleted, "deleted".to_owned()),
-            2.. => (SegmentState::Many, counted(frame.segments.len() as u64, "segment")),
-            _ if index < self.due && self.waits_for_upload(index) => (SegmentState::Expired, "not copied".to_owned()),
-            _ if index < self.due => (SegmentState::Expired, "expired".to_owned()),
-            _ if index + 1 == log.segments().len() => (SegmentState::Active, "active".to_owned()),
-            _ if compacts && segment.base < self.cleanable.first_dirty => (SegmentState::Clean, "clean".to_owned()),
-            _ if compacts => (SegmentState::Dirty, "dirty".to_owned()),
-            _ => (
-                SegmentState::Closed(
-                    left.zip(log.config().disk_limits()[0])
-                        .map(|(us, all)| us as f64 / all.max(us).max(1) as f64),
-                ),
-                match left {
-                    _ if log.config().is_copy_enabled() && !self.waits_for_upload(index) => "copied".to_owned(),
-                    Some(us) if !log.config().is_copy_enabled() => format!("{} left", time_up(us)),
-                    _ => "closed".to_owned(),
-                },
-            ),
+            1 => self.segment_state(frame.segments.start),
+            count => (SegmentState::Many, counted(count as u64, "segment")),
         }
+    }
+
+    /// Returns the state of the segment at `index`, and a short label for it.
+    fn segment_state(&self, index: usize) -> (SegmentState, String) {
+        let log = self.replica.log();
+        let config = log.config();
+        let segment = &log.segments()[index];
+        if index < self.due {
+            let label = if self.waits_for_upload(index) {
+                "not copied"
+            } else {
+                "expired"
+            };
+            return (SegmentState::Expired, label.to_owned());
+        }
+        if index + 1 == log.segments().len() {
+            return (SegmentState::Active, "active".to_owned());
+        }
+        if config.cleanup.compact {
+            return if segment.base < self.cleanable.first_dirty {
+                (SegmentState::Clean, "clean".to_owned())
+            } else {
+                (SegmentState::Dirty, "dirty".to_owned())
+            };
+        }
+
+        let expires_at = if segment.bytes > 0 {
+            log.expires_at(segment)
+        } else {
+            None
+        };
+        let left_us = expires_at.map(|at| (at - self.now.cast_signed()).max(0).cast_unsigned());
+        let [retention_us, _] = config.disk_limits();
+        let share_left = left_us
+            .zip(retention_us)
+            .map(|(left_us, retention_us)| left_us as f64 / retention_us.max(left_us).max(1) as f64);
+        let label = if config.is_copy_enabled() && !self.waits_for_upload(index) {
+            "copied".to_owned()
+        } else if !config.is_copy_enabled()
+            && let Some(left_us) = left_us
+        {
+            format!("{} left", time_up(left_us))
+        } else {
+            "closed".to_owned()
+        };
+        (SegmentState::Closed(share_left), label)
     }
 
     /// Whether the segment at that index must stay on the disk until the remote store has it.
@@ -145,23 +174,36 @@ impl<'a> Cleanup<'a> {
     /// Describes what retention or the cleaner does to the log next. Returns an empty string if nothing is due soon.
     pub(crate) fn next(&self) -> String {
         let log = self.replica.log();
+        if self.due > 0 && self.waits_for_upload(0) {
+            return "A segment stays until it is copied.".to_owned();
+        }
+        // The frames say which segments leave the disk. No record is deleted.
+        if log.config().is_copy_enabled() {
+            return String::new();
+        }
+
+        let [until_check, until_cleaning] = self
+            .tasks
+            .map(|due_us| due_us.map(|due_us| time_up(due_us.saturating_sub(self.now))));
+        if self.due > 0
+            && let Some(until_check) = until_check
+        {
+            let offset = grouped(log.segment_end(self.due - 1));
+            return format!("In {until_check}, retention deletes everything before offset {offset}.");
+        }
+
+        let Some(until_cleaning) = until_cleaning else {
+            return String::new();
+        };
         let cleanable = &self.cleanable;
-        let [check, round] = self.tasks.map(|at| at.map(|at| time_up(at.saturating_sub(self.now))));
         let dirty = percent_rounded(cleanable.dirty_permille());
-        match (check, round) {
-            _ if self.due > 0 && self.waits_for_upload(0) => "A segment stays until it is copied.".to_owned(),
-            // The frames say which segments leave the disk. No record is deleted.
-            _ if log.config().is_copy_enabled() => String::new(),
-            (Some(check), _) if self.due > 0 => {
-                let offset = grouped(log.segment_end(self.due - 1));
-                format!("In {check}, retention deletes everything before offset {offset}.")
-            }
-            (_, Some(round)) if cleanable.is_due => format!("{dirty} dirty: the cleaner starts in {round}."),
-            (_, Some(_)) if log.config().cleanup.compact && cleanable.dirty_bytes > 0 => {
-                let min_ratio = percent_rounded(log.config().min_dirty_ratio.0.into());
-                format!("{dirty} dirty: the cleaner waits for more than {min_ratio}.")
-            }
-            _ => String::new(),
+        if cleanable.is_due {
+            format!("{dirty} dirty: the cleaner starts in {until_cleaning}.")
+        } else if log.config().cleanup.compact && cleanable.dirty_bytes > 0 {
+            let min_ratio = percent_rounded(log.config().min_dirty_ratio.0.into());
+            format!("{dirty} dirty: the cleaner waits for more than {min_ratio}.")
+        } else {
+            String::new()
         }
     }
 }

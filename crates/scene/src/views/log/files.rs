@@ -19,14 +19,14 @@ pub const HEADS: [&str; 4] = [
 /// in the picture.
 pub fn rows(log: &Log) -> Vec<[String; 4]> {
     let strip = LogStrip::from_log(log, &|_| ColumnContent::More);
-    let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
-    let line = |index: usize| {
+    let own_frames = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
+    let row = |index: usize| {
         let segment = &log.segments()[index];
         let indexes = log.indexes(index);
         let offsets = indexes
             .offsets
             .iter()
-            .map(|(offset, at)| format!("{} → {}", grouped(*offset), grouped((*at).into())));
+            .map(|(offset, position)| format!("{} → {}", grouped(*offset), grouped((*position).into())));
         let times = indexes
             .times
             .iter()
@@ -38,7 +38,7 @@ pub fn rows(log: &Log) -> Vec<[String; 4]> {
             listed(times.take(ENTRIES).collect(), indexes.times.len()),
         ]
     };
-    single.map(|frame| line(frame.segments.start)).collect()
+    own_frames.map(|frame| row(frame.segments.start)).collect()
 }
 
 fn listed(mut first: Vec<String>, all: usize) -> String {

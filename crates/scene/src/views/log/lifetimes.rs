@@ -39,45 +39,55 @@ pub(crate) enum Beyond {
 /// Returns the lifetime of each column's record, with `None` for other columns. The list is empty if the log has no
 /// time-based retention.
 pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<Lifetime>> {
-    let Some(retention_us) = log.config().retention.0.filter(|_| log.config().cleanup.delete) else {
+    if !log.config().cleanup.delete {
+        return Vec::new();
+    }
+    let Some(retention_us) = log.config().retention.0 else {
         return Vec::new();
     };
+
     let lifetime = |offset| {
         let entry = log.entries_from(offset).next()?;
         let (index, _) = entry.record_at(offset)?;
         let timestamp = entry.batch.timestamp_at(index);
         let created = entry.batch.create_time_at(index);
         let sent_us = entry.batch.sent_us(index);
-        let end = timestamp.saturating_add_unsigned(retention_us);
+        let expires_at = timestamp.saturating_add_unsigned(retention_us);
         let is_future = timestamp > (now + TOLERANCE_US).cast_signed();
-        let is_past = end < sent_us.cast_signed();
+        let is_past = expires_at < sent_us.cast_signed();
         Some(Lifetime {
-            left: ((end - now.cast_signed()) as f64 / retention_us.max(1) as f64).clamp(0.0, 1.0),
-            left_us: (end - now.cast_signed()).max(0).cast_unsigned(),
+            left: ((expires_at - now.cast_signed()) as f64 / retention_us.max(1) as f64).clamp(0.0, 1.0),
+            left_us: (expires_at - now.cast_signed()).max(0).cast_unsigned(),
             beyond: is_future.then_some(Beyond::Future).or(is_past.then_some(Beyond::Past)),
             label: label(created, sent_us),
             is_replaced: timestamp != created,
         })
     };
+
     let columns = strip.columns.iter();
     let records =
         columns.map(|column| matches!(column.content, ColumnContent::Record { .. }).then_some(column.offsets.start));
     records.map(|offset| offset.and_then(lifetime)).collect()
 }
 
+/// Says how far `timestamp` is from the time of `send()`, such as `+50 min`, or gives its year if that is more than a
+/// year. Empty within the tolerance.
 fn label(timestamp: Timestamp, sent_us: Micros) -> String {
-    let off_us = timestamp.abs_diff(sent_us.cast_signed());
-    let symbol = if timestamp > sent_us.cast_signed() { '+' } else { '−' };
+    let skew_us = timestamp.abs_diff(sent_us.cast_signed());
+    if skew_us > 365 * DAY_US {
+        return (1970 + millis_since_1970(timestamp) / YEAR_MS).to_string();
+    }
+
+    let sign = if timestamp > sent_us.cast_signed() { '+' } else { '−' };
     let units = [
         (DAY_US, "d"),
         (3_600_000_000, "h"),
         (60_000_000, "min"),
         (1_000_000, "s"),
     ];
-    match units.into_iter().find(|(size_us, _)| off_us >= *size_us) {
-        _ if off_us > 365 * DAY_US => (1970 + millis_since_1970(timestamp) / YEAR_MS).to_string(),
-        Some((size_us, unit)) if off_us > TOLERANCE_US => {
-            format!("{symbol}{} {unit}", (off_us + size_us / 2) / size_us)
+    match units.into_iter().find(|(unit_us, _)| skew_us >= *unit_us) {
+        Some((unit_us, unit)) if skew_us > TOLERANCE_US => {
+            format!("{sign}{} {unit}", (skew_us + unit_us / 2) / unit_us)
         }
         _ => String::new(),
     }

@@ -67,34 +67,39 @@ impl GroupReadProgress {
         (strip, log): (&LogStrip, &Log),
     ) -> Option<Self> {
         let group = view.groups.iter().find(|group| group.id == focus.group().name())?;
-        let own = group.partitions.iter().find(|own| own.partition == id.index)?;
+        let partition = group.partitions.iter().find(|row| row.partition == id.index)?;
         let mut members = view
             .consumers
             .iter()
             .filter(|consumer| *consumer.group == *group.id)
             .peekable();
-        if members.peek().is_none() && own.committed.is_none() {
+        if members.peek().is_none() && partition.committed.is_none() {
             return None;
         }
-        let owner = members.clone().find(|member| Some(member.node.number()) == own.owner);
+
+        let owner = members
+            .clone()
+            .find(|member| Some(member.node.number()) == partition.owner);
         let owned = members
             .flat_map(|member| &member.owned)
             .find(|owned| owned.partition == id.index);
         // Without a position, the group stands where its lag is counted from.
-        let start = focus.lag_start(&group.id, id, own.committed);
+        let start = focus.lag_start(&group.id, id, partition.committed);
         let position = owned.map_or(start, |owned| owned.processed.max(start));
-        let hides = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
+
+        let is_read_committed = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
         let is_skipped = |index: &usize| matches!(strip.columns[*index].content, ColumnContent::Record { id, .. } if focus.has_skipped(id));
-        let has_got = |index: &usize| {
+        let is_processed = |index: &usize| {
             let column = &strip.columns[*index];
             let offset = column.offsets.start;
             let is_aborted = |producer| BracketOutcome::at(log, producer, offset) == BracketOutcome::Aborted;
             matches!(column.content, ColumnContent::Record { .. })
                 && !is_skipped(index)
                 && focus.has_handled(id, offset)
-                && !(hides && column.transaction.is_some_and(is_aborted))
+                && !(is_read_committed && column.transaction.is_some_and(is_aborted))
         };
-        let committed = own.committed.map_or("no commit".to_owned(), |offset| {
+
+        let committed = partition.committed.map_or("no commit".to_owned(), |offset| {
             format!("committed offset {}", grouped(offset))
         });
         Some(Self {
@@ -102,24 +107,25 @@ impl GroupReadProgress {
             level: match focus.transactions().next() {
                 None => "",
                 Some(_) if focus.is_real_group() => "",
-                Some(_) if hides => "read_committed",
+                Some(_) if is_read_committed => "read_committed",
                 Some(_) => "read_uncommitted",
             },
-            owner: own.owner,
+            owner: partition.owner,
             status: owner.map_or(ConsumerStatus::Spare, |owner| {
                 ProcessStatus::from_consumer(owner).consumer_status(true)
             }),
             reach: strip.border(position),
-            got: (0..strip.columns.len()).filter(has_got).collect(),
+            got: (0..strip.columns.len()).filter(is_processed).collect(),
             skipped: (0..strip.columns.len()).filter(is_skipped).collect(),
             metrics: committed,
-            lag: own.lag,
+            lag: partition.lag,
             // The counts cover the whole topic, so only partition 0 shows them.
             counts: if id.index == 0 { counts(focus) } else { Vec::new() },
         })
     }
 }
 
+/// Returns how many records the group has never read, processed twice, or ignored. Counts of 0 are left out.
 fn counts(focus: Focus) -> Vec<ReaderCount> {
     let effects = focus.effects();
     let repeats = match focus.group().application.guarantee {
@@ -127,14 +133,14 @@ fn counts(focus: Focus) -> Vec<ReaderCount> {
         Guarantee::ExactlyOnce => (effects.repeated, "processed again after an abort", None),
         _ => (effects.repeated, "processed twice", Some(IntendedSymptom::Repeated)),
     };
-    let all = [
+    let kinds = [
         (effects.lost, "never read", Some(IntendedSymptom::Skipped)),
         repeats,
         (effects.ignored, "ignored as duplicates", None),
     ];
-    let count = |(count, what, fault): (u64, &str, _)| ReaderCount {
-        label: format!("{} {what}", grouped(count)),
+    let count = |(count, verdict, fault): (u64, &str, _)| ReaderCount {
+        label: format!("{} {verdict}", grouped(count)),
         fault,
     };
-    all.into_iter().filter(|(count, ..)| *count > 0).map(count).collect()
+    kinds.into_iter().filter(|(count, ..)| *count > 0).map(count).collect()
 }

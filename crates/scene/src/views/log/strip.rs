@@ -128,31 +128,39 @@ impl LogStrip {
     ) -> Self {
         let mut groups: Vec<Range<usize>> = (0..count).map(|index| index..index + 1).collect();
         if count > FRAMES {
-            groups.splice(2..count + 3 - FRAMES, Some(2..count + 3 - FRAMES));
+            // The two oldest segments and the newest ones keep their own frames.
+            let middle = 2..count + 3 - FRAMES;
+            groups.splice(middle.clone(), Some(middle));
         }
         let span = |segments: Range<usize>| (offsets(segments.start).start..offsets(segments.end - 1).end, segments);
-        let first = offsets(0).start;
+
+        // The deleted offsets, and those that are only in the remote store, each get a frame without segments.
+        let first_local = offsets(0).start;
         let start = start.min(offsets(0).start);
-        let gone = [0..start, start..first].into_iter().filter(|gone| !gone.is_empty());
+        let gone = [0..start, start..first_local]
+            .into_iter()
+            .filter(|gone| !gone.is_empty());
         let groups: Vec<_> = gone
             .map(|gone| (gone, 0..0))
             .chain(groups.into_iter().map(span))
             .collect();
+
         // The newest segments get the space first.
-        let mut spare = COLUMNS - groups.len() * NARROWEST;
+        let mut spare_columns = COLUMNS - groups.len() * NARROWEST;
         let mut parts = Vec::new();
         for (offsets, segments) in groups.into_iter().rev() {
             let end = offsets.end;
             let is_freed = segments.is_empty() && offsets.end > start;
             let mut columns = match segments.len() {
                 0 if !is_freed => vec![column(offsets, ColumnContent::Deleted)],
-                0 | 1 => columns_of(offsets, segments.start, NARROWEST + spare),
+                0 | 1 => columns_of(offsets, segments.start, NARROWEST + spare_columns),
                 _ => vec![column(offsets, ColumnContent::More)],
             };
             columns.resize(columns.len().max(NARROWEST), column(end..end, ColumnContent::Nothing));
-            spare -= columns.len() - NARROWEST;
+            spare_columns -= columns.len() - NARROWEST;
             parts.push((segments, is_freed, columns));
         }
+
         let mut strip = Self::default();
         for (segments, is_freed, columns) in parts.into_iter().rev() {
             let from = strip.columns.len();
@@ -209,13 +217,13 @@ pub(crate) fn describe(
     palette: &Palette,
     value: Option<&str>,
 ) -> ColumnContent {
-    let said = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
+    let value_text = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
+    let shown_value = if record.is_tombstone() { None } else { value };
     ColumnContent::Record {
         id: (record.subject, record.sequence),
         key: palette.record_mark((record.subject, record.sequence)),
-        text: format!("{}: {said}", palette.text(record.subject)),
-        value: value
-            .filter(|_| !record.is_tombstone())
+        text: format!("{}: {value_text}", palette.text(record.subject)),
+        value: shown_value
             .and_then(|value| value.split_whitespace().next_back())
             .filter(|word| !word.bytes().all(|byte| byte.is_ascii_digit()))
             .map(|word| shortened(word, 6)),
@@ -242,7 +250,7 @@ fn searched_from(offsets: &Range<Offset>) -> Offset {
 fn last_columns(
     entries: &mut dyn Iterator<Item = &LogEntry>,
     offsets: Range<Offset>,
-    start: Offset,
+    log_start: Offset,
     max_columns: usize,
     describe: Describe,
 ) -> Vec<StripColumn> {
@@ -250,11 +258,11 @@ fn last_columns(
     let from = searched_from(&offsets);
     let end = offsets.end;
     let mut columns = Vec::new();
-    let mut next = from;
+    let mut next_offset = from;
     for entry in entries {
         for (offset, content) in contents(entry, from, describe) {
-            add_gap(&mut columns, next..offset);
-            let content = if offset < start {
+            add_gap(&mut columns, next_offset..offset);
+            let content = if offset < log_start {
                 ColumnContent::Deleted
             } else {
                 content
@@ -266,10 +274,11 @@ fn last_columns(
                 batch: Some(entry.base_offset),
                 bytes: Some(entry.batch.size_bytes() / entry.batch.len().max(1)),
             });
-            next = offset + 1;
+            next_offset = offset + 1;
         }
     }
-    add_gap(&mut columns, next..end);
+    add_gap(&mut columns, next_offset..end);
+
     if from > base || columns.len() > max_columns {
         columns.drain(..columns.len().saturating_sub(max_columns - 1));
         columns.insert(0, column(base..columns[0].offsets.start, ColumnContent::More));

@@ -47,23 +47,24 @@ pub(super) struct Transaction {
 
 /// The writers of all topics: first the applications, then the other transactional ids.
 pub fn writers(focus: Focus) -> Vec<LogWriter> {
-    let mut all: Vec<LogWriter> = focus.world().topics().flat_map(applications).collect();
-    let mut known: Vec<_> = focus.transactions().collect();
-    sort_by_key(&mut known, |(_, state)| state.producer_id);
-    for (id, state) in known {
+    let mut writers: Vec<LogWriter> = focus.world().topics().flat_map(applications).collect();
+    let mut transactions: Vec<_> = focus.transactions().collect();
+    sort_by_key(&mut transactions, |(_, state)| state.producer_id);
+    for (id, state) in transactions {
+        // A relay counts as its consumer.
         let owner = focus.transaction_owner(id).map(|node| match node {
             NodeId::Relay(consumer) => NodeId::Consumer(consumer),
             producer => producer,
         });
         let process = owner.map(|owner| (owner, ProcessStatus::of(owner, focus.world())));
-        let own = all
+        let existing = writers
             .iter()
             .position(|writer| writer.process.is_some_and(|(node, _)| Some(node) == owner));
-        let writer = match own {
-            Some(index) => &mut all[index],
+        let writer = match existing {
+            Some(index) => &mut writers[index],
             // An application that uses a new transactional id at each start leaves many unused ids behind.
             None if owner.is_none() && state.partitions.is_empty() => continue,
-            None => all.push_mut(LogWriter {
+            None => writers.push_mut(LogWriter {
                 name: id.to_string(),
                 commands: owner.map(|owner| calls(owner, focus)).unwrap_or_default(),
                 process,
@@ -75,6 +76,7 @@ pub fn writers(focus: Focus) -> Vec<LogWriter> {
                 description: String::new(),
             }),
         };
+
         let waiting = match owner {
             Some(NodeId::Producer(number)) => focus.producer(number).map_or(0, Producer::waiting),
             _ => 0,
@@ -93,19 +95,20 @@ pub fn writers(focus: Focus) -> Vec<LogWriter> {
         }
         writer.transaction = Some(transaction);
     }
-    all.truncate(LISTED);
-    all
+    writers.truncate(LISTED);
+    writers
 }
 
+/// Describes the transactional id `id` in sentences: its producer id, its coordinator, and its transaction.
 fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, focus: Focus) -> String {
     let name = |partition: &PartitionId| match focus.names().partition(*partition) {
         name if name.starts_with("__") => "the group's offsets".to_owned(),
         name => name,
     };
     let partitions = Vec::from_iter(transaction.partitions.iter().take(LISTED).map(name)).join(", ");
-    let decided = |what: &str| match partitions.as_str() {
-        "" => format!("The {what} is decided."),
-        _ => format!("The {what} is decided. Markers to write: {partitions}."),
+    let decided = |outcome: &str| match partitions.as_str() {
+        "" => format!("The {outcome} is decided."),
+        _ => format!("The {outcome} is decided. Markers to write: {partitions}."),
     };
     let sentence = match (state.state, transaction.left) {
         (_, Some((left_us, _))) => format!("Open in {partitions}. It times out in {}.", time_up(left_us)),
@@ -115,6 +118,8 @@ fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, fo
         (TransactionState::CompleteAbort, _) => "Its last transaction is aborted.".to_owned(),
         _ => "No transaction yet.".to_owned(),
     };
+
+    // Only the ids that a running coordinator leads are listed, so there always is one.
     let coordinator = focus
         .transaction_coordinator(id)
         .map_or(0, |broker| focus.setup().broker_ids.of(broker));
@@ -138,10 +143,12 @@ fn calls(owner: NodeId, focus: Focus) -> Vec<(String, Command)> {
     let is_by_hand = focus
         .topics()
         .any(|topic| topic.shows(owner) && topic.topic().producer.transaction_interval_us == 0);
-    let calls = [("Begin", None), ("Commit", Some(true)), ("Abort", Some(false))]
+    if !is_by_hand {
+        return Vec::new();
+    }
+
+    [("Begin", None), ("Commit", Some(true)), ("Abort", Some(false))]
         .into_iter()
-        .filter(|_| is_by_hand);
-    calls
         .map(|(name, end)| (name.to_owned(), Command::Transaction { producer, end }))
         .collect()
 }
@@ -154,7 +161,7 @@ fn applications(topic: Focus) -> Vec<LogWriter> {
         let application = &focus.group().application;
         let view = topic.view();
         let topics = Vec::from_iter(application.output_topics().map(str::to_owned));
-        let how = match application.guarantee {
+        let delivery = match application.guarantee {
             Guarantee::ExactlyOnce => "in transactions".to_owned(),
             Guarantee::AtLeastOnce => "without transactions".to_owned(),
             Guarantee::Outbox => format!(
@@ -181,7 +188,7 @@ fn applications(topic: Focus) -> Vec<LogWriter> {
             let source = &topic.topic().name;
             let sinks = topics.join(" and ");
             writers.push(LogWriter {
-                description: format!("{name} ({state}) reads {source} and writes {sinks}, {how}. "),
+                description: format!("{name} ({state}) reads {source} and writes {sinks}, {delivery}. "),
                 name,
                 commands: match status.is_gone() {
                     true => vec![(

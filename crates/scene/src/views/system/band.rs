@@ -37,8 +37,8 @@ impl Band {
     /// Lays out the nodes in `members`. `heights` and `edges` cover the whole graph. `gap` is the space between two
     /// nodes of a column.
     pub(super) fn new(members: &[usize], heights: &[f64], edges: &[Edge], gap: f64) -> Self {
-        let is_own = |(from, to): &Edge| members.contains(from) && members.contains(to);
-        let forward = without_cycles(&Vec::from_iter(edges.iter().copied().filter(is_own)));
+        let is_in_band = |(from, to): &Edge| members.contains(from) && members.contains(to);
+        let forward = without_cycles(&Vec::from_iter(edges.iter().copied().filter(is_in_band)));
         let column_of = columns(heights.len(), &forward);
         let mut columns = vec![Vec::new(); column_of.iter().max().map_or(0, |last| last + 1)];
         members.iter().for_each(|node| columns[column_of[*node]].push(*node));
@@ -60,38 +60,41 @@ impl Band {
                 y += heights[*node] + gap;
             }
         }
+
         let lowest = |bottoms: &[f64]| bottoms.iter().copied().fold(0.0, f64::max);
-        let middle = lowest(&bottoms);
-        band.nodes.iter_mut().for_each(|node| node.top += middle);
-        for (index, (from, to)) in edges.iter().enumerate().filter(|(_, edge)| is_own(edge)) {
-            if let Some(passed @ [_, ..]) = bottoms.get_mut(column_of[*from] + 1..column_of[*to]) {
-                passed.fill(lowest(passed) + PASS);
-                band.passes.push((index, middle + passed[0]));
+        let centre_y = lowest(&bottoms);
+        band.nodes.iter_mut().for_each(|node| node.top += centre_y);
+
+        // An edge that skips columns passes below them, and the next such edge passes below that one.
+        for (index, (from, to)) in edges.iter().enumerate().filter(|(_, edge)| is_in_band(edge)) {
+            if let Some(skipped @ [_, ..]) = bottoms.get_mut(column_of[*from] + 1..column_of[*to]) {
+                skipped.fill(lowest(skipped) + PASS);
+                band.passes.push((index, centre_y + skipped[0]));
             }
         }
-        band.height = middle + lowest(&bottoms);
+        band.height = centre_y + lowest(&bottoms);
         band
     }
 }
 
 /// Returns the edges without those that close a cycle, by a depth-first search from the sources.
 fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
-    fn follow(node: usize, way: &[usize], open: &mut Vec<Edge>, kept: &mut Vec<Edge>) {
-        let way = [way, &[node]].concat();
-        while let Some(index) = open.iter().position(|(from, _)| *from == node) {
-            let (_, to) = open.remove(index);
-            if !way.contains(&to) {
+    fn follow(node: usize, path: &[usize], unvisited: &mut Vec<Edge>, kept: &mut Vec<Edge>) {
+        let path = [path, &[node]].concat();
+        while let Some(index) = unvisited.iter().position(|(from, _)| *from == node) {
+            let (_, to) = unvisited.remove(index);
+            if !path.contains(&to) {
                 kept.push((node, to));
-                follow(to, &way, open, kept);
+                follow(to, &path, unvisited, kept);
             }
         }
     }
-    let mut open = edges.to_vec();
+    let mut unvisited = edges.to_vec();
     let mut kept = Vec::new();
     let sources = edges.iter().filter(|(from, _)| edges.iter().all(|(_, to)| to != from));
     sources
         .chain(edges)
-        .for_each(|(from, _)| follow(*from, &[], &mut open, &mut kept));
+        .for_each(|(from, _)| follow(*from, &[], &mut unvisited, &mut kept));
     kept
 }
 
@@ -102,10 +105,12 @@ fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
     while let Some((from, to)) = edges.iter().find(|(from, to)| columns[*to] <= columns[*from]) {
         columns[*to] = columns[*from] + 1;
     }
+
+    // A node moves towards its successors if that does not make its edges longer in total.
     let can_move_right = |columns: &[usize], node: usize| {
-        let mut leaving = edges.iter().filter(|(from, _)| *from == node);
-        let arriving = edges.iter().filter(|(_, to)| *to == node).count();
-        leaving.clone().count() >= arriving && leaving.all(|(_, to)| columns[*to] > columns[node] + 1)
+        let mut outgoing = edges.iter().filter(|(from, _)| *from == node);
+        let incoming = edges.iter().filter(|(_, to)| *to == node).count();
+        outgoing.clone().count() >= incoming && outgoing.all(|(_, to)| columns[*to] > columns[node] + 1)
     };
     while let Some((from, _)) = edges.iter().find(|(from, _)| can_move_right(&columns, *from)) {
         columns[*from] += 1;
@@ -116,14 +121,14 @@ fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
 /// Reduces edge crossings. Sorts each column by the mean row of its nodes' neighbours in the adjacent column, in three
 /// sweeps: right, left and right.
 fn untangle(columns: &mut [Vec<usize>], edges: &[Edge]) {
-    let right = (1..columns.len()).map(|column| (column, column - 1));
-    let back = right.clone().rev().map(|(beside, column)| (column, beside));
-    for (column, beside) in right.clone().chain(back).chain(right) {
-        let beside = columns[beside].clone();
+    let rightwards = (1..columns.len()).map(|column| (column, column - 1));
+    let leftwards = rightwards.clone().rev().map(|(adjacent, column)| (column, adjacent));
+    for (column, adjacent) in rightwards.clone().chain(leftwards).chain(rightwards) {
+        let adjacent = columns[adjacent].clone();
         let mean_row = |node: usize| {
             let is_neighbour =
-                |row: &usize| edges.contains(&(node, beside[*row])) || edges.contains(&(beside[*row], node));
-            let rows: Vec<usize> = (0..beside.len()).filter(is_neighbour).collect();
+                |row: &usize| edges.contains(&(node, adjacent[*row])) || edges.contains(&(adjacent[*row], node));
+            let rows: Vec<usize> = (0..adjacent.len()).filter(is_neighbour).collect();
             (!rows.is_empty()).then(|| rows.iter().sum::<usize>() as f64 / rows.len() as f64)
         };
         // A node without such a neighbour keeps its row.

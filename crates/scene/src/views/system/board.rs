@@ -22,19 +22,22 @@ impl<'w> Graph<'w> {
         for group in groups.filter_map(|part| part.home).map(GroupIndex) {
             for topic in world.setup().topics_of(group) {
                 let focus = world.on(topic, group);
-                let read = self.node(&focus.topic().name, Part::Topic, focus, Region::East);
-                let reader = self.add_group(focus, Region::East);
-                self.connect(read, reader);
+                let topic_node = self.node(&focus.topic().name, Part::Topic, focus, Region::East);
+                let group_node = self.add_group(focus, Region::East);
+                self.connect(topic_node, group_node);
             }
         }
         self.part_ids = self.nodes.iter().map(|node| part_of(node, board).cloned()).collect();
+
         let loose = board
             .parts
             .iter()
             .map(|part| &part.id)
             .filter(|id| !board.is_in_run(id));
         for id in loose {
-            if self.node(&id.name, Part::Loose(id.clone()), world.first(), Region::East) == self.part_ids.len() {
+            let index = self.node(&id.name, Part::Loose(id.clone()), world.first(), Region::East);
+            let is_new = index == self.part_ids.len();
+            if is_new {
                 self.part_ids.push(Some(id.clone()));
             }
         }
@@ -65,6 +68,7 @@ impl<'w> Graph<'w> {
                 .is_some_and(|id| id.kind == PartKind::Database)
         };
         sort_by_key(&mut waiting, is_database);
+
         let Some(source) = others.into_iter().find(|index| !is_fed(index)) else {
             return;
         };
@@ -84,8 +88,8 @@ impl<'w> Graph<'w> {
     /// have no cycle.
     fn end_of(&self, index: usize) -> usize {
         let next = |from: &usize| self.fed_by(*from).next().map(|(to, _)| to);
-        let way = std::iter::successors(Some(index), next).take(self.nodes.len());
-        way.last().unwrap_or(index)
+        let path = std::iter::successors(Some(index), next).take(self.nodes.len());
+        path.last().unwrap_or(index)
     }
 }
 

@@ -26,10 +26,12 @@ pub(super) fn height(sheet: &Sheet) -> f64 {
     }
 }
 
+/// Draws a card for each broker in `strip`, and outside lessons and challenges a button to add or restart brokers.
 pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     if strip.h == 0.0 {
         return;
     }
+
     let view = sheet.shown.view.clone();
     let symptoms = sheet.shown.marked_symptoms();
     let focus = sheet.focus;
@@ -38,11 +40,13 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     let button_w = if has_button { BUTTON_W } else { 0.0 };
     let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
     let left = (strip.w - button_w - pitch * view.brokers.len() as f64) / 2.0;
+
     // The topics of the setup, without Kafka's own.
     let image = focus.authoritative_image();
     let topics = image.topics.keys().filter(|topic| focus.is_listed(**topic));
     let partitions = topics.flat_map(|topic| image.partitions_of(*topic));
     let leaders: Vec<_> = partitions.filter_map(|(_, state)| state.leader).collect();
+
     let mut shapes = Vec::new();
     for (index, broker) in view.brokers.iter().enumerate() {
         let rect = Rect::new(
@@ -59,6 +63,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         } else {
             status.broker_text(broker)
         };
+
         let symptom = symptoms.of_broker(broker.id).map(|symptom| symptom.severity);
         let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
         shapes.extend(symbols::card(rect, has_crashed, symptom.map(severity_ink)));
@@ -69,6 +74,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
                 .map_or(Ink::Soft, severity_ink)
                 .text(text(format!("Broker {id}: {state}")).or(short, rect.w - 6.0)),
         );
+
         let name = format!("broker {}", broker.id.0);
         sheet.target(Target::Broker(broker.id), rect);
         sheet.part(
@@ -78,7 +84,8 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
             Click::to(ViewId::Brokers.into()),
         );
     }
-    if button_w > 0.0 {
+
+    if has_button {
         let x = left + view.brokers.len() as f64 * pitch + 3.0;
         let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
         shapes.extend(symbols::card(rect, false, None));

@@ -104,6 +104,7 @@ pub(super) struct Card<'c, 'w> {
 }
 
 impl<'c, 'w> Card<'c, 'w> {
+    /// Starts the card of `node` in `rect`, with space for its heading. `alike` has the titles of similar cards.
     pub(super) fn new(
         sheet: &'c mut Sheet<'w>,
         node: &'c Node<'w>,
@@ -112,15 +113,15 @@ impl<'c, 'w> Card<'c, 'w> {
         alike: &'c [&'c str],
     ) -> Self {
         let padding = (PADDING_SHARE * rect.w).min(0.07 * rect.h).clamp(3.0, 12.0);
-        let lines = if rect.h >= 5.0 * sheet.font + 12.0 { 2.0 } else { 1.0 };
-        let head = 1.3 * lines * sheet.font + 1.5 * padding;
+        let heading_lines = if rect.h >= 5.0 * sheet.font + 12.0 { 2.0 } else { 1.0 };
+        let heading_height = 1.3 * heading_lines * sheet.font + 1.5 * padding;
         let body = Rect::new(
             rect.x + padding,
-            rect.y + head,
+            rect.y + heading_height,
             rect.w - 2.0 * padding,
-            rect.h - head - padding,
+            rect.h - heading_height - padding,
         );
-        let side = body.h.min(22.0);
+        let tile_height = body.h.min(22.0);
         Self {
             traffic: sheet.run.projections().system.of(node.region),
             sheet,
@@ -134,10 +135,10 @@ impl<'c, 'w> Card<'c, 'w> {
                 rows: Vec::new(),
                 is_down: false,
                 tile_bounds: Rect::new(
-                    rect.right() - 0.5 * side,
-                    rect.centre().y - side / 2.0,
-                    0.84 * side,
-                    side,
+                    rect.right() - 0.5 * tile_height,
+                    rect.centre().y - tile_height / 2.0,
+                    0.84 * tile_height,
+                    tile_height,
                 ),
             },
             alike,
@@ -174,10 +175,10 @@ impl<'c, 'w> Card<'c, 'w> {
         let font = self.sheet.font;
         self.ports.is_down = heading.is_down;
         let has_note = body.y - top > 2.6 * font;
-        let (font, min_font) = (
-            font.min(body.w / 6.6 + 1.0).max(self.sheet.badge_font()),
-            self.sheet.min_font,
-        );
+        let font = font.min(body.w / 6.6 + 1.0).max(self.sheet.badge_font());
+        let min_font = self.sheet.min_font;
+
+        // A title that is too wide gets a smaller font and its short form, and then the smallest font.
         let y = (top + body.y) / 2.0 + 1.0 - if has_note { 0.65 * font } else { 0.0 };
         let title = text_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
         let smaller = title
@@ -191,9 +192,11 @@ impl<'c, 'w> Card<'c, 'w> {
         // The second line of a long name takes the place of the note, but not that of a symptom.
         let may_wrap = smaller.width() > body.w && !(has_note && heading.mark.is_some());
         let bounds = Rect::new(body.x, top, body.w, body.y - top);
-        let lines = may_wrap
-            .then(|| in_two_lines(&heading.title, bounds, min_font))
-            .flatten();
+        let lines = if may_wrap {
+            in_two_lines(&heading.title, bounds, min_font)
+        } else {
+            None
+        };
         let has_note = has_note && lines.is_none();
         match lines {
             Some(lines) => self.shapes.extend(lines.map(|line| Ink::Text.text(line))),
@@ -202,6 +205,7 @@ impl<'c, 'w> Card<'c, 'w> {
                 self.shapes.push(Ink::Text.text(title.or(smaller, body.w)));
             }
         }
+
         if has_note {
             let note = |text: String| text_at(body.x, y + 1.3 * font, (font - 1.0).max(min_font), text);
             // A cross without its label would read as a crash.

@@ -39,19 +39,22 @@ pub(super) fn draw<'w>(
     let mut strands: Vec<Strand> = (0..graph.edges.len())
         .flat_map(|edge| strands(sheet, graph, edge, ports))
         .collect();
+
     let topics = graph.nodes.iter().filter(|node| matches!(node.part, Part::Topic));
     // The scale includes the scenario's configured rates, so that an edge stays thinner when its throughput drops.
-    let highest = topics
+    let rates = topics
         .map(|node| usual_rate(node.focus))
         .chain(strands.iter().map(|strand| strand.per_s));
-    let lowest_card = ports.iter().map(|ports| ports.rect.h).fold(f64::MAX, f64::min);
-    let per_rate = (0.4 * lowest_card).min(0.6 * layout.gap) / highest.fold(1.0, f64::max);
-    for own in strands.chunk_by_mut(|a, b| a.edge == b.edge) {
-        let edge = own[0].edge;
+    let min_card_height = ports.iter().map(|ports| ports.rect.h).fold(f64::MAX, f64::min);
+    let width_per_rate = (0.4 * min_card_height).min(0.6 * layout.gap) / rates.fold(1.0, f64::max);
+
+    for edge_strands in strands.chunk_by_mut(|a, b| a.edge == b.edge) {
+        let edge = edge_strands[0].edge;
         let (from, to) = graph.edges[edge];
         let id = format!("edge-{}-{}", graph.nodes[from].name, graph.nodes[to].name);
         let width_of = |(index, strand): (usize, &Strand)| {
-            let per_s = sheet.settle((&id, index), strand.per_s, 1.5 / per_rate);
+            // Changes of the width below 1.5 pixels are ignored, so that the strand does not flicker.
+            let per_s = sheet.settle((&id, index), strand.per_s, 1.5 / width_per_rate);
             let row = strand
                 .rows
                 .into_iter()
@@ -59,21 +62,29 @@ pub(super) fn draw<'w>(
                 .filter_map(|(row, card)| ports[card].row(row?));
             let max_width = row.map(|row| 0.8 * row.rect.h).fold(f64::MAX, f64::min);
             if per_s > 0.0 {
-                (per_s * per_rate).min(max_width).max(2.0)
+                (per_s * width_per_rate).min(max_width).max(2.0)
             } else {
                 0.0
             }
         };
-        let widths: Vec<f64> = own.iter().enumerate().map(width_of).collect();
+        let widths: Vec<f64> = edge_strands.iter().enumerate().map(width_of).collect();
+
+        // The strands of an edge run side by side, centred on it.
         let mut shapes = Vec::new();
-        let mut above = -widths.iter().sum::<f64>() / 2.0;
+        let mut band_top = -widths.iter().sum::<f64>() / 2.0;
         let restore = restore_of(&graph.nodes[from], &graph.nodes[to]);
-        for (strand, width) in own.iter_mut().zip(widths) {
+        for (strand, width) in edge_strands.iter_mut().zip(widths) {
             let ends = [&ports[from], &ports[to]];
-            strand.courses = courses(strand.rows, ends, above + width / 2.0, layout.passes[edge], layout.gap);
-            above += width;
+            strand.courses = courses(
+                strand.rows,
+                ends,
+                band_top + width / 2.0,
+                layout.passes[edge],
+                layout.gap,
+            );
+            band_top += width;
             match restore {
-                Some(from) => shapes.extend(restoring(&strand.courses, from, 0.25 * lowest_card)),
+                Some(kind) => shapes.extend(restoring(&strand.courses, kind, 0.25 * min_card_height)),
                 None => shapes.extend(sheet.edge(&strand.courses, width)),
             }
             stream(sheet, &id, strand, width);
@@ -114,12 +125,14 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
     if stretches.is_empty() {
         stretches.push(([None; 2], None));
     }
+
     let is_shared = graph.readers_of(from).len() > 1;
     let mut strands: Vec<Strand> = Vec::new();
     for ([left, right], passage) in stretches {
         let drawn = |row: Option<RowKind>, card: usize| Some(ports[card].row(row?)?.of);
         // With several readers, a strand for each lane would clutter the map.
-        let rows = [drawn(left.filter(|_| !is_shared), from), drawn(right, to)];
+        let left = if is_shared { None } else { left };
+        let rows = [drawn(left, from), drawn(right, to)];
         let index = strands
             .iter()
             .position(|strand| strand.rows == rows)
@@ -136,6 +149,7 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
         strands[index].passages.extend(passage);
         strands[index].per_s += passage.map_or(0.0, |passage| passage.per_s(sheet.now));
     }
+
     let y_of =
         |row: Option<RowKind>, card: usize| row.and_then(|row| ports[card].row(row)).map_or(0.0, |row| row.rect.y);
     let height = |strand: &Strand| y_of(strand.rows[0], from) + y_of(strand.rows[1], to);
@@ -160,12 +174,13 @@ pub(super) fn side_topic(group: Focus, role: ConsumerRole) -> Option<TopicId> {
         .map(|(id, _)| id)
 }
 
+/// Returns the pairs of rows that records pass between on the edge from `from` to `to`, each with its flow.
 fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now: Micros) -> Vec<Stretch<'w>> {
-    let all = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowKind>; 2]| -> Vec<Stretch> {
+    let each_partition = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowKind>; 2]| -> Vec<Stretch> {
         let passages = topic.into_iter().flat_map(|topic| traffic.flows(party, topic));
         passages.map(|(index, passage)| (rows(index), Some(passage))).collect()
     };
-    let into_row = |party, topic, row: Option<RowKind>| all(party, topic, &|_| [None, row]);
+    let into_row = |party, topic, row: Option<RowKind>| each_partition(party, topic, &|_| [None, row]);
     match (&from.part, &to.part) {
         (Part::Loose(_), _) | (_, Part::Loose(_) | Part::Producers) => Vec::new(),
         (_, Part::Topic) => {
@@ -181,10 +196,8 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
             let written = traffic.flows(writer(from), topic);
             written
                 .map(|(index, passage)| {
-                    (
-                        [None, Some(RowKind::Partition(index))],
-                        Some(passage).filter(|_| !is_stuck(index)),
-                    )
+                    let passage = if is_stuck(index) { None } else { Some(passage) };
+                    ([None, Some(RowKind::Partition(index))], passage)
                 })
                 .collect()
         }
@@ -194,7 +207,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
         }
         (_, Part::Group) => {
             let topic = from.focus.topic_id();
-            let own = positions(to.focus)
+            let owned = positions(to.focus)
                 .into_iter()
                 .filter(|(id, ..)| Some(id.topic) == topic);
             let rows = |index, owner| {
@@ -203,7 +216,8 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                     Some(RowKind::Consumer(NodeId::Consumer(owner))),
                 ]
             };
-            own.map(|(id, _, owner)| (rows(id.index, owner), traffic.flow(Party::Group(to.focus.group), id)))
+            owned
+                .map(|(id, _, owner)| (rows(id.index, owner), traffic.flow(Party::Group(to.focus.group), id)))
                 .collect()
         }
         (_, Part::ShareGroup(number, _)) => into_row(Party::ShareGroup(*number), from.focus.topic_id(), None),
@@ -221,18 +235,18 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
         (_, Part::System(System::Mirror)) => into_row(Party::System(System::Mirror), to.focus.topic_id(), None),
         (Part::Producers, Part::System(system)) => {
             // The other message brokers get the same records as Kafka. Before a migration to Kafka, only they get them.
-            let mut sent = into_row(Party::Producers, from.focus.topic_id(), Some(RowKind::Rest));
             if to.focus.migration().is_some() {
-                sent = vec![([None, Some(RowKind::Rest)], traffic.of_system(*system))];
+                vec![([None, Some(RowKind::Rest)], traffic.of_system(*system))]
+            } else {
+                into_row(Party::Producers, from.focus.topic_id(), Some(RowKind::Rest))
             }
-            sent
         }
         (_, Part::System(system) | Part::ConsumersOf(system)) => vec![([None; 2], traffic.of_system(*system))],
     }
 }
 
 /// Returns the segments of a strand's line. `shift` moves an end that is in no row, so that the strands run side by
-/// side there.
+/// side there. `pass` is the y at which the line passes the columns that it skips, and `gap` the width between two.
 fn courses(
     rows: [Option<RowKind>; 2],
     [from, to]: [&Ports; 2],
@@ -248,11 +262,14 @@ fn courses(
     let end = Point::new(to.rect.x, y_of(rows[1], to));
     if end.x < start.x {
         // To the other region, or back to an earlier topic.
-        let upper = from.rect.y < to.rect.y;
-        let lower = [from.rect, to.rect];
-        let [start, end] = [(lower[0], upper), (lower[1], !upper)];
-        let [start, end] = [start, end]
-            .map(|(rect, is_above)| Point::new(rect.centre().x, if is_above { rect.bottom() } else { rect.y }));
+        let is_downwards = from.rect.y < to.rect.y;
+        let (start_y, end_y) = if is_downwards {
+            (from.rect.bottom(), to.rect.y)
+        } else {
+            (from.rect.y, to.rect.bottom())
+        };
+        let start = Point::new(from.rect.centre().x, start_y);
+        let end = Point::new(to.rect.centre().x, end_y);
         return vec![Course::Vertical(start, end)];
     }
     let Some(y) = pass else {
@@ -278,16 +295,16 @@ fn restore_of(from: &Node, to: &Node) -> Option<Restore> {
 }
 
 /// Draws a state restore as a band with arrows towards the group. For a changelog, the arrows point against the edge.
-fn restoring(courses: &[Course], from: Restore, width: f64) -> Vec<Shape> {
+fn restoring(courses: &[Course], kind: Restore, width: f64) -> Vec<Shape> {
     let mut band = PathData::default();
     let mut arrows = PathData::default();
-    let ahead = if from == Restore::Changelog { -0.02 } else { 0.02 };
+    let step = if kind == Restore::Changelog { -0.02 } else { 0.02 };
     for course in courses {
         course.add_to(&mut band);
         for share in [0.25, 0.5, 0.75] {
             arrows.add_arrow(
                 course.at(share),
-                course.at(share + ahead),
+                course.at(share + step),
                 (0.3 * width).min(0.14 * course.span()),
             );
         }

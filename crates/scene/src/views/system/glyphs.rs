@@ -8,8 +8,8 @@ use partitura_engine::base::System;
 pub(super) fn system(system: System, bounds: Rect) -> Vec<Shape> {
     let centre = bounds.centre();
     let size = (0.42 * bounds.w.min(bounds.h)).min(34.0);
-    let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
-    let point = |x: f64, y: f64| Point::new(at(x, y).0, at(x, y).1);
+    let scaled = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
+    let point = |x: f64, y: f64| Point::new(scaled(x, y).0, scaled(x, y).1);
     let mut path = PathData::default();
     match system {
         System::Connect => path = plug(centre, size),
@@ -18,13 +18,13 @@ pub(super) fn system(system: System, bounds: Rect) -> Vec<Shape> {
             path.add_box(around(centre, 1.4 * size, 1.8 * size), 0.15 * size);
             [-0.45, 0.0, 0.45]
                 .into_iter()
-                .for_each(|y| path.add_lines(&[at(-0.4, y), at(0.4, y)]));
+                .for_each(|y| path.add_lines(&[scaled(-0.4, y), scaled(0.4, y)]));
         }
         // A source topic, and an arrow to its remote topic.
         System::Mirror => {
             path.add_box(around(point(-0.8, 0.0), 0.7 * size, 0.9 * size), 0.12 * size);
             path.add_box(around(point(0.8, 0.0), 0.7 * size, 0.9 * size), 0.12 * size);
-            path.add_lines(&[at(-0.25, 0.0), at(0.25, 0.0)]);
+            path.add_lines(&[scaled(-0.25, 0.0), scaled(0.25, 0.0)]);
             path.add_arrow(point(0.0, 0.0), point(0.25, 0.0), 0.2 * size);
         }
         _ => return machines(centre, 1.8 * size, 2, Ink::Soft),

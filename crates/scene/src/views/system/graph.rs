@@ -93,6 +93,8 @@ pub(super) struct Graph<'w> {
 }
 
 impl<'w> Graph<'w> {
+    /// Collects the parts of the run: both regions, the other message brokers, and the design board. A step about one
+    /// group gets only that group and its topic.
     pub(super) fn new(sheet: &Sheet<'w>) -> Self {
         let mut graph = Self::default();
         let shown = sheet.focus;
@@ -175,6 +177,7 @@ impl<'w> Graph<'w> {
         to
     }
 
+    /// Adds the topics of one region, with their writers and their readers.
     fn add_region(&mut self, world: &'w World, region: Region) {
         let regions = &world.setup().systems.regions;
         for topic in world.topics().filter(|topic| topic.framework().is_none()) {
@@ -182,7 +185,8 @@ impl<'w> Graph<'w> {
             // Only one region is active at first. Skip the unused topics of the other, which would only be empty boxes.
             let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_remote_topic(name);
             let is_empty = || topic.rate() == 0 && topic.longest_logs().all(|replica| replica.log().end() == 0);
-            if region == Region::West && !regions.concerns(name) || is_spare && is_empty() {
+            let is_east_only = region == Region::West && !regions.concerns(name);
+            if is_east_only || (is_spare && is_empty()) {
                 continue;
             }
             let index = self.add_topic(topic, region);
@@ -195,6 +199,7 @@ impl<'w> Graph<'w> {
                 self.feed(index, &name, Part::ShareGroup(number, group), topic);
             }
         }
+
         for topic in world.topics().filter(|topic| topic.framework().is_some()) {
             let index = self.topic_node(topic, region);
             for group in topic.groups().filter(|group| is_used(*group)) {
@@ -223,19 +228,24 @@ impl<'w> Graph<'w> {
         let name = &topic.topic().name;
         let setup = topic.setup();
         let index = self.node(name, Part::Topic, topic, region);
+
+        // A topic that a service, an application or MirrorMaker fills may have no producers of its own.
         let is_served = *name == setup.systems.service_topic && topic.service().is_some();
         let is_output = (setup.groups.iter()).any(|group| group.application.written_topics().any(|own| own == name));
         let is_derived = is_served || is_output || setup.systems.regions.is_remote_topic(name);
-        let has_own = !is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic);
-        if topic.topic().producers > 0 && has_own || topic.real_producers_for(None).next().is_some() {
+        let has_own_records = !is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic);
+        let has_simulated_producers = topic.topic().producers > 0 && has_own_records;
+        if has_simulated_producers || topic.real_producers_for(None).next().is_some() {
             let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
             self.connect(producers, index);
         }
+
+        // The service writes to the topic directly, or through its database and Connect.
         if is_served {
             let service = self.node(System::Service.name(), Part::System(System::Service), topic, region);
             let mut system = |from, system: System| {
-                let is_there = setup.systems.has(system);
-                is_there.then(|| self.feed(from, system.name(), Part::System(system), topic))
+                let exists = setup.systems.has(system);
+                exists.then(|| self.feed(from, system.name(), Part::System(system), topic))
             };
             system(service, System::Registry);
             let connect = system(service, System::Database).and_then(|database| system(database, System::Connect));
@@ -261,6 +271,7 @@ impl<'w> Graph<'w> {
         if has_sink(group) {
             self.feed(index, &format!("sink of {name}"), Part::Sink, group);
         }
+        // The dead-letter topic comes after the retry topics, if there are any.
         let mut last = index;
         if application.tiers() > 0 {
             last = self.feed(index, &format!("retries of {name}"), Part::Retries, group);
@@ -279,12 +290,12 @@ impl<'w> Graph<'w> {
     /// Adds each MirrorMaker between its source topic and its remote topic, in the region that it writes to.
     fn add_mirrors(&mut self, east: &'w World) {
         for region in Region::ALL {
-            let topic = |graph: &Self, region: Region, of: fn(&'w World) -> Option<Focus<'w>>| {
-                let name = name_in(region, &of(east.region(region)?)?.topic().name);
+            let find_node = |graph: &Self, region: Region, topic_of: fn(&'w World) -> Option<Focus<'w>>| {
+                let name = name_in(region, &topic_of(east.region(region)?)?.topic().name);
                 graph.nodes.iter().position(|node| node.name == name)
             };
-            let source = topic(self, region.other(), World::mirrored);
-            let remote = topic(self, region, World::remote_topic);
+            let source = find_node(self, region.other(), World::mirrored);
+            let remote = find_node(self, region, World::remote_topic);
             if let Some((source, remote)) = source
                 .zip(remote)
                 .filter(|(_, remote)| self.nodes[*remote].focus.mirror().is_some())
@@ -301,6 +312,7 @@ impl<'w> Graph<'w> {
         }
     }
 
+    /// Adds each message broker other than Kafka, between the producers that feed it and its consumers.
     fn add_other_brokers(&mut self, world: &'w World) {
         for system in System::OTHER_BROKERS
             .into_iter()

@@ -37,25 +37,28 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let symptoms = card.symptoms(group);
     let positions = positions(group);
     let view = card.sheet.shown.view.clone();
-    let waiting_for = |number: u8| -> u64 {
-        let own = positions
-            .iter()
-            .filter(|(.., owner)| shares_a_topic && *owner == number);
-        let behind = own.filter_map(|(id, position, _)| {
+
+    let backlog_of = |number: u8| -> u64 {
+        if !shares_a_topic {
+            return 0;
+        }
+        let owned = positions.iter().filter(|(.., owner)| *owner == number);
+        let lags = owned.filter_map(|(id, position, _)| {
             let end = longest_log(group.world(), *id)?.high_watermark();
             Some(end.saturating_sub(*position))
         });
-        behind.sum()
+        lags.sum()
     };
+
     let member = |(number, app): (u8, &ConsumerApp)| {
         let node = NodeId::Consumer(number);
-        let known = view
+        let consumer_view = view
             .consumers
             .iter()
             .find(|consumer| consumer.node == node && card.node.region == Region::East);
-        let status = known.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer);
+        let status = consumer_view.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer);
         let is_restoring = app.restore_progress().is_some() && group.is_alive(node);
-        let notes = match waiting_for(number) {
+        let notes = match backlog_of(number) {
             _ if is_restoring => vec!["restores".to_owned()],
             waiting @ MIN_BACKLOG.. if status.runs() => vec![format!("lag {}", grouped(waiting))],
             _ => Vec::new(),
@@ -76,30 +79,35 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             ..ConsumerLook::new(Some(node), ProcessStatus::Running, !real.partitions.is_empty())
         });
     }
+
     let count = members.len();
     let mut bounds = card.body;
     let mut facts = vec![
         counted(count as u64, "consumer"),
         // No broker knows what a real client has processed.
-        match group.is_real_group() {
-            false => format!("{} processed", grouped(group.sink().applied)),
-            true => format!("committed lag {}", grouped(committed_lag(group))),
+        if group.is_real_group() {
+            format!("committed lag {}", grouped(committed_lag(group)))
+        } else {
+            format!("{} processed", grouped(group.sink().applied))
         },
     ];
     if card.node.has_counts() && card.max_rows > 1 {
-        let rows = 40.0 * count.clamp(1, card.max_rows) as f64;
-        bounds.h *= rows / (rows + STORE);
+        // The members and the state store share the body, in proportion to their heights.
+        let rows_height = 40.0 * count.clamp(1, card.max_rows) as f64;
+        bounds.h *= rows_height / (rows_height + STORE);
         let top = bounds.bottom() + 6.0;
         facts.extend(super::store::draw(
             card,
             Rect::new(bounds.x, top, bounds.w, card.body.bottom() - top),
         ));
     }
+
     let is_down = count > 0 && members.iter().all(|member| member.status.is_gone());
     draw_members(card, members, bounds);
     if card.node.region == Region::East && group.group == card.sheet.focus.group {
         card.sheet.target(Target::Group, card.ports.rect);
     }
+
     let real = member_names(group);
     let note = match application.stream.operation {
         _ if real_outputs(group).next().is_some() => "reads and writes",
@@ -112,11 +120,12 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         StreamOperation::Join => "joins",
         StreamOperation::Map => "stream step",
     };
+    let mut mark = symptoms.of_group().map(SymptomMark::from);
+    if mark.is_none() && card.may_reveal_outcome() {
+        mark = standstill(group);
+    }
     card.frame(Heading {
-        mark: symptoms
-            .of_group()
-            .map(SymptomMark::from)
-            .or_else(|| standstill(group).filter(|_| card.may_reveal_outcome())),
+        mark,
         is_down,
         facts,
         ..Heading::new(name, note, click(card))
@@ -161,6 +170,7 @@ fn committed_lag(group: Focus) -> u64 {
     lags.sum()
 }
 
+/// Draws the card of a share group, with a row for each member.
 pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
     let member = |member: &ShareMemberView| {
         let status = if member.closed {
@@ -181,6 +191,7 @@ pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
     });
 }
 
+/// Draws the card of the consumers of `system`, a message broker other than Kafka.
 pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
     let Some(other) = card.focus.world().other_broker(system) else {
         return;
@@ -220,9 +231,12 @@ fn draw_members(card: &mut Card, mut members: Vec<ConsumerLook>, bounds: Rect) {
         let others = members.len() + 1 - card.max_rows;
         members.truncate(card.max_rows);
         if let Some(last) = members.last_mut() {
-            (last.node, last.name, last.notes) = (None, Some(format!("{others} consumers")), Vec::new());
+            last.node = None;
+            last.name = Some(format!("{others} consumers"));
+            last.notes = Vec::new();
         }
     }
+
     let rects = Card::rows_in(bounds, members.len());
     for (member, rect) in members.into_iter().zip(rects) {
         let shapes = card.sheet.consumer_card(&member).shapes(rect);

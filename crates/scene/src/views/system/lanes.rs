@@ -74,7 +74,9 @@ impl<'w> Card<'_, 'w> {
             } else {
                 row.x + 2.0
             };
-            self.shapes.extend(has_label.then(|| Ink::Soft.text(label)));
+            if has_label {
+                self.shapes.push(Ink::Soft.text(label));
+            }
 
             let height = row.h.min(MAX_STRIP_HEIGHT).min(0.2 * row.w);
             let bounds = Rect::new(left, row.centre().y - height / 2.0, row.right() - left, height);
@@ -103,7 +105,9 @@ impl<'w> Card<'_, 'w> {
     pub(super) fn queue(&mut self, waiting: u64, first: impl Iterator<Item = RecordId>) {
         let rect = self.body;
         let (width, height) = Self::tile_size(rect);
-        let (front, y, pitch) = (rect.right() - 4.0, rect.centre().y, width + 3.0);
+        let front = rect.right() - 4.0;
+        let y = rect.centre().y;
+        let pitch = width + 3.0;
         let slot = |index: u64| around(Point::new(front - pitch * (index as f64 + 0.5), y), width, height);
         self.shapes.extend(symbols::lane(rect, None));
         let tiles = ((0.5 * rect.w / pitch) as u64).clamp(1, MAX_QUEUE_TILES);
@@ -111,6 +115,7 @@ impl<'w> Card<'_, 'w> {
             self.tile(record, slot(index));
         }
 
+        // The messages without a tile are a striped bar, which approaches the left edge but never reaches it.
         if let Some(rest @ 1..) = waiting.checked_sub(tiles) {
             let right = front - pitch * tiles as f64;
             let length = (right - rect.x) * rest as f64 / (rest as f64 + HALF_QUEUE);
@@ -122,8 +127,9 @@ impl<'w> Card<'_, 'w> {
                 .small(Point::new(right - length - 4.0, y), grouped(waiting))
                 .strong()
                 .end();
-            self.shapes
-                .extend((count.bounds().x > rect.x).then(|| Ink::Soft.text(count)));
+            if count.bounds().x > rect.x {
+                self.shapes.push(Ink::Soft.text(count));
+            }
         }
         self.ports.rows.push(CardRow {
             of: RowKind::Rest,
@@ -160,7 +166,9 @@ pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
         });
         let cursor = |offset: &Offset| symbols::cursor(strip.border(*offset), strip.rect, Ink::Text);
         cursors.extend(lane.cursors.iter().map(cursor));
-        if let Some(cursor) = slowest.filter(|_| strip.rect.h >= MIN_HEIGHT_FOR_TEXT) {
+        if strip.rect.h >= MIN_HEIGHT_FOR_TEXT
+            && let Some(cursor) = slowest
+        {
             sheet.count_backlog(&id, &strip, cursor, lane.waiting, ink.unwrap_or(Ink::Text));
         }
     }

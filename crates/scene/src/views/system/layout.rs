@@ -16,12 +16,14 @@ use tiny_sort::stable::sort_by_key;
 const HEAD: f64 = 46.0;
 const ROW: f64 = 36.0;
 pub(super) const STORE: f64 = 96.0;
-/// The minimum and maximum factor by which heights are scaled.
-const STRETCH: (f64, f64) = (0.64, 2.1);
+// The factor by which heights are scaled.
+const MIN_STRETCH: f64 = 0.64;
+const MAX_STRETCH: f64 = 2.1;
 /// The width of the gap between two columns, in layout units. A topic is 12 units wide.
 const GAP: f64 = 4.4;
-/// The minimum and maximum number of pixels for one layout unit of width.
-const UNIT: (f64, f64) = (5.6, 27.0);
+// The number of pixels for one layout unit of width.
+const MIN_UNIT: f64 = 5.6;
+const MAX_UNIT: f64 = 27.0;
 const MARGIN: f64 = 10.0;
 
 /// The properties of a node that affect the layout.
@@ -38,6 +40,7 @@ struct Footprint {
 }
 
 impl Footprint {
+    /// Returns the footprint of `node`, whose width depends on its kind.
     fn new(node: &Node, min_width_px: f64) -> Self {
         let (width, has_rows) = match node.part {
             Part::Topic => (12.0, true),
@@ -124,7 +127,7 @@ impl LayoutInput {
         let tries = [(12, 1), (8, 1), (6, 1), (4, 1), (4, 2), (3, 1), (3, 2), (1, 1), (1, 2)];
         let fitting = tries.into_iter().find_map(|(max_rows, blocks)| {
             let layout = self.stacked(max_rows, blocks);
-            let is_wide_enough = blocks == 1 || layout.gap >= 1.3 * UNIT.0 * GAP;
+            let is_wide_enough = blocks == 1 || layout.gap >= 1.3 * MIN_UNIT * GAP;
             (is_wide_enough && layout.size.1 <= self.available.1).then_some(layout)
         });
         fitting.unwrap_or_else(|| self.stacked(1, 1))
@@ -132,17 +135,18 @@ impl LayoutInput {
 
     /// Returns the node indices of each connected component within a region, east first.
     fn members(&self) -> Vec<Vec<usize>> {
+        // Each node starts as its own band. An edge merges two bands, and the lower index names the result.
         let mut band_of: Vec<usize> = (0..self.nodes.len()).collect();
-        let within = self
+        let edges_in_region = self
             .edges
             .iter()
             .filter(|(from, to)| self.nodes[*from].region == self.nodes[*to].region);
-        for (from, to) in within {
+        for (from, to) in edges_in_region {
             let kept = band_of[*from].min(band_of[*to]);
-            let gone = band_of[*from].max(band_of[*to]);
+            let merged = band_of[*from].max(band_of[*to]);
             band_of
                 .iter_mut()
-                .filter(|band| **band == gone)
+                .filter(|band| **band == merged)
                 .for_each(|band| *band = kept);
         }
         let members = |band| (0..band_of.len()).filter(|node| band_of[*node] == band).collect();
@@ -159,6 +163,7 @@ impl LayoutInput {
         Band::new(members, &heights, &self.edges, if max_rows == 1 { 8.0 } else { 16.0 })
     }
 
+    /// Stacks the bands in up to `blocks` blocks, which stand side by side. A node has at most `max_rows` rows.
     fn stacked(&self, max_rows: usize, blocks: usize) -> MapLayout {
         let bands: Vec<Band> = self
             .members()
@@ -167,7 +172,7 @@ impl LayoutInput {
             .collect();
         let has_regions = self.nodes.iter().any(|node| node.region == Region::West);
         // The frame of a region needs space for its name.
-        let (between, margin) = match max_rows {
+        let (band_gap, margin) = match max_rows {
             _ if has_regions => (62.0, 2.0 * MARGIN),
             1 => (8.0, MARGIN),
             _ => (20.0, MARGIN),
@@ -175,16 +180,20 @@ impl LayoutInput {
         let blocks: Vec<&[Band]> = bands
             .chunks(bands.len().div_ceil(if has_regions { 1 } else { blocks }).max(1))
             .collect();
-        let height_of = |block: &[Band]| block.iter().map(|band| band.height + between).sum::<f64>() - between;
+
+        let height_of = |block: &[Band]| block.iter().map(|band| band.height + band_gap).sum::<f64>() - band_gap;
         let height = blocks.iter().map(|block| height_of(block)).fold(1.0, f64::max);
-        let edge = if has_regions { 16.0 } else { 0.0 };
+        let region_label_height = if has_regions { 16.0 } else { 0.0 };
         let unit = self.unit_for(&blocks, self.available.0 - 2.0 * margin);
         let width = self.width(&blocks, unit);
-        let max = STRETCH.1.min(0.16 * unit).max(1.4);
-        let stretch = ((self.available.1 - 2.0 * margin - edge) / height).clamp(STRETCH.0, max);
+        let max_stretch = MAX_STRETCH.min(0.16 * unit).max(1.4);
+        let stretch =
+            ((self.available.1 - 2.0 * margin - region_label_height) / height).clamp(MIN_STRETCH, max_stretch);
         let size = (
             self.available.0.max((unit * width + 2.0 * margin).round()),
-            self.available.1.max((stretch * height + 2.0 * margin + edge).round()),
+            self.available
+                .1
+                .max((stretch * height + 2.0 * margin + region_label_height).round()),
         );
         let mut layout = MapLayout {
             nodes: vec![Rect::default(); self.nodes.len()],
@@ -193,44 +202,46 @@ impl LayoutInput {
             gap: unit * GAP,
             size,
         };
+
+        // The blocks are centred in the picture.
         let mut left = (size.0 - unit * width) / 2.0;
         for block in &blocks {
             let columns = self.columns(block, unit);
             let x_of = |column: usize| left + unit * columns[..column].iter().map(|width| width + GAP).sum::<f64>();
-            let mut top = (size.1 + edge - stretch * height) / 2.0;
+            let mut top = (size.1 + region_label_height - stretch * height) / 2.0;
             for band in *block {
                 for node in &band.nodes {
                     let x = x_of(node.column).round();
                     let width = (unit * columns[node.column]).round();
                     // A node without rows has nothing to fill more height with.
-                    let max = if self.nodes[node.index].rows.is_some() {
+                    let max_height = if self.nodes[node.index].rows.is_some() {
                         f64::MAX
                     } else {
                         (1.35 * width + 20.0).min(200.0)
                     };
                     let middle = top + stretch * (node.top + node.height / 2.0);
-                    let height = (stretch * node.height).min(max).round();
+                    let height = (stretch * node.height).min(max_height).round();
                     layout.nodes[node.index] = Rect::new(x, (middle - height / 2.0).round(), width, height);
                 }
                 for (edge, y) in &band.passes {
                     layout.passes[*edge] = Some(top + stretch * y);
                 }
-                top += stretch * (band.height + between);
+                top += stretch * (band.height + band_gap);
             }
             left = x_of(columns.len());
         }
         layout
     }
 
-    /// Returns the pixels per layout unit with which the blocks fill `available_px`, within the limits of [`UNIT`].
+    /// Returns the pixels per layout unit with which the blocks fill `available_px`, from `MIN_UNIT` to `MAX_UNIT`.
     fn unit_for(&self, blocks: &[&[Band]], available_px: f64) -> f64 {
         const STEP: f64 = 0.05;
-        let mut unit = (available_px / self.width(blocks, UNIT.1)).min(UNIT.1);
+        let mut unit = (available_px / self.width(blocks, MAX_UNIT)).min(MAX_UNIT);
         // A column with a long name cannot shrink, so the others must shrink more.
-        while unit > UNIT.0 && unit > available_px / self.width(blocks, unit) {
+        while unit > MIN_UNIT && unit > available_px / self.width(blocks, unit) {
             unit -= STEP;
         }
-        unit.max(UNIT.0)
+        unit.max(MIN_UNIT)
     }
 
     /// Returns the width of the blocks, side by side, in layout units.

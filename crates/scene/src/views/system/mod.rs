@@ -30,16 +30,18 @@ use partitura_draw::{Rect, Tile};
 /// Draws the map.
 pub(crate) fn draw(sheet: &mut Sheet) {
     let graph = Graph::new(sheet);
-    let strip = brokers::height(sheet);
+    let strip_height = brokers::height(sheet);
     let names: Vec<String> = graph.nodes.iter().map(name_of).collect();
     let min_widths = min_widths(sheet, &graph, &names);
-    let layout = MapLayout::of(&graph, &min_widths, (sheet.size.0, sheet.size.1 - strip));
+    let layout = MapLayout::of(&graph, &min_widths, (sheet.size.0, sheet.size.1 - strip_height));
     if layout.is_overview() {
         sheet.max_dots = 40.0;
     }
     sheet.widen_to(layout.size.0);
-    sheet.grow_to(layout.size.1 + strip);
+    sheet.grow_to(layout.size.1 + strip_height);
     systems::draw_regions(sheet, &graph, &layout);
+
+    // The cards are built first, because the edges end at their rows. They are painted after the edges.
     let mut cards = Vec::new();
     for (index, node) in graph.nodes.iter().enumerate() {
         let rect = layout.nodes[index];
@@ -66,6 +68,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         let (shapes, lanes, ports) = card.finish();
         cards.push(((shapes, lanes), ports));
     }
+
     let (contents, ports): (Vec<_>, Vec<Ports>) = cards.into_iter().unzip();
     let strands = edges::draw(sheet, &graph, &layout, &ports);
     for (node, (shapes, lanes)) in graph.nodes.iter().zip(contents) {
@@ -73,15 +76,16 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         sheet.layer(&id, shapes);
         lanes::draw_strips(sheet, &id, lanes);
     }
+
     let id = |index: usize| format!("part-{}", graph.nodes[index].name);
-    let main = graph
+    let main_edges = graph
         .edges
         .iter()
         .filter(|(_, to)| !matches!(graph.nodes[*to].part, Part::Retries | Part::DeadLetters));
-    sheet.drawing.main_path = main.map(|&(from, to)| (id(from), id(to))).collect();
+    sheet.drawing.main_path = main_edges.map(|&(from, to)| (id(from), id(to))).collect();
     board::record_part_bounds(sheet, &graph, &layout);
     trail::draw(sheet, &graph, &ports, &strands);
-    brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));
+    brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip_height));
 }
 
 /// Returns the width in pixels that each node needs for its name; 0 if the name may be shortened.

@@ -32,6 +32,7 @@ pub(super) fn real_names(topic: Focus) -> Option<String> {
     Some(and_more(first, all.count() + usize::from(topic.topic().producers)))
 }
 
+/// Draws the card of a topic's producers. It shows their name, or the size of a record, or else only their number.
 pub(super) fn draw(card: &mut Card) {
     let topic = card.focus;
     let symptoms = card.symptoms(card.focus);
@@ -48,28 +49,33 @@ pub(super) fn draw(card: &mut Card) {
         sentence: symptoms.summed_up(symptom),
         ..symptom.into()
     });
+
     let real = real_names(topic);
     let producers = usize::from(setup.producers) + topic.real_producers_for(None).count();
     let shows_size = shows_size(card.sheet);
-    let size = bytes_down(setup.workload.value_bytes.into());
-    let note = match if real.is_some() {
+    let rate = if real.is_some() {
         topic.measured_rate()
     } else {
         topic.rate()
-    } {
-        _ if shows_size => size,
-        0 => "no traffic".to_owned(),
-        rate => rate_text(rate.into()),
+    };
+    let note = if shows_size {
+        bytes_down(setup.workload.value_bytes.into())
+    } else if rate == 0 {
+        "no traffic".to_owned()
+    } else {
+        rate_text(rate.into())
     };
     let mut facts = vec![format!("{} acknowledged", grouped(writes.acknowledged))];
-    facts.extend(
-        (writes.too_large > 0 && card.may_reveal_outcome()).then(|| format!("{} too large", grouped(writes.too_large))),
-    );
+    if writes.too_large > 0 && card.may_reveal_outcome() {
+        facts.push(format!("{} too large", grouped(writes.too_large)));
+    }
     let count = counted(producers as u64, "producer");
     let name = real.as_deref().unwrap_or(&setup.producer.client_id);
     // A lesson shows the number of producers, and the design board shows their name.
     let is_named = !name.is_empty() && !card.sheet.style.is_simplified;
-    facts.extend(is_named.then(|| count.clone()));
+    if is_named {
+        facts.push(count.clone());
+    }
     let heading = Heading {
         mark,
         facts,
@@ -113,10 +119,10 @@ fn plain_card(card: &mut Card, producers: usize, stuck: u64, heading: Heading) {
     card.ports.rect = rect;
 
     let name = if producers == 1 { "producer" } else { "producers" };
-    let mut own = ProducerCard::filling(rect, name, font);
-    own.note = Some(heading.mark.as_ref().map_or(&heading.note, |mark| &mark.label).clone());
+    let mut producer_card = ProducerCard::filling(rect, name, font);
+    producer_card.note = Some(heading.mark.as_ref().map_or(&heading.note, |mark| &mark.label).clone());
     let symptom = heading.mark.as_ref().map(|mark| severity_ink(mark.severity));
-    card.shapes.extend(own.shapes(symptom));
+    card.shapes.extend(producer_card.shapes(symptom));
     if stuck > 0 {
         let below = Rect::new(rect.x, rect.bottom() + 2.0, rect.w, 0.6 * font);
         card.shapes.extend(pile(below, stuck, &heading));
@@ -141,20 +147,23 @@ fn record_and_gate(card: &mut Card, bounds: Rect) {
     let bytes = f64::from(setup.workload.value_bytes);
     let limit = f64::from(setup.producer.max_request_size);
     let max_side = bounds.h.min(bounds.w - 12.0);
+    // The full side stands for 20 times the limit, or for the record if that is larger.
     let opening = max_side * (limit / bytes.max(20.0 * limit)).sqrt();
-    let side = (opening * (bytes / limit).sqrt()).max(4.0);
+    let record_side = (opening * (bytes / limit).sqrt()).max(4.0);
     let x = bounds.right() - 3.0;
+
     let mut wall = PathData::lines(&[(x, bounds.y), (x, y - opening / 2.0 - 3.0)]);
     wall.add_lines(&[(x, y + opening / 2.0 + 3.0), (x, bounds.bottom())]);
     card.shapes.push(Ink::Text.stroke(5.0).path(wall));
+
     let is_refused = card.focus.writes().too_large > 0 && card.may_reveal_outcome();
-    let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
+    let record = around(Point::new(x - 6.0 - record_side / 2.0, y), record_side, record_side);
     card.shapes.push(Ink::Edge.fill().record(record));
-    let free = record.x - bounds.x;
-    if free >= 16.0 {
-        let radius = (0.4 * free).min(0.3 * bounds.h).min(20.0);
+    let free_width = record.x - bounds.x;
+    if free_width >= 16.0 {
+        let radius = (0.4 * free_width).min(0.3 * bounds.h).min(20.0);
         card.shapes.extend(symbols::producer(
-            Point::new(bounds.x + free / 2.0, y),
+            Point::new(bounds.x + free_width / 2.0, y),
             radius,
             Ink::Soft,
         ));
@@ -162,7 +171,7 @@ fn record_and_gate(card: &mut Card, bounds: Rect) {
     if is_refused {
         card.shapes.extend(symbols::cross_symbol(
             Point::new(x - 4.0, y),
-            (0.12 * side).clamp(7.0, 14.0),
+            (0.12 * record_side).clamp(7.0, 14.0),
             Ink::Bad,
         ));
     }

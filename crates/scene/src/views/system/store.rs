@@ -39,59 +39,67 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
         let counts = running()
             .flat_map(|(_, app)| app.stores())
             .flat_map(|store| &store.counts);
-        let own = counts.filter(|((_, key), _)| *key == subject || group.dictionary().plain(*key) == subject);
-        own.map(|(_, count)| u64::from(*count)).sum()
+        let of_subject = counts.filter(|((_, key), _)| *key == subject || group.dictionary().plain(*key) == subject);
+        of_subject.map(|(_, count)| u64::from(*count)).sum()
     };
     let expected = expected_counts(card).into_iter().take(COLUMNS);
     let columns: Vec<(KeyId, u64, u64)> = expected
         .map(|(subject, expected)| (subject, count_of(subject), expected.into()))
         .collect();
+
     let has_names = bounds.h >= 56.0 && bounds.w >= 120.0;
     let floor = bounds.bottom() - if has_names { 16.0 } else { 0.0 };
-    let highest = columns
+    let max_count = columns
         .iter()
         .map(|(_, count, expected)| *count.max(expected))
         .max()
         .unwrap_or(0) as f64;
     // The counts grow without limit, so the scale keeps the bars below the top.
-    let per_record = (floor - bounds.y - 12.0).max(0.0) / (highest + 6.0);
+    let height_per_record = (floor - bounds.y - 12.0).max(0.0) / (max_count + 6.0);
     let pitch = bounds.w / columns.len().max(1) as f64;
+
     let mut descriptions = Vec::new();
     for (index, (subject, count, expected)) in columns.into_iter().enumerate() {
         let x = bounds.x + (index as f64 + 0.16) * pitch;
         let width = 0.68 * pitch;
-        let span = |from: u64, to: u64| {
+        let bar_between = |from: u64, to: u64| {
             Rect::new(
                 x,
-                floor - to as f64 * per_record,
+                floor - to as f64 * height_per_record,
                 width,
-                (to - from) as f64 * per_record,
+                (to - from) as f64 * height_per_record,
             )
         };
         let ink = Ink::without_letters(card.sheet.shown.palette.colour(subject));
-        let too_many = count.saturating_sub(expected) * u64::from(card.may_reveal_outcome());
-        card.shapes.push(ink.fill().rect(span(0, count.min(expected)), 3.0));
+        let excess = if card.may_reveal_outcome() {
+            count.saturating_sub(expected)
+        } else {
+            0
+        };
+        card.shapes
+            .push(ink.fill().rect(bar_between(0, count.min(expected)), 3.0));
         if count < expected {
             card.shapes
-                .push(Ink::Soft.stroke(1.2).dashed().rect(span(0, expected), 3.0));
-        } else if too_many > 0 {
-            let extra = span(expected, count);
+                .push(Ink::Soft.stroke(1.2).dashed().rect(bar_between(0, expected), 3.0));
+        } else if excess > 0 {
+            let extra = bar_between(expected, count);
             let line = PathData::lines(&[(x - 3.0, extra.bottom()), (x + width + 3.0, extra.bottom())]);
             card.shapes
                 .extend([Ink::Bad.fill().rect(extra, 3.0), Ink::Text.stroke(1.5).path(line)]);
             card.shapes
                 .extend(symbols::cross_symbol(Point::new(extra.right(), extra.y), 7.0, Ink::Bad));
         }
+
         let name = card.sheet.shown.palette.text(subject);
         if has_names {
-            let at = Point::new(x + width / 2.0, floor + 9.0);
-            let long = card.small(at, format!("{name} {}", grouped(count)));
-            let short = card.small(at, name);
+            let label_centre = Point::new(x + width / 2.0, floor + 9.0);
+            let long = card.small(label_centre, format!("{name} {}", grouped(count)));
+            let short = card.small(label_centre, name);
             let label = if pitch >= 6.0 * card.sheet.font { long } else { short };
             card.shapes.push(Ink::Soft.text(label.middle().fit_parts(pitch - 2.0)));
         }
-        let twice = if too_many > 0 {
-            format!(" ({} counted twice)", grouped(too_many))
+        let twice = if excess > 0 {
+            format!(" ({} counted twice)", grouped(excess))
         } else {
             String::new()
         };

@@ -19,9 +19,10 @@ use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
+/// Draws the card of `system`: a queue for a message broker, a cylinder for the database, and else its symbol.
 pub(super) fn draw_system(card: &mut Card, system: System) {
     let world = card.focus.world();
-    let (title, inside) = match system {
+    let (title, detail_view) = match system {
         System::Service => (
             "Service",
             if world.database().is_some() {
@@ -43,15 +44,26 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
         SystemPart::System(system)
     };
     let status = ProcessStatus::of(NodeId::System(system), world);
-    let mut heading = Heading::new(title, note(card, system), Click::on(Target::System(part, Some(inside))));
+    let mut heading = Heading::new(
+        title,
+        note(card, system),
+        Click::on(Target::System(part, Some(detail_view))),
+    );
     heading.is_down = system.is_process() && !status.runs();
-    heading.facts.extend(heading.is_down.then(|| status.simple_label()));
-    heading.mark = mark(card, system).filter(|_| card.may_reveal_outcome());
+    if heading.is_down {
+        heading.facts.push(status.simple_label());
+    }
+    if card.may_reveal_outcome() {
+        heading.mark = mark(card, system);
+    }
+
     if let Some(other) = world.other_broker(system) {
         let queued = other.queued().map(|item| (item.subject, item.sequence));
         card.queue(other.waiting(), queued);
         heading.is_down = other.outage().is_some();
-    } else if let Some(database) = world.database().filter(|_| system == System::Database) {
+    } else if system == System::Database
+        && let Some(database) = world.database()
+    {
         let rows = database.rows().iter().rev().map(|row| (row.subject, row.sequence));
         return draw_database(card, heading, rows);
     } else {
@@ -60,6 +72,7 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
     card.frame(heading);
 }
 
+/// Returns the subtitle of a system's card, such as `12 rows`.
 fn note(card: &Card, system: System) -> String {
     let world = card.focus.world();
     let note = match system {
@@ -107,14 +120,15 @@ fn mark(card: &Card, system: System) -> Option<SymptomMark> {
 pub(super) fn draw_sink(card: &mut Card) {
     let group = card.focus;
     let effects = card.focus.sink();
-    let passages = group
+    let flows = group
         .topic_id()
         .into_iter()
         .flat_map(|topic| card.traffic.flows(Party::Group(group.group), topic));
-    let mut last: Vec<_> = passages
-        .flat_map(|(_, passage)| passage.since(card.sheet.now).take(12))
+    let mut newest: Vec<_> = flows
+        .flat_map(|(_, flow)| flow.since(card.sheet.now).take(12))
         .collect();
-    sort_by_key(&mut last, |(at_us, _)| std::cmp::Reverse(*at_us));
+    sort_by_key(&mut newest, |(at_us, _)| std::cmp::Reverse(*at_us));
+
     let name = &group.group().downstream.name;
     let mut heading = Heading::new(
         if name.is_empty() { "Sink" } else { name },
@@ -122,41 +136,45 @@ pub(super) fn draw_sink(card: &mut Card) {
         super::topics::click(card),
     );
     heading.is_down = group.is_sink_down();
-    heading.facts.extend(heading.is_down.then(|| "down".to_owned()));
-    heading.facts.extend(
-        (effects.repeated > 0 && card.may_reveal_outcome())
-            .then(|| format!("{} stored twice", grouped(effects.repeated))),
-    );
+    if heading.is_down {
+        heading.facts.push("down".to_owned());
+    }
+    if effects.repeated > 0 && card.may_reveal_outcome() {
+        heading
+            .facts
+            .push(format!("{} stored twice", grouped(effects.repeated)));
+    }
+
     // A duplicate count only overwrites its row, so it does no harm.
     let has_counts = group
         .setup()
         .writers_of(group.topic)
         .any(|writer| group.setup().stream_of(writer).has_counts());
-    heading.mark = (effects.repeated > 0 && !name.is_empty() && !has_counts).then(|| SymptomMark {
-        severity: Severity::Fault,
-        label: format!("{} twice", grouped(effects.repeated)),
-        sentence: "Records that came again have had a second effect.".to_owned(),
-    });
-    draw_database(card, heading, last.into_iter().map(|(_, record)| record));
+    if effects.repeated > 0 && !name.is_empty() && !has_counts {
+        heading.mark = Some(SymptomMark {
+            severity: Severity::Fault,
+            label: format!("{} twice", grouped(effects.repeated)),
+            sentence: "Records that came again have had a second effect.".to_owned(),
+        });
+    }
+    draw_database(card, heading, newest.into_iter().map(|(_, record)| record));
 }
 
 /// Draws a database as a cylinder, with its newest rows on top.
 fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item = RecordId>) {
+    const LINE_PITCH: f64 = 21.0;
     let (shapes, side) = symbols::cylinder(card.ports.rect, heading.is_down);
     card.shapes.extend(shapes);
     // The heading goes below the cylinder's lid.
     let head = card.body.y - card.ports.rect.y;
     card.body = Rect::new(card.body.x, side.y + head, card.body.w, (side.h - head).max(0.0));
-    let lines = ((card.body.h + 3.0) / 21.0) as usize;
-    for (index, line) in Card::rows_in(
-        Rect {
-            h: 21.0 * lines as f64,
-            ..card.body
-        },
-        lines,
-    )
-    .enumerate()
-    {
+
+    let lines = ((card.body.h + 3.0) / LINE_PITCH) as usize;
+    let bounds = Rect {
+        h: LINE_PITCH * lines as f64,
+        ..card.body
+    };
+    for (index, line) in Card::rows_in(bounds, lines).enumerate() {
         let line = Rect { h: 16.0, ..line };
         if index == 0 {
             card.ports.tile_bounds = Rect { w: 13.0, ..line };
@@ -174,24 +192,25 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
         return;
     }
     for region in Region::ALL {
-        let own = graph
+        let nodes = graph
             .nodes
             .iter()
             .zip(&layout.nodes)
             .filter(|(node, _)| node.region == region);
-        let Some(all) = own.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) else {
+        let Some(bounds) = nodes.map(|(_, rect)| *rect).reduce(|bounds, rect| bounds.union(&rect)) else {
             continue;
         };
-        let frame = Rect::new(6.0, all.y - 24.0, layout.size.0 - 12.0, all.h + 32.0);
+        let frame = Rect::new(6.0, bounds.y - 24.0, layout.size.0 - 12.0, bounds.h + 32.0);
         let is_up = sheet.focus.region(region).is_some_and(is_up);
         let (ink, state) = if is_up { (Ink::Soft, "") } else { (Ink::Bad, ", down") };
         let label = format!("Region {}{state}", region.name());
         let name = text_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &label)
             .strong()
             .end();
-        let mut shapes = match is_up {
-            true => vec![ink.fill().faded(0.07).rect(frame, 14.0)],
-            false => symbols::dead_card(frame, ink),
+        let mut shapes = if is_up {
+            vec![ink.fill().faded(0.07).rect(frame, 14.0)]
+        } else {
+            symbols::dead_card(frame, ink)
         };
         shapes.push(ink.text(name));
         sheet.layer(region.name(), shapes);

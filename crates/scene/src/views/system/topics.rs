@@ -46,8 +46,8 @@ pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
         .map(|(owned, number)| (owned.partition, owned.processed, number))
         .collect();
     for member in group.own_real_members() {
-        let own = member.partitions.iter();
-        positions.extend(own.map(|id| (*id, group.position_of(&member, *id).unwrap_or(0), member.number)));
+        let partitions = member.partitions.iter();
+        positions.extend(partitions.map(|id| (*id, group.position_of(&member, *id).unwrap_or(0), member.number)));
     }
     positions
 }
@@ -58,10 +58,10 @@ pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
     let running = group
         .own_apps()
         .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)));
-    let (read, all) = running
+    let (read, total) = running
         .filter_map(|(_, app)| app.restore_progress())
         .reduce(|a, b| (a.0 + b.0, a.1 + b.1))?;
-    (group.setup().stream_of(group.group).restore == from).then(|| read as f64 / all.max(1) as f64)
+    (group.setup().stream_of(group.group).restore == from).then(|| read as f64 / total.max(1) as f64)
 }
 
 /// A group or share group that reads a topic, with its positions.
@@ -74,7 +74,7 @@ struct Reader<'n, 'w> {
 
 impl Reader<'_, '_> {
     /// Returns the next offset that the group reads in the partition.
-    fn front(&self, card: &Card, id: PartitionId, replica: &Replica) -> Offset {
+    fn next_offset(&self, card: &Card, id: PartitionId, replica: &Replica) -> Offset {
         let focus = self.node.focus;
         if let Part::ShareGroup(_, group) = &self.node.part {
             let lag = group
@@ -87,6 +87,7 @@ impl Reader<'_, '_> {
         if let Some(share) = self.restored {
             return (share * replica.high_watermark() as f64) as Offset;
         }
+
         let reached = card
             .traffic
             .flow(Party::Group(focus.group), id)
@@ -98,12 +99,12 @@ impl Reader<'_, '_> {
             .map(|(_, position, _)| *position);
         let committed = || focus.committed_offset(focus.group().name(), id).flatten();
         // A group that has not processed anything yet may start at the end of the log.
-        let first = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
+        let fallback = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
             replica.high_watermark()
         } else {
             reached
         };
-        position.or_else(committed).unwrap_or(first)
+        position.or_else(committed).unwrap_or(fallback)
     }
 }
 
@@ -123,26 +124,29 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         })
         .collect();
     let restored = writer.and_then(|writer| restored_share(writer.focus, Restore::Changelog));
-    let id = topic.topic_id();
+    let topic_id = topic.topic_id();
     let count = topic.partition_count();
     let symptoms = card.symptoms(topic);
+
     let mut lanes = Vec::new();
-    let mut kept = 0;
-    for id in (0..count).filter_map(|index| Some(id?.partition_at(index))) {
+    let mut stored_records = 0;
+    for id in (0..count).filter_map(|index| Some(topic_id?.partition_at(index))) {
         let Some(replica) = longest_log(topic.world(), id) else {
             continue;
         };
         let mut lane = lane(card, id, replica, &readers, restored);
-        let own = symptoms
+        // A fault of the partition itself outranks its readers' symptom.
+        let storage_symptoms = symptoms
             .all_of_partition(id.index)
             .filter(|symptom| symptom.kind.area() != SymptomArea::Reading);
-        lane.symptom = own
+        lane.symptom = storage_symptoms
             .map(|symptom| symptom.severity)
             .find(|severity| *severity == Severity::Fault)
             .or(lane.symptom);
-        kept += replica.log().records();
+        stored_records += replica.log().records();
         lanes.push(lane);
     }
+
     let waiting: u64 = lanes.iter().map(|lane| lane.waiting).sum();
     if lanes.len() > card.max_rows {
         keep_the_worst(&mut lanes, card.max_rows);
@@ -160,13 +164,13 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             }
         }
     }
-    let challenge = card
-        .sheet
-        .run
-        .scenario()
-        .challenge
-        .as_ref()
-        .filter(|_| topic.topic().producers > 0);
+
+    // In a challenge, the note of a topic with producers names their key.
+    let challenge = if topic.topic().producers > 0 {
+        card.sheet.run.scenario().challenge.as_ref()
+    } else {
+        None
+    };
     let note = match (challenge, topic.key_rule()) {
         _ if topic.topic().log.cleanup.compact => "topic, compacted".to_owned(),
         (None, _) => "topic".to_owned(),
@@ -177,9 +181,11 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         }
         (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
     };
-    let mut facts = vec![counted(count.into(), "partition"), counted(kept, "record")];
+    let mut facts = vec![counted(count.into(), "partition"), counted(stored_records, "record")];
     let is_behind = !readers.is_empty() && waiting > TRANSIENT_BACKLOG;
-    facts.extend(is_behind.then(|| format!("{} not read yet", grouped(waiting))));
+    if is_behind {
+        facts.push(format!("{} not read yet", grouped(waiting)));
+    }
     card.frame(Heading {
         mark: own_mark(&symptoms),
         facts,
@@ -228,6 +234,8 @@ pub(super) fn click(card: &Card) -> Click {
     }
 }
 
+/// Builds the lane of a partition, with a cursor for each reader. `restored` is the progress of a restore from this
+/// topic as a changelog. It gets a cursor if the topic has no readers.
 fn lane<'w>(
     card: &Card,
     id: PartitionId,
@@ -237,14 +245,14 @@ fn lane<'w>(
 ) -> CardLane<'w> {
     let log = replica.log();
     let end = replica.high_watermark();
-    let cursor = |reader: &Reader| reader.front(card, id, replica).max(log.start()).min(end);
+    let cursor = |reader: &Reader| reader.next_offset(card, id, replica).max(log.start()).min(end);
     let slowest = readers.iter().min_by_key(|reader| cursor(reader));
     let mut cursors: Vec<Offset> = readers.iter().map(cursor).collect();
-    cursors.extend(
-        restored
-            .filter(|_| readers.is_empty())
-            .map(|share| (share * end as f64) as Offset),
-    );
+    if readers.is_empty()
+        && let Some(share) = restored
+    {
+        cursors.push((share * end as f64) as Offset);
+    }
 
     // A transaction marker takes an offset, but is not a record.
     let has_record = |from: &Offset| {
@@ -287,9 +295,13 @@ fn side_lane<'w>(card: &Card<'_, 'w>, role: ConsumerRole, of: RowKind, label: St
 /// of them.
 fn keep_the_worst(lanes: &mut Vec<CardLane>, max_lanes: usize) {
     // Small backlogs come and go all the time, and must not reorder the lanes.
-    let size = |lane: &CardLane| lane.waiting.max(31).ilog2();
+    let backlog_class = |lane: &CardLane| lane.waiting.max(31).ilog2();
     sort_by_key(lanes, |lane| {
-        (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(size(lane)))
+        (
+            lane.symptom.is_none(),
+            lane.symptom,
+            std::cmp::Reverse(backlog_class(lane)),
+        )
     });
     let others = lanes.len() + 1 - max_lanes;
     sort_by_key(&mut lanes[max_lanes - 1..], |lane| {
@@ -297,21 +309,21 @@ fn keep_the_worst(lanes: &mut Vec<CardLane>, max_lanes: usize) {
     });
     lanes.truncate(max_lanes);
     if let Some(last) = lanes.last_mut() {
-        (last.of, last.label) = (
-            RowKind::Rest,
-            if max_lanes > 1 {
-                format!("+{others}")
-            } else {
-                String::new()
-            },
-        );
+        last.of = RowKind::Rest;
+        last.label = if max_lanes > 1 {
+            format!("+{others}")
+        } else {
+            String::new()
+        };
     }
 }
 
+/// Draws the card of a group's retry topics, with a lane for each, labelled with its delay.
 pub(super) fn draw_retries(card: &mut Card) {
     let tiers = card.focus.retries().tiers;
     let lane = |tier: &TierView| {
-        let (role, row) = (ConsumerRole::Retry(tier.tier), RowKind::Tier(tier.tier));
+        let role = ConsumerRole::Retry(tier.tier);
+        let row = RowKind::Tier(tier.tier);
         side_lane(card, role, row, time_down(tier.delay_us), tier.waiting)
     };
     let mut lanes: Vec<CardLane> = tiers.iter().map(lane).collect();
@@ -335,6 +347,7 @@ pub(super) fn draw_retries(card: &mut Card) {
     });
 }
 
+/// Draws the card of a group's dead-letter topic, with a warning if it has records.
 pub(super) fn draw_dead_letters(card: &mut Card) {
     let retries = card.focus.retries();
     let lane = CardLane {

@@ -42,6 +42,7 @@ struct Walk<'a, 'w> {
     stops: Vec<Stop>,
 }
 
+/// Draws a tile for each named record wherever it has stopped on its way through the graph.
 pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &[Strand]) {
     let trails = &sheet.run.projections().system.trails;
     for trail in sheet.named.clone().iter().filter_map(|(id, _)| trails.of(*id)) {
@@ -53,6 +54,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
             stops: Vec::new(),
         };
         let visits: Vec<Option<Visit>> = graph.nodes.iter().map(|node| walk.visit(node)).collect();
+        // The record starts at a node that it has visited without coming from another one.
         let is_fed = |node| {
             graph
                 .edges
@@ -63,8 +65,10 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
             continue;
         };
         walk.go_on(&visits, &mut vec![origin], 0, vec![ports[origin].rect.centre()]);
+
+        // Only one tile has the record's name: the first that waits, or else the first.
         let stops = walk.stops;
-        let main = stops.iter().position(|stop| stop.waits).unwrap_or(0);
+        let named_index = stops.iter().position(|stop| stop.waits).unwrap_or(0);
         for (index, stop) in stops.into_iter().enumerate() {
             let rect = tile_bounds(&ports[stop.node], stop.visit);
             let look = match graph.nodes[stop.node].part {
@@ -76,8 +80,12 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
                 .tile(trail.id, stop.instance, rect)
                 .with_look(look)
                 .along(stop.route);
-            sheet.record(if index == main { tile } else { tile.without_name() });
-            if index == main {
+            sheet.record(if index == named_index {
+                tile
+            } else {
+                tile.without_name()
+            });
+            if index == named_index {
                 let subject = sheet.shown.palette.text(trail.id.0);
                 let sequence = trail.id.1;
                 let verb = if stop.waits { "waits in" } else { "has reached" };
@@ -100,8 +108,8 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
 impl Walk<'_, '_> {
     /// Returns where the record is or was in `node`; `None` if it has not reached that node.
     fn visit(&self, node: &Node) -> Option<Visit> {
-        let own = self.trail.hops.iter().filter(|(region, _)| *region == node.region);
-        let mut hops = own.map(|(_, hop)| *hop).rev();
+        let in_region = self.trail.hops.iter().filter(|(region, _)| *region == node.region);
+        let mut hops = in_region.map(|(_, hop)| *hop).rev();
         let topic = node.focus.topic_id();
         let group = Party::Group(node.focus.group);
         let in_row = |row| Visit {
@@ -161,9 +169,8 @@ impl Walk<'_, '_> {
 
     /// Follows the record onwards from the last node of `path`, the nodes that it has passed so far.
     fn go_on(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, instance: u16, route: Vec<Point>) {
-        let (graph, Some(&node)) = (self.graph, path.last()) else {
-            return;
-        };
+        let graph = self.graph;
+        let Some(&node) = path.last() else { return };
         let visit = visits[node].unwrap_or_default();
         let is_topic = matches!(graph.nodes[node].part, Part::Topic);
         let next: Vec<usize> = graph
@@ -171,10 +178,11 @@ impl Walk<'_, '_> {
             .map(|(next, _)| next)
             .filter(|next| !path.contains(next))
             .collect();
-        let mut ways = 0;
+
+        let mut branches = 0;
         for (index, next) in (0_u16..).zip(next) {
             // Each branch has its own tile. The first branch keeps the tile that arrived here.
-            let branch = if is_topic { index } else { ways };
+            let branch = if is_topic { index } else { branches };
             let instance = if branch == 0 {
                 instance
             } else {
@@ -182,11 +190,12 @@ impl Walk<'_, '_> {
             };
             if let Some(arrival) = visits[next] {
                 let mut route = route.clone();
-                route.extend(self.way(node, visit, next, arrival));
+                route.extend(self.points_between(node, visit, next, arrival));
                 path.push(next);
                 self.go_on(visits, path, instance, route);
                 path.pop();
             } else if is_topic {
+                // This reader has not got the record yet, so a tile waits for it in the topic.
                 let failure = Hop::Failed(graph.nodes[next].focus.group);
                 let has_failed = self.trail.hops.iter().any(|(_, hop)| *hop == failure);
                 self.stop(Stop {
@@ -200,9 +209,9 @@ impl Walk<'_, '_> {
             } else {
                 continue;
             }
-            ways += 1;
+            branches += 1;
         }
-        if ways == 0 {
+        if branches == 0 {
             let has_failed = matches!(graph.nodes[node].part, Part::Retries);
             self.stop(Stop {
                 node,
@@ -222,14 +231,14 @@ impl Walk<'_, '_> {
     }
 
     /// Returns the points of the line from node `from` to node `to` that best matches the record's rows.
-    fn way(&self, from: usize, left: Visit, to: usize, right: Visit) -> Vec<Point> {
+    fn points_between(&self, from: usize, departure: Visit, to: usize, arrival: Visit) -> Vec<Point> {
         let drawn = |visit: Visit, node: usize| visit.row.and_then(|row| self.ports[node].row(row)).map(|row| row.of);
-        let rows = [drawn(left, from), drawn(right, to)];
-        let own = self
+        let rows = [drawn(departure, from), drawn(arrival, to)];
+        let strands = self
             .strands
             .iter()
             .filter(|strand| self.graph.edges[strand.edge] == (from, to));
-        let best = own.max_by_key(|strand| (0..2).filter(|end| strand.rows[*end] == rows[*end]).count());
+        let best = strands.max_by_key(|strand| (0..2).filter(|end| strand.rows[*end] == rows[*end]).count());
         best.into_iter()
             .flat_map(|strand| &strand.courses)
             .flat_map(|course| course.points())
@@ -242,13 +251,9 @@ fn tile_bounds(ports: &Ports, visit: Visit) -> Rect {
     let Some(row) = visit.row.and_then(|row| ports.row(row)) else {
         return ports.tile_bounds;
     };
-    let stored = row
-        .strip
-        .as_ref()
-        .zip(visit.offset)
-        .filter(|_| matches!(row.of, RowKind::Partition(_)));
-    let centre = stored
-        .map_or(row.tile_bounds, |(strip, offset)| strip.cell(offset))
-        .centre();
+    let centre = match (row.of, &row.strip, visit.offset) {
+        (RowKind::Partition(_), Some(strip), Some(offset)) => strip.cell(offset).centre(),
+        _ => row.tile_bounds.centre(),
+    };
     around(centre, row.tile_bounds.w.max(12.0), row.tile_bounds.h.max(14.0))
 }

@@ -37,6 +37,7 @@ const BADGES_SHARE_WITH_HEARTBEATS: f64 = 0.7;
 const BADGES_INSET_SHARE: f64 = 0.05;
 const BADGE_RISE: f64 = 4.0;
 
+/// Draws a broker's column with its header: the name, a line for its status, its badges and its session ring.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let grid = &cluster.grid;
     let Some(rect) = cluster.column(broker.id).map(|index| grid.columns[index]) else {
@@ -45,40 +46,43 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let look = BrokerLook::new(sheet, broker);
     let mut shapes = look.frame(rect);
 
+    // The text begins to the right of the session ring, if there is one.
     let ring = grid.ring(rect);
     let pad = (rect.w * PADDING_SHARE).clamp(2.0, MAX_PADDING);
     let left = ring.map_or(rect.x, |(centre, radius)| centre.x + radius) + pad;
     let space = rect.right() - pad / 2.0 - left;
-    let size = (grid.header * NAME_SHARE).min(space / NAME_WIDTH_EMS);
-    let size = size.clamp(MIN_NAME_FONT.max(sheet.min_font), MAX_NAME_FONT).floor();
+    let font = (grid.header * NAME_SHARE).min(space / NAME_WIDTH_EMS);
+    let font = font.clamp(MIN_NAME_FONT.max(sheet.min_font), MAX_NAME_FONT).floor();
     let [name_y, status_y] = LINES.map(|share| rect.y + grid.header * share);
-    let name = text_at(left, name_y, size, "")
+    let name = text_at(left, name_y, font, "")
         .ink(look.ink.unwrap_or(Ink::Text))
         .strong();
     shapes.extend(name.fitting(&look.names, space).map(Shape::Text));
 
     // The second line has room for one fact. A fault comes first.
-    let line = text_at(left, status_y, (size - STATUS_FONT_STEP).max(sheet.min_font), "").ink(Ink::Soft);
-    let load = broker.heat_permille.filter(|_| sheet.style.details.has(Detail::Load));
+    let line = text_at(left, status_y, (font - STATUS_FONT_STEP).max(sheet.min_font), "").ink(Ink::Soft);
+
     if !look.faults.is_empty() {
         let line = line.ink(look.ink.unwrap_or(Ink::Soft)).strong();
         shapes.extend(line.fitting(&look.faults, space).map(Shape::Text));
     } else if let Some(version) = look.version {
         let variants = [format!("Kafka {version}"), version.to_owned()];
         shapes.extend(line.ink(Ink::Text).fitting(&variants, space).map(Shape::Text));
-    } else if let Some(permille) = load {
+    } else if sheet.style.details.has(Detail::Load)
+        && let Some(permille) = broker.heat_permille
+    {
         shapes.extend(load_gauge(permille, &line, space));
     } else if let Some(rack) = &broker.rack {
         shapes.push(Shape::Text(line.text(descriptions::rack(rack)).fit(space)));
     }
 
-    let share = if grid.parts.heartbeats {
+    let badges_share = if grid.parts.heartbeats {
         BADGES_SHARE_WITH_HEARTBEATS
     } else {
         BADGES_SHARE
     };
     let corner = Point::new(rect.right() - BADGES_INSET_SHARE * rect.w, rect.y - BADGE_RISE);
-    shapes.extend(role_badges(sheet, broker, corner, share * rect.w));
+    shapes.extend(role_badges(sheet, broker, corner, badges_share * rect.w));
     sheet.layer(format!("broker-{}", broker.id.0), shapes);
     if let Some((centre, radius)) = ring {
         look.draw_session(sheet, broker, centre, radius);
@@ -89,30 +93,34 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
 /// Draws a broker's write load relative to its capacity, at the position of `line`. A stroke marks the capacity.
 fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
     let ink = descriptions::load_ink(permille);
-    let metric = percent_rounded(permille.into());
+    let percent = percent_rounded(permille.into());
     let label = line
         .clone()
-        .text(format!("load {metric}"))
-        .or(line.clone().text(metric), space);
+        .text(format!("load {percent}"))
+        .or(line.clone().text(percent), space);
 
     // The track starts after the widest label, so that it does not move as the load changes.
-    let taken = line.clone().text("load 100 %").width() + GAUGE_GAP;
+    let label_width = line.clone().text("load 100 %").width() + GAUGE_GAP;
     let y = label.bounds().centre().y;
     let track = Rect::new(
-        line.at.x + taken,
+        line.at.x + label_width,
         y - GAUGE_HEIGHT / 2.0,
-        space - taken - GAUGE_MARGIN,
+        space - label_width - GAUGE_MARGIN,
         GAUGE_HEIGHT,
     );
     let mut shapes = vec![ink.text(label)];
     if track.w >= MIN_GAUGE_WIDTH {
-        let full = track.w / MAX_SHOWN_LOAD;
-        let w = (full * f64::from(permille) / 1_000.0).min(track.w);
+        let capacity_width = track.w / MAX_SHOWN_LOAD;
+        let load_width = (capacity_width * f64::from(permille) / 1_000.0).min(track.w);
         shapes.extend([
             Ink::Line.fill().rect(track, GAUGE_HEIGHT / 2.0),
-            ink.fill().rect(Rect { w, ..track }, GAUGE_HEIGHT / 2.0),
+            ink.fill().rect(Rect { w: load_width, ..track }, GAUGE_HEIGHT / 2.0),
             Ink::Text.fill().rect(
-                around(Point::new(track.x + full, y), CAPACITY_MARK_WIDTH, CAPACITY_MARK_HEIGHT),
+                around(
+                    Point::new(track.x + capacity_width, y),
+                    CAPACITY_MARK_WIDTH,
+                    CAPACITY_MARK_HEIGHT,
+                ),
                 0.0,
             ),
         ]);

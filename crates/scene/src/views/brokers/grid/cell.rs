@@ -33,31 +33,37 @@ pub(super) struct CellLayout {
 }
 
 impl CellLayout {
+    /// Divides the cell `rect`: a header above the strip, or in a low cell the crown beside the strip.
     pub(super) fn new(rect: Rect) -> Self {
         let pad = (PADDING_SHARE * rect.w).min(0.1 * rect.h).clamp(2.0, MAX_PADDING);
         let inner = rect.inset(pad);
         if rect.h < MIN_HEIGHT_FOR_HEADER {
-            let crown = (0.25 * rect.w).min(MAX_FLAT_CROWN);
-            let left = inner.x + crown + 4.0;
+            let crown_width = (0.25 * rect.w).min(MAX_FLAT_CROWN);
+            let left = inner.x + crown_width + 4.0;
             return Self {
-                crown: (Point::new(inner.x + crown / 2.0, rect.centre().y), crown),
+                crown: (Point::new(inner.x + crown_width / 2.0, rect.centre().y), crown_width),
                 header: None,
                 strip: Rect::new(left, inner.y, inner.right() - left, inner.h),
             };
         }
 
-        let header = (HEADER_SHARE * rect.h).clamp(MAX_FONT, MAX_HEADER);
-        let height = (rect.h - header - pad).min(MAX_STRIP_HEIGHT);
-        let top = rect.y + (rect.h - header - pad - height) / 2.0;
-        let crown = (CROWN_SHARE * header).min(0.2 * rect.w);
+        // The header and the strip are centred in the cell together.
+        let header_height = (HEADER_SHARE * rect.h).clamp(MAX_FONT, MAX_HEADER);
+        let strip_height = (rect.h - header_height - pad).min(MAX_STRIP_HEIGHT);
+        let top = rect.y + (rect.h - header_height - pad - strip_height) / 2.0;
+        let crown_width = (CROWN_SHARE * header_height).min(0.2 * rect.w);
         Self {
-            crown: (Point::new(inner.x + 1.0 + crown / 2.0, top + header / 2.0), crown),
-            header: Some(Rect::new(inner.x, top, inner.w, header)),
-            strip: Rect::new(inner.x + 2.0, top + header, inner.w - 2.0, height),
+            crown: (
+                Point::new(inner.x + 1.0 + crown_width / 2.0, top + header_height / 2.0),
+                crown_width,
+            ),
+            header: Some(Rect::new(inner.x, top, inner.w, header_height)),
+            strip: Rect::new(inner.x + 2.0, top + header_height, inner.w - 2.0, strip_height),
         }
     }
 }
 
+/// Draws the cell of every replica: a frame in the style of its role, its labels, and its log.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     for row in &cluster.rows {
         let replicas = Replica::all(sheet, row);
@@ -81,9 +87,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             sheet.layer(format!("cell-{}", replica.id()), shapes);
 
             replica.draw_log(sheet, row, &strip, None);
-            let watermark = replica.watermark(sheet, &strip).filter(|_| strip.has_cells());
-            let ends = (strip.rect.y, strip.rect.bottom());
-            sheet.front.extend(watermark.map(|x| symbols::watermark(x, ends, true)));
+            if let Some(x) = replica.watermark(sheet, &strip)
+                && strip.has_cells()
+            {
+                sheet
+                    .front
+                    .push(symbols::watermark(x, (strip.rect.y, strip.rect.bottom()), true));
+            }
             replica.add_hotspot(sheet, row, rect);
         }
     }
@@ -126,7 +136,9 @@ fn is_last_leader(sheet: &Sheet, row: &PartitionRow, replica: &Replica) -> bool 
 /// Returns the load or the epoch of a leader, if the step draws it.
 fn leader_note(sheet: &Sheet, row: &PartitionRow, replica: &Replica) -> Option<(Ink, [String; 2])> {
     let shows = |detail| replica.role == Role::Leader && sheet.style.details.has(detail);
-    if let Some(load) = row.partition.heat_permille.filter(|_| shows(Detail::Load)) {
+    if shows(Detail::Load)
+        && let Some(load) = row.partition.heat_permille
+    {
         let percent = percent_rounded(load.into());
         return Some((descriptions::load_ink(load), [format!("load {percent}"), percent]));
     }

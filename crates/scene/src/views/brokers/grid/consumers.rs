@@ -46,35 +46,40 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
         rows.map(|row| row.index).min()
     };
 
-    let mut all: Vec<&ConsumerView> = cluster.view.consumers.iter().collect();
+    let mut consumers: Vec<&ConsumerView> = cluster.view.consumers.iter().collect();
     let max_cards = ((height / MIN_PITCH) as usize).max(2);
-    let has_rest = all.len() > max_cards;
+    let has_rest = consumers.len() > max_cards;
     // If not all fit, those in trouble get a card, and the last card stands for the rest.
     if has_rest {
         let has_symptom = |consumer: &ConsumerView| cluster.symptoms.of_consumer(consumer.node.number()).is_some();
-        sort_by_cached_key(&mut all, |consumer| {
+        sort_by_cached_key(&mut consumers, |consumer| {
             Reverse((
                 has_symptom(consumer),
                 lag_step(consumer.lag),
                 first_row(consumer).is_some(),
             ))
         });
-        all.truncate(max_cards - 1);
-        sort_by_cached_key(&mut all, |consumer| first_row(consumer).unwrap_or(usize::MAX));
+        consumers.truncate(max_cards - 1);
+        sort_by_cached_key(&mut consumers, |consumer| first_row(consumer).unwrap_or(usize::MAX));
     }
 
-    let cards: Vec<_> = all.into_iter().map(Some).chain(has_rest.then_some(None)).collect();
+    let cards: Vec<_> = consumers
+        .into_iter()
+        .map(Some)
+        .chain(has_rest.then_some(None))
+        .collect();
     let pitch = height / cards.len().max(1) as f64;
-    let size = (CARD_FILL * pitch).min(if grid.right.w < WIDE_COLUMN {
+    let max_card_height = if grid.right.w < WIDE_COLUMN {
         NARROW_CARD_HEIGHT
     } else {
         WIDE_CARD_HEIGHT
-    });
+    };
+    let card_height = (CARD_FILL * pitch).min(max_card_height);
     let centre = |index: usize| Point::new(grid.right.centre().x, grid.top + pitch * (index as f64 + 0.5));
     cards
         .into_iter()
         .enumerate()
-        .map(|(index, card)| (card, around(centre(index), grid.right.w, size)))
+        .map(|(index, card)| (card, around(centre(index), grid.right.w, card_height)))
         .collect()
 }
 
@@ -92,6 +97,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot
     }
 }
 
+/// Draws the header of the consumers' column: the group's name, its state, and the lag of the other groups.
 fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
     let group = &cluster.view.group;
     let head = Rect {

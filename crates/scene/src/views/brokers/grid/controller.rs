@@ -22,6 +22,7 @@ const WARNING_RISE: f64 = 4.0;
 const WARNING_WIDTH_SHARE: f64 = 0.6;
 const BADGES_WIDTH_SHARE: f64 = 0.3;
 
+/// Draws the controllers above the columns, with a wire from each broker. Returns the heartbeats on the wires.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
     let grid = &cluster.grid;
     let line_y = grid.above.y + LINE_TOP.max(0.9 * sheet.badge_font());
@@ -34,12 +35,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
     }
 
     let ring_x = |column: &Rect| Some(grid.ring(*column)?.0.x);
-    let Some((first, last)) = grid
-        .columns
-        .first()
-        .and_then(ring_x)
-        .zip(grid.columns.last().and_then(ring_x))
-    else {
+    let first_ring_x = grid.columns.first().and_then(ring_x);
+    let last_ring_x = grid.columns.last().and_then(ring_x);
+    let Some((first_ring_x, last_ring_x)) = first_ring_x.zip(last_ring_x) else {
+        // Without session rings there are no wires and no card, so only a lost quorum is shown.
         controller::draw_lost_quorum(
             sheet,
             Point::new(grid.columns[0].x, line_y - WARNING_RISE),
@@ -50,8 +49,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
 
     let height = (grid.above.h * CARD_HEIGHT_SHARE).max(MIN_CARD_HEIGHT).floor();
     let width = (grid.size.0 * CARD_WIDTH_SHARE).min(MAX_CARD_WIDTH);
-    let left = ((first + last - width) / 2.0).clamp(2.0, grid.size.0 - width - 2.0);
+    let left = ((first_ring_x + last_ring_x - width) / 2.0).clamp(2.0, grid.size.0 - width - 2.0);
     let card = Rect::new(left.floor(), grid.above.y + 2.0, width, height);
+
+    // A wire rises from its ring. It enters the card from below, or turns and enters it from the side.
     let mut hearts = Vec::new();
     for (broker, column) in cluster.view.brokers.iter().zip(&grid.columns) {
         let from = Point::new(ring_x(column).unwrap_or(column.x), column.y);

@@ -78,6 +78,7 @@ pub(super) struct HorizontalLayout {
 }
 
 impl HorizontalLayout {
+    /// Divides the `available` width between the producers, the names, a column for each broker, and the consumers.
     pub(super) fn new(parts: Parts, brokers: usize, available: f64) -> Self {
         let is_wide = available >= WIDE;
         let Spacing {
@@ -104,14 +105,14 @@ impl HorizontalLayout {
         // The brokers share the remaining width. If it is too small, the picture grows.
         let count = brokers as f64;
         let before_brokers = producers_width + gap + names_width + after_names;
-        let fixed = 2.0 * margin + before_brokers + gap * (count - 1.0) + before_last + last_width;
-        let broker_width = ((available - fixed) / count)
+        let fixed_width = 2.0 * margin + before_brokers + gap * (count - 1.0) + before_last + last_width;
+        let broker_width = ((available - fixed_width) / count)
             .clamp(MIN_BROKER_WIDTH, MAX_BROKER_WIDTH)
             .floor();
-        let width = available.max(fixed + broker_width * count);
+        let width = available.max(fixed_width + broker_width * count);
 
         // Centre the columns in any width that is left over.
-        let left = (margin + (width - fixed - broker_width * count) / 2.0).floor();
+        let left = (margin + (width - fixed_width - broker_width * count) / 2.0).floor();
         let brokers_left = left + before_brokers;
         let brokers_right = brokers_left + (broker_width + gap) * count - gap;
         Self {

@@ -8,6 +8,7 @@ use partitura_draw::Rect;
 /// The margin from which there is room for a label between two rows.
 const MARGIN_FOR_LABEL: f64 = 5.0;
 
+/// Draws the outline of each row's ISR. If the rows are too close for labels, only the last one gets a label.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
     for (position, row) in cluster.rows.iter().enumerate() {

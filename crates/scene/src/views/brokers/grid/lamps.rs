@@ -13,19 +13,20 @@ const WIRE_INSET_SHARE: f64 = 0.15;
 const WIRE_RISE: f64 = 9.0;
 const WIRE_LEVELS: u8 = 4;
 
+/// Draws the lamps. A wire starts at the broker for a disk alert, at the consumer for lag, and else at the row.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers: &[ConsumerSlot]) {
     let grid = &cluster.grid;
     let Some(bounds) = grid.lamps else { return };
-    let level = |from: Point| vec![from, Point::new(bounds.x, from.y)];
+    let horizontal_wire = |from: Point| vec![from, Point::new(bounds.x, from.y)];
 
     draw_lamps(sheet, lamps, bounds, |lamp| {
-        let at_row = |partition: &u16| {
+        let row_port = |partition: &u16| {
             // The wires of different lamps leave a row at different heights.
             let share = f64::from(1 + lamp.metric as u8 % WIRE_LEVELS) / f64::from(WIRE_LEVELS + 1);
             let row = grid.in_row(cluster.row(*partition)?.index, 0.0, grid.columns.last()?.right());
             Some(Point::new(row.right() + WIRE_GAP, row.y + row.h * share))
         };
-        let at_consumer = |partition: &u16| {
+        let consumer_port = |partition: &u16| {
             let mut rows = cluster.view.group.partitions.iter();
             let owner = rows.find(|row| row.partition == *partition)?.owner?;
             let (_, card) = readers
@@ -33,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
                 .find(|(consumer, _)| consumer.is_some_and(|one| one.node.number() == owner))?;
             Some(Point::new(card.right() + WIRE_GAP, card.centre().y))
         };
-        let over_the_top = |column: usize| {
+        let wire_over_columns = |column: usize| {
             let rect = grid.columns[column];
             let x = rect.right() - rect.w * WIRE_INSET_SHARE;
             let y = rect.y - WIRE_RISE;
@@ -41,14 +42,17 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
         };
 
         let partitions = lamp.partitions.iter();
-        let columns = lamp.brokers.iter();
+        let brokers = lamp.brokers.iter();
         match lamp.metric {
-            AlertMetric::Disk => columns.filter_map(|id| cluster.column(*id)).map(over_the_top).collect(),
-            AlertMetric::Lag => partitions
-                .filter_map(|index| at_consumer(index).or_else(|| at_row(index)))
-                .map(level)
+            AlertMetric::Disk => brokers
+                .filter_map(|id| cluster.column(*id))
+                .map(wire_over_columns)
                 .collect(),
-            _ => partitions.filter_map(at_row).map(level).collect(),
+            AlertMetric::Lag => partitions
+                .filter_map(|index| consumer_port(index).or_else(|| row_port(index)))
+                .map(horizontal_wire)
+                .collect(),
+            _ => partitions.filter_map(row_port).map(horizontal_wire).collect(),
         }
     });
 }

@@ -53,13 +53,14 @@ pub(super) struct Parts {
 }
 
 impl Parts {
+    /// Chooses the parts from the details of the step and the size of the picture.
     pub(super) fn new(sheet: &Sheet, rolling: bool, lamps: bool) -> Self {
         let details = sheet.style.details;
         let is_close_up = details.is_close_up();
         // Outside a lesson, the rows get space before the optional parts.
-        let rows = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
+        let row_count = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
         let (width, height) = sheet.size;
-        let has_space = !details.is_free() || height >= HEIGHT_WITHOUT_ROWS + COMFORTABLE_PITCH * rows;
+        let has_space = !details.is_free() || height >= HEIGHT_WITHOUT_ROWS + COMFORTABLE_PITCH * row_count;
         let has_space_for_hash =
             has_space && height >= HEIGHT_FOR_HASH && (!details.is_free() || width >= WIDTH_FOR_HASH);
         Self {

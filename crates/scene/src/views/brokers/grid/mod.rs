@@ -60,9 +60,10 @@ impl Cluster<'_> {
     }
 }
 
+/// Lays out the grid with rows for as many `candidates` as fit, and draws all its parts.
 pub(super) fn draw<'v>(
     sheet: &mut Sheet<'v>,
-    wanted: RowCandidates<'v>,
+    candidates: RowCandidates<'v>,
     rolling: Option<&RollingFacts>,
     alerts: &[Lamp],
 ) {
@@ -74,11 +75,11 @@ pub(super) fn draw<'v>(
     let shown = sheet.shown;
     let view = &*shown.view;
     let parts = Parts::new(sheet, rolling.is_some(), !alerts.is_empty());
-    let grid = Grid::new(parts, view.brokers.len(), wanted.count(), sheet.size);
+    let grid = Grid::new(parts, view.brokers.len(), candidates.count(), sheet.size);
     sheet.widen_to(grid.size.0);
     sheet.grow_to(grid.size.1);
 
-    let (rows, others) = wanted.split(sheet, grid.rows);
+    let (rows, others) = candidates.split(sheet, grid.rows);
     let cluster = Cluster {
         view,
         symptoms: shown.marked_symptoms(),
@@ -116,6 +117,10 @@ pub(super) fn draw<'v>(
     crown::draw(sheet, &cluster);
 
     // A close-up shows only what its step is about.
-    let mark = SymptomMark::from_surroundings(&cluster.symptoms).filter(|_| !sheet.style.details.is_close_up());
+    let mark = if sheet.style.details.is_close_up() {
+        None
+    } else {
+        SymptomMark::from_surroundings(&cluster.symptoms)
+    };
     sheet.symptom_badge(mark, Point::new(BADGE_LEFT, cluster.grid.above.y + BADGE_TOP));
 }

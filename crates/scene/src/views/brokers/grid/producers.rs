@@ -54,6 +54,7 @@ const COUNT_RISE: f64 = 10.0;
 /// wait, the more each square represents.
 const SCALE_SECONDS: f64 = 6.0;
 
+/// Draws the producers' column: its header, and the buffer of each row if the step shows buffers.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
     let rect = cluster.grid.producers;
@@ -69,32 +70,33 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .map(|row| row.waiting)
         .sum();
 
-    let size = (rect.w / WIDTH_EMS)
+    let font = (rect.w / WIDTH_EMS)
         .min(grid.header * FONT_SHARE)
         .clamp(sheet.min_font, MAX_FONT)
         .floor();
-    let line = |y: f64, text: String| text_at(rect.centre().x, y, size, text).strong().middle();
+    let line = |y: f64, text: String| text_at(rect.centre().x, y, font, text).strong().middle();
     let name = if cluster.view.producers.len() == 1 {
         "Producer"
     } else {
         "Producers"
     };
-    let below = rect.y + grid.header - 0.5 * size;
-    let (ink, label) = match stuck {
-        0 => (Ink::Text, line(below, name.to_owned())),
-        _ => (Ink::Warn, line(below, format!("{} wait", grouped(stuck)))),
+    let label_y = rect.y + grid.header - 0.5 * font;
+    // While records are stuck, their count replaces the name.
+    let (ink, variants) = if stuck == 0 {
+        (Ink::Text, vec![name.to_owned()])
+    } else {
+        (Ink::Warn, vec![format!("{} wait", grouped(stuck)), grouped(stuck)])
     };
-    let count = (stuck > 0).then(|| line(below, grouped(stuck)));
-    let label = [Some(label), count]
+    let label = variants
         .into_iter()
-        .flatten()
+        .map(|text| line(label_y, text))
         .find(|label| label.width() <= rect.w + 2.0);
 
-    let space = grid.header - if label.is_some() { LINE_HEIGHT * size } else { 0.0 };
-    let centre = Point::new(rect.centre().x, rect.y + 2.0 + space / 2.0);
+    let symbol_height = grid.header - if label.is_some() { LINE_HEIGHT * font } else { 0.0 };
+    let centre = Point::new(rect.centre().x, rect.y + 2.0 + symbol_height / 2.0);
     shapes.extend(symbols::producer(
         centre,
-        (SYMBOL_HEIGHT_SHARE * space).min(SYMBOL_WIDTH_SHARE * rect.w),
+        (SYMBOL_HEIGHT_SHARE * symbol_height).min(SYMBOL_WIDTH_SHARE * rect.w),
         Ink::Soft,
     ));
     shapes.extend(label.map(|label| ink.text(label)));
@@ -129,13 +131,13 @@ fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &PartitionRow) -> Vec<Sh
     ];
     let walls = PathData::rounded(&corners.map(|(x, y)| Point::new(x, y)), BUFFER_RADIUS);
 
-    let head = if rect.h >= HEIGHT_FOR_COUNT { COUNT_HEIGHT } else { 0.0 };
-    let space = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(MIN_PADDING);
+    let count_height = if rect.h >= HEIGHT_FOR_COUNT { COUNT_HEIGHT } else { 0.0 };
+    let space = Rect::new(rect.x, rect.y + count_height, rect.w, rect.h - count_height).inset(MIN_PADDING);
     let stack = Stack::with_side(space, (space.w / SQUARES_PER_ROW).max(MIN_SQUARE));
     // The level approaches the top, so that any backlog fits and still visibly grows.
     let scale_records = f64::from(sheet.focus.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
     let level = 1.0 - (-(row.waiting as f64) / scale_records.max(MIN_SCALE_RECORDS)).exp();
-    let count = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
+    let squares = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
 
     let is_stuck = row.blocking_symptom(sheet).is_some();
     let mut shapes = vec![
@@ -143,20 +145,20 @@ fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &PartitionRow) -> Vec<Sh
             .fill()
             .edged(if is_stuck { Ink::Warn } else { Ink::Edge }, WALL_STROKE)
             .path(walls),
-        Ink::Edge.fill().path(stack.squares(count)),
+        Ink::Edge.fill().path(stack.squares(squares)),
     ];
 
     // With only one row, the count is already in the header of the column.
-    if is_stuck && head > 0.0 && count > 0 && cluster.rows.len() > 1 {
-        let size = if rect.w >= WIDTH_FOR_LARGE_COUNT {
+    if is_stuck && count_height > 0.0 && squares > 0 && cluster.rows.len() > 1 {
+        let font = if rect.w >= WIDTH_FOR_LARGE_COUNT {
             LARGE_COUNT_FONT
         } else {
             COUNT_FONT
         };
         let label = text_at(
             rect.centre().x,
-            stack.slot(count - 1).y - COUNT_RISE,
-            size.max(sheet.min_font),
+            stack.slot(squares - 1).y - COUNT_RISE,
+            font.max(sheet.min_font),
             grouped(row.waiting),
         );
         shapes.push(Ink::Warn.text(label.strong().middle()));
@@ -168,11 +170,16 @@ fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &PartitionRow) -> Vec<Sh
 pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     let mut shapes = Vec::new();
     for row in &cluster.rows {
-        let way = row
+        let route = row
             .blocking_symptom(sheet)
             .map(|symptom| blocked_route(cluster, row, symptom));
-        if let Some(way @ [.., end]) = way.as_deref() {
-            shapes.push(Ink::Warn.stroke(2.5).dashed().path(PathData::rounded(way, ROUTE_BEND)));
+        if let Some(route @ [.., end]) = route.as_deref() {
+            shapes.push(
+                Ink::Warn
+                    .stroke(2.5)
+                    .dashed()
+                    .path(PathData::rounded(route, ROUTE_BEND)),
+            );
             let radius = (cluster.grid.gap() * NO_ENTRY_SHARE).max(MIN_NO_ENTRY_RADIUS);
             shapes.extend(symbols::no_entry_symbol(*end, radius));
         }
@@ -186,22 +193,23 @@ fn blocked_route(cluster: &Cluster, row: &PartitionRow, symptom: &Symptom) -> Ve
     let view = cluster.view;
     let grid = &cluster.grid;
     let partition = row.partition;
-    let (outer, inner) = grid.route_ys(row.index);
-    let start = Point::new(grid.producers.right(), outer);
+    let (client_y, replica_y) = grid.route_ys(row.index);
+    let start = Point::new(grid.producers.right(), client_y);
 
+    // The route leads to the broker that the symptom names if that is outside the ISR, and else to the leader.
     let awaited = symptom.nodes.iter().find_map(|node| match node {
         NodeId::Broker(id) => Some(BrokerId(*id)),
         _ => None,
     });
     let target = awaited.filter(|id| !partition.isr.contains(id)).or(partition.leader);
     let Some(column) = target.and_then(|id| cluster.column(id)) else {
-        return vec![start, Point::new(grid.names.centre().x, outer)];
+        return vec![start, Point::new(grid.names.centre().x, client_y)];
     };
 
     let broker = &view.brokers[column];
     let cell = grid.cell(row.index, column);
     let status = ProcessStatus::from_broker(broker, view);
-    let inlet = Point::new(cell.x + PRODUCE_PORT * cell.w, outer);
+    let inlet = Point::new(cell.x + PRODUCE_PORT * cell.w, client_y);
     let is_silent = !status.runs() || status == ProcessStatus::CutOff;
     if is_silent || partition.leader != Some(broker.id) || partition.unavailable_since_us.is_some() {
         return vec![start, inlet];
@@ -211,14 +219,13 @@ fn blocked_route(cluster: &Cluster, row: &PartitionRow, symptom: &Symptom) -> Ve
     let follower = awaited
         .filter(|id| Some(*id) != partition.leader)
         .and_then(|id| cluster.cell(row, id));
-    follower.map_or_else(Vec::new, |cell| {
-        vec![
-            start,
-            inlet,
-            Point::new(inlet.x, inner),
-            Point::new(cell.centre().x, inner),
-        ]
-    })
+    let Some(cell) = follower else { return Vec::new() };
+    vec![
+        start,
+        inlet,
+        Point::new(inlet.x, replica_y),
+        Point::new(cell.centre().x, replica_y),
+    ]
 }
 
 /// Draws the line that explains the partition of the last key, or of the key that the step is about.
@@ -226,16 +233,18 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
     if !cluster.grid.parts.hash {
         return;
     }
-    let about = sheet.named.first().map(|((subject, _), _)| *subject).or_else(|| {
+
+    let explained_key = sheet.named.first().map(|((subject, _), _)| *subject).or_else(|| {
         sheet.shown.pointed.targets.iter().find_map(|target| match target {
             Target::Key(subject) => Some(*subject),
             _ => None,
         })
     });
-    let lines = computation::lines(sheet.focus, cluster.view, about);
+    let lines = computation::lines(sheet.focus, cluster.view, explained_key);
     let space = cluster.grid.above;
     let label = |text: String| text_at(space.x, HASH / 2.0, HASH_FONT.max(sheet.min_font), text).mono();
     if let [first, .., last] = &lines[..] {
+        // If the whole computation does not fit, its middle steps are left out, and then its first.
         let label = label(lines.join("  ")).or(
             label(format!("{first}  {last}")).or(label(last.clone()), space.w),
             space.w,

@@ -36,15 +36,16 @@ const EMS_FOR_BADGES: f64 = 4.4;
 const BADGE_DROP_SHARE: f64 = 0.3;
 const MIN_BADGE_DROP: f64 = 7.0;
 
+/// Draws the name of each row, a tint behind a row with a fault, and the summary of the `others` that have no row.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionView]) {
     let grid = &cluster.grid;
     let mut shapes = Vec::new();
     let Rect { x: left, w: width, .. } = grid.names;
-    let end = grid.columns[grid.columns.len() - 1].right();
+    let right = grid.columns[grid.columns.len() - 1].right();
     for row in &cluster.rows {
         let index = row.partition.index;
-        let name = grid.in_row(row.index, left, width);
-        let band = grid.in_row(row.index, left, end - left);
+        let name_bounds = grid.in_row(row.index, left, width);
+        let row_bounds = grid.in_row(row.index, left, right - left);
 
         let symptom = if grid.parts.consumers {
             cluster.symptoms.of_partition(index)
@@ -56,38 +57,39 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
                 Ink::Bad
                     .fill()
                     .faded(TINT_OPACITY)
-                    .rect(band.inset(-TINT_MARGIN), TINT_RADIUS),
+                    .rect(row_bounds.inset(-TINT_MARGIN), TINT_RADIUS),
             );
         }
 
-        let label = text_at(left, name.centre().y, NAME_FONT, format!("P{index}")).strong();
-        let size = (NAME_FONT * (width + 1.0) / label.width())
+        // The name shrinks to fit its column, but in a lesson never below the normal font size.
+        let label = text_at(left, name_bounds.centre().y, NAME_FONT, format!("P{index}")).strong();
+        let font = (NAME_FONT * (width + 1.0) / label.width())
             .clamp(MIN_NAME_FONT, NAME_FONT)
             .min(MAX_FONT_SHARE * width)
             .max(if sheet.style.is_simplified { sheet.font } else { 0.0 })
             .floor();
         let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
-        shapes.push(ink.text(text_at(left, name.centre().y, size, label.text).strong()));
+        shapes.push(ink.text(text_at(left, name_bounds.centre().y, font, label.text).strong()));
 
         // A close-up highlights its partitions by drawing no others.
         sheet.target(
             Target::Partition(index),
             if grid.parts.consumers {
-                band
+                row_bounds
             } else {
-                around(name.centre(), name.w - NAME_MARGIN, NAME_HEIGHT)
+                around(name_bounds.centre(), name_bounds.w - NAME_MARGIN, NAME_HEIGHT)
             },
         );
         let id = format!("row-P{index}");
         let click = Click::on(Target::Partition(index));
-        sheet.hotspot(id, name, descriptions::of_row(sheet, row), click);
+        sheet.hotspot(id, name_bounds, descriptions::of_row(sheet, row), click);
         if !sheet.style.is_simplified {
-            add_opener(sheet, index, name);
+            add_opener(sheet, index, name_bounds);
         }
     }
 
     if cluster.view.partitions.is_empty() {
-        let middle = grid.in_row(0, left, end - left).centre();
+        let middle = grid.in_row(0, left, right - left).centre();
         shapes.push(Ink::Soft.text(text_at(middle.x, middle.y, MESSAGE_FONT, "The topic does not exist.").middle()));
     }
     sheet.layer("rows", shapes);
@@ -99,15 +101,12 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
 /// Adds a button below a partition's name, or beside it in a low row, that opens the stack of its replicas.
 fn add_opener(sheet: &mut Sheet, index: u16, name: Rect) {
     const SIDE: f64 = 20.0;
-    let centre = match name.h >= 3.0 * SIDE {
-        true => Point::new(name.x + SIDE / 2.0, name.centre().y + SIDE),
-        false => Point::new(name.right() + 0.2 * SIDE, name.centre().y),
+    let (centre, width) = if name.h >= 3.0 * SIDE {
+        (Point::new(name.x + SIDE / 2.0, name.centre().y + SIDE), SIDE)
+    } else {
+        (Point::new(name.right() + 0.2 * SIDE, name.centre().y), 0.6 * SIDE)
     };
-    let bounds = around(
-        centre,
-        if name.h >= 3.0 * SIDE { SIDE } else { 0.6 * SIDE },
-        SIDE.min(name.h),
-    );
+    let bounds = around(centre, width, SIDE.min(name.h));
     let chevron = text_at(centre.x, centre.y, 0.8 * SIDE, "›").strong().middle();
     sheet.drawing.hints.push(Ink::Focus.text(chevron));
     let description = format!("Opens the replicas of P{index}, with their offsets aligned.");
@@ -119,21 +118,23 @@ fn add_opener(sheet: &mut Sheet, index: u16, name: Rect) {
     );
 }
 
+/// Draws the row that counts the `others` by their symptom, such as `20 more partitions · all fine`.
 fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&PartitionView]) {
     let health = |partition: &&PartitionView| PartitionHealth::new(partition, &cluster.symptoms);
-    let mut all: Vec<PartitionHealth> = others.iter().map(health).collect();
-    sort(&mut all);
-    let mut parts = vec![counted(all.len() as u64, "more partition")];
-    parts.extend(all.chunk_by(|a, b| a == b).map(|alike| match alike[0] {
+    let mut healths: Vec<PartitionHealth> = others.iter().map(health).collect();
+    sort(&mut healths);
+    let mut parts = vec![counted(healths.len() as u64, "more partition")];
+    parts.extend(healths.chunk_by(|a, b| a == b).map(|alike| match alike[0] {
         PartitionHealth::Affected(_, kind) => format!("{} × {}", alike.len(), kind.label()),
-        PartitionHealth::Fine if alike.len() == all.len() => "all fine".to_owned(),
+        PartitionHealth::Fine if alike.len() == healths.len() => "all fine".to_owned(),
         PartitionHealth::Fine => format!("{} fine", alike.len()),
     }));
 
-    let symptom = match all.first() {
+    let worst_ink = match healths.first() {
         Some(PartitionHealth::Affected(severity, _)) => Some(severity_ink(*severity)),
         _ => None,
     };
+    // Parts are dropped from the end until the text fits.
     let label = |count: usize| {
         text_at(
             rect.x + SUMMARY_INDENT,
@@ -146,9 +147,9 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
         .rev()
         .map(label)
         .find(|label| label.width() <= rect.w - SUMMARY_PADDING);
-    let mut shapes = symbols::lane(rect, symptom);
+    let mut shapes = symbols::lane(rect, worst_ink);
     shapes.push(
-        symptom
+        worst_ink
             .unwrap_or(Ink::Soft)
             .text(fitting.unwrap_or_else(|| label(1).fit(rect.w - SUMMARY_PADDING))),
     );
@@ -167,31 +168,36 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
 /// the problem in its own shapes.
 pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
-    let mut shapes = Vec::new();
     let has_badges = grid.parts.consumers && grid.pitch >= PITCH_FOR_BADGES.max(EMS_FOR_BADGES * sheet.min_font);
-    let rows = if has_badges { &cluster.rows[..] } else { &[] };
-    for row in rows {
-        let lost = (row.lost > 0).then(|| Badge {
-            is_filled: true,
-            ..Badge::new(format!("{} lost", grouped(row.lost)), Ink::Bad)
-        });
-        let symptom = cluster
-            .symptoms
-            .of_partition(row.partition.index)
-            .filter(|one| has_badge(sheet, one));
-        let hot = (sheet.style.details.has(Detail::Load)
-            && Heat::from_partition(row.partition, cluster.view.partitions.len()).is_hot())
-        .then(|| Badge::new("hot", Ink::Warn));
-        let badge = lost
-            .or_else(|| symptom.map(|symptom| SymptomMark::from(symptom).badge()))
-            .or(hot)
-            .map(|badge| badge.sized(sheet.badge_font()));
+    if !has_badges {
+        return;
+    }
 
-        let at = Point::new(
+    let mut shapes = Vec::new();
+    for row in &cluster.rows {
+        let symptom = cluster.symptoms.of_partition(row.partition.index);
+        let badge = if row.lost > 0 {
+            Badge {
+                is_filled: true,
+                ..Badge::new(format!("{} lost", grouped(row.lost)), Ink::Bad)
+            }
+        } else if let Some(symptom) = symptom
+            && has_badge(sheet, symptom)
+        {
+            SymptomMark::from(symptom).badge()
+        } else if sheet.style.details.has(Detail::Load)
+            && Heat::from_partition(row.partition, cluster.view.partitions.len()).is_hot()
+        {
+            Badge::new("hot", Ink::Warn)
+        } else {
+            continue;
+        };
+
+        let position = Point::new(
             grid.names.x,
             grid.in_row(row.index, 0.0, 0.0).bottom() + (BADGE_DROP_SHARE * grid.gap()).max(MIN_BADGE_DROP),
         );
-        shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
+        shapes.extend(badge.sized(sheet.badge_font()).shapes(position));
     }
     // Records travel in the same gap, and would cover a badge in a layer.
     sheet.drawing.labels.extend(shapes);

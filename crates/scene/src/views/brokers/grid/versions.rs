@@ -33,24 +33,26 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 
     let release = world.features().release();
     let is_final = !KafkaVersion::V4_0.can_run(world.features());
-    let mut badges = vec![Badge {
-        is_filled: is_final,
-        ..Badge::new(
-            if is_final {
-                format!("finalized: {release}")
-            } else {
-                format!("features of {release}")
-            },
-            if is_final { new_ink() } else { Ink::Soft },
-        )
-    }];
+    let release_badge = if is_final {
+        Badge {
+            is_filled: true,
+            ..Badge::new(format!("finalized: {release}"), new_ink())
+        }
+    } else {
+        Badge {
+            is_filled: false,
+            ..Badge::new(format!("features of {release}"), Ink::Soft)
+        }
+    };
+    let mut badges = vec![release_badge];
 
     // The cluster-wide `min.insync.replicas` is shown when an ISR is smaller than the value in the brokers'
     // configuration files.
     let is_short = |row: &PartitionView| row.isr.len() < world.setup().broker.min_insync_replicas.into();
     let has_short_isr = cluster.view.partitions.iter().any(is_short);
-    if let Some(last) = world.last_not_done().filter(|last| sheet.now < last.at_us + SHOWN_US)
-        && let Command::Finalize(version) = last.command
+    if let Some(refused) = world.last_not_done()
+        && sheet.now < refused.at_us + SHOWN_US
+        && let Command::Finalize(version) = refused.command
     {
         badges.push(Badge {
             is_filled: true,
@@ -70,22 +72,22 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 
     let font = sheet.badge_font();
     let mut shapes = Vec::new();
-    let mut at = Point::new(cluster.grid.columns[0].x, above.y + BADGE_TOP);
+    let mut position = Point::new(cluster.grid.columns[0].x, above.y + BADGE_TOP);
     if is_final {
         shapes.extend(padlock(
-            Point::new(at.x + PADLOCK_OFFSET, at.y + PADLOCK_OFFSET),
+            Point::new(position.x + PADLOCK_OFFSET, position.y + PADLOCK_OFFSET),
             PADLOCK_SIZE,
             new_ink(),
         ));
-        at.x += PADLOCK_WIDTH;
+        position.x += PADLOCK_WIDTH;
     }
     for badge in badges.into_iter().map(|badge| badge.sized(font)) {
-        if at.x + badge.width() > sheet.size.0 {
+        if position.x + badge.width() > sheet.size.0 {
             break;
         }
-        shapes.extend(badge.shapes(at));
-        sheet.keep_clear(badge.frame(at));
-        at.x += badge.width() + BADGE_GAP;
+        shapes.extend(badge.shapes(position));
+        sheet.keep_clear(badge.frame(position));
+        position.x += badge.width() + BADGE_GAP;
     }
     sheet.layer("versions", shapes);
 }

@@ -59,6 +59,7 @@ pub(super) struct VerticalLayout {
 impl VerticalLayout {
     pub(super) const SUMMARY_HEIGHT: f64 = 24.0;
 
+    /// Divides the `available` height between the parts above the rows and a row for each of the `partitions`.
     pub(super) fn new(parts: Parts, partitions: usize, available: f64, columns: &HorizontalLayout) -> Self {
         let hash_height = if parts.hash { HASH } else { 0.0 };
         let track_height = if parts.rolling { TRACK.of(available) } else { 0.0 };
@@ -77,27 +78,28 @@ impl VerticalLayout {
         } else {
             NARROW_BOTTOM_MARGIN
         };
-        let mut fixed = hash_height + track_height + controller_height + header_height + below_headers + bottom_margin;
+        let mut fixed_height =
+            hash_height + track_height + controller_height + header_height + below_headers + bottom_margin;
 
         // The rows share the remaining height. Partitions that do not fit go into a summary row.
         let rows_in = |height: f64| ((height / MIN_PITCH) as usize).clamp(1, MAX_ROWS);
-        let has_summary = partitions > rows_in(available - fixed);
+        let has_summary = partitions > rows_in(available - fixed_height);
         if has_summary {
-            fixed += SUMMARY_PITCH;
+            fixed_height += SUMMARY_PITCH;
         }
-        let count = partitions.min(rows_in(available - fixed));
-        let pitch = ((available - fixed) / count.max(1) as f64)
+        let count = partitions.min(rows_in(available - fixed_height));
+        let pitch = ((available - fixed_height) / count.max(1) as f64)
             .floor()
             .clamp(MIN_PITCH, MAX_PITCH);
         let rows_height = pitch * count.max(1) as f64;
 
-        let unused = (available - fixed - rows_height).max(0.0);
+        let unused = (available - fixed_height - rows_height).max(0.0);
         let track_top = hash_height + (unused * TOP_MARGIN_SHARE).floor();
         let header_top = track_top + track_height + controller_height;
         let top = header_top + header_height + below_headers;
         let bottom = top + rows_height;
         Self {
-            height: available.max(fixed + rows_height),
+            height: available.max(fixed_height + rows_height),
             track_top,
             track_height,
             controller_height,
@@ -112,6 +114,7 @@ impl VerticalLayout {
     }
 }
 
+/// Returns the height of the brokers' headers as a share of the picture's.
 fn header_share(parts: Parts, partitions: usize) -> f64 {
     if !parts.heartbeats {
         return if parts.rolling {

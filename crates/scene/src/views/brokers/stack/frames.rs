@@ -20,7 +20,8 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Shape> {
     let layout = &stack.layout;
     let mut hearts = Vec::new();
     for (index, shelf) in layout.shelves.iter().enumerate() {
-        let (broker, frame) = (shelf.broker, shelf.frame);
+        let broker = shelf.broker;
+        let frame = shelf.frame;
         let look = BrokerLook::new(sheet, broker);
         let mut shapes = look.frame(frame);
         shapes.extend(labels(sheet, stack, shelf, &look));
@@ -45,20 +46,19 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Shape> {
                 Point::new(x, y),
                 Point::new(x, card.bottom()),
             ];
-            let heart = (1.2 * sheet.font).min(1.5 * layout.wire_pitch);
+            let heart_width = (1.2 * sheet.font).min(1.5 * layout.wire_pitch);
             hearts.extend(controller::draw_wire(
                 sheet,
                 broker,
                 &Course::through(&corners, TURN_RADIUS),
-                heart,
+                heart_width,
             ));
         }
     }
 
-    layout
-        .controller
-        .into_iter()
-        .for_each(|card| controller::draw_card(sheet, card));
+    if let Some(card) = layout.controller {
+        controller::draw_card(sheet, card);
+    }
     draw_cuts(sheet, stack);
     hearts
 }
@@ -85,14 +85,16 @@ fn labels(sheet: &Sheet, stack: &Stack, shelf: &Shelf, look: &BrokerLook) -> Vec
     let fault = blank(ink).fitting(&look.faults, width);
     let has_third_line = shelf.name.h >= 4.2 * sheet.font;
     let role = match role {
+        _ if fault.is_some() && !has_third_line => None,
         None => blank(Ink::Faint).fitting(&["no replica".to_owned()], width),
+        // The fault already says that the broker is down. Only a place in the ELR would add something.
         Some((.., Role::Offline | Role::Absent)) if fault.is_some() && !partition.elr.contains(&shelf.broker.id) => {
             None
         }
         Some((variants, ink, _)) => blank(ink).fitting(&variants, width),
     };
-    let role = role.filter(|_| fault.is_none() || has_third_line);
 
+    // The lines are centred vertically in the box.
     let lines = Vec::from_iter(
         [blank(ink).strong().fitting(&look.names, width), fault, role]
             .into_iter()
@@ -112,7 +114,8 @@ fn draw_cuts(sheet: &mut Sheet, stack: &Stack) {
     let mut path = PathData::default();
     for pair in stack.layout.shelves.windows(2) {
         if is_cut(&sheet.shown.view, pair[0].broker.id.into(), pair[1].broker.id.into()) {
-            let (above, reach) = (pair[0].frame, (0.12 * stack.layout.gap).max(2.0));
+            let above = pair[0].frame;
+            let reach = (0.12 * stack.layout.gap).max(2.0);
             let y = above.bottom() + reach + 2.0;
             let corner = |tooth: u32| {
                 (
@@ -133,32 +136,34 @@ pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
     let partition = stack.row.partition;
     let wearer = stack.crowned(sheet)?;
     let shelf = stack.shelf(wearer)?;
-    let column = shelf.name.x - shelf.frame.x;
-    let is_on_the_corner = column < sheet.font;
+
+    // The crown has a column left of the broker's name. If that is too narrow, it sits on the shelf's corner.
+    let column_width = shelf.name.x - shelf.frame.x;
+    let is_on_the_corner = column_width < sheet.font;
     let width = if is_on_the_corner {
         1.45 * sheet.font
     } else {
-        (0.62 * column).min(0.7 * shelf.frame.h)
+        (0.62 * column_width).min(0.7 * shelf.frame.h)
     };
-    let place = |shelf: &Shelf| match is_on_the_corner {
+    let centre_on = |shelf: &Shelf| match is_on_the_corner {
         true => Point::new(shelf.frame.x + 0.1 * width, shelf.frame.y - 0.1 * width),
-        false => Point::new(shelf.frame.x + 0.52 * column, shelf.frame.centre().y),
+        false => Point::new(shelf.frame.x + 0.52 * column_width, shelf.frame.centre().y),
     };
 
     let mut shapes = Vec::new();
     let role = |broker| stack.replica(broker).map(|(replica, _)| replica.role);
     if let Some(former) = stack.row.former_leader(sheet).filter(|former| *former != wearer)
-        && let Some(old) = stack.shelf(former)
+        && let Some(former_shelf) = stack.shelf(former)
     {
         let state = if role(former) == Some(Role::Deposed) {
             CrownState::Stale
         } else {
             CrownState::Former
         };
-        shapes.push(crown(place(old), width, state));
+        shapes.push(crown(centre_on(former_shelf), width, state));
 
         // An arrow shows where the crown came from.
-        let (from, to) = (place(old), place(shelf));
+        let (from, to) = (centre_on(former_shelf), centre_on(shelf));
         let reach = 0.7 * width.copysign(to.y - from.y);
         let (start, tip) = (Point::new(from.x, from.y + reach), Point::new(to.x, to.y - reach));
         let mut arrow = Course::Arc(start, tip, 0.0).path();
@@ -172,7 +177,7 @@ pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
     } else {
         CrownState::Active
     };
-    let centre = place(shelf);
+    let centre = centre_on(shelf);
     shapes.push(crown(centre, width, state));
     sheet.layer(format!("crown-P{}", partition.index), shapes);
     sheet.keep_clear(around(centre, width, width));

@@ -15,8 +15,10 @@ const GAP: f64 = 10.0;
 /// The most lost records that get a square.
 const MAX_LOST: u64 = 60;
 
+/// Draws the line above the stack. `is_opened` tells whether the user has opened the partition from the overview.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
-    let (layout, row) = (&stack.layout, &stack.row);
+    let layout = &stack.layout;
+    let row = &stack.row;
     let symptoms = sheet.shown.marked_symptoms();
     let card = &layout.producers;
     sheet.layer(
@@ -43,7 +45,11 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
     let y = layout.head.centre().y;
     let x = draw_name(sheet, stack, layout.head.x + GAP, is_opened) + GAP;
     let rest = Rect::new(x, layout.head.y, layout.head.right() - GAP - x, layout.head.h);
-    let mark = SymptomMark::from_surroundings(&symptoms).filter(|_| !sheet.style.details.is_close_up());
+    let mark = if sheet.style.details.is_close_up() {
+        None
+    } else {
+        SymptomMark::from_surroundings(&symptoms)
+    };
     if row.lost > 0 {
         draw_lost(sheet, stack, rest);
     } else if let Some(mark) = mark {
@@ -62,7 +68,8 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
 /// Draws the partition's name from `x` on, and returns where it ends. If the user has opened the partition, an arrow
 /// leads back to the overview.
 fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f64 {
-    let (head, index) = (stack.layout.head, stack.row.partition.index);
+    let head = stack.layout.head;
+    let index = stack.row.partition.index;
     let y = head.centre().y;
     if is_opened {
         let back = sheet.badge(
@@ -96,13 +103,13 @@ fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f
 
     // A close-up highlights its partition by drawing no others.
     sheet.target(Target::Partition(index), bounds);
-    if sheet
+    let has_label = sheet
         .shown
         .pointed
         .labels
         .iter()
-        .all(|(target, _)| *target != Target::Partition(index))
-    {
+        .any(|(target, _)| *target == Target::Partition(index));
+    if !has_label {
         sheet.needs_no_mark(Target::Partition(index));
     }
     let description = descriptions::of_row(sheet, &stack.row);

@@ -16,6 +16,8 @@ const STRIP_SHARE: f64 = 0.76;
 const MAX_STRIP_HEIGHT: f64 = 76.0;
 /// The height for each shelf, in multiples of the font size, from which the cards above have two lines.
 const EMS_FOR_TALL_CARDS: f64 = 8.5;
+/// The share of any unused height that goes above the stack.
+const TOP_MARGIN_SHARE: f64 = 0.45;
 
 /// The widths that differ between a narrow and a wide picture, in multiples of the font size.
 struct Spacing {
@@ -87,14 +89,17 @@ pub(super) struct Layout<'v> {
 }
 
 impl<'v> Layout<'v> {
+    /// Lays out the stack for the partition in `row`. The sheet grows if the shelves do not fit.
     pub(super) fn new(sheet: &mut Sheet<'v>, row: &PartitionRow) -> Self {
-        let ((width, height), font) = (sheet.size, sheet.font);
+        let (width, height) = sheet.size;
+        let font = sheet.font;
         let spacing = if sheet.is_narrow() {
             Spacing::NARROW
         } else {
             Spacing::WIDE
         };
-        let (view, details) = (&*sheet.shown.view, sheet.style.details);
+        let view = &*sheet.shown.view;
+        let details = sheet.style.details;
         let has_shelf =
             |broker: &&BrokerView| view.brokers.len() <= MAX_BROKERS || row.partition.replicas.contains(&broker.id);
         let brokers = Vec::from_iter(view.brokers.iter().filter(has_shelf));
@@ -103,13 +108,16 @@ impl<'v> Layout<'v> {
         // From the top: the cards, and a gap above each shelf. The last shelf has half a gap below it.
         let margin = spacing.margin * font;
         let head_height = ProducerCard::height(font, height >= EMS_FOR_TALL_CARDS * font * count);
-        let free = height - head_height - margin.min(0.015 * height) - 0.75 * font;
-        let pitch = (free / (count + 0.1))
+        let top_margin = margin.min(0.015 * height);
+        let bottom_margin = 0.75 * font;
+        let free_height = height - head_height - top_margin - bottom_margin;
+        let pitch = (free_height / (count + 0.1))
             .clamp(MIN_PITCH_EMS * font, MAX_PITCH_EMS * font)
             .floor();
-        let top = (margin.min(0.015 * height) + 0.45 * (free - count * pitch).max(0.0)).floor();
+        let unused_height = (free_height - count * pitch).max(0.0);
+        let top = (top_margin + TOP_MARGIN_SHARE * unused_height).floor();
         let gap = (GAP_SHARE * pitch).round();
-        sheet.grow_to(top + head_height + count * pitch + 0.75 * font);
+        sheet.grow_to(top + head_height + count * pitch + bottom_margin);
 
         // From the right: the consumer, the wires, the rings and the followers' line. The strips get the rest.
         let has_consumers = !details.is_close_up() || details.has(Detail::Lag);
@@ -122,14 +130,9 @@ impl<'v> Layout<'v> {
             count * pitch,
         );
         let wire_pitch = spacing.wire * font;
-        let wires = if has_heartbeats { count * wire_pitch } else { 0.0 };
-        let right = card.x
-            - wires
-            - if has_consumers || has_heartbeats {
-                0.6 * font
-            } else {
-                0.4 * font
-            };
+        let wires_width = if has_heartbeats { count * wire_pitch } else { 0.0 };
+        let padding_ems = if has_consumers || has_heartbeats { 0.6 } else { 0.4 };
+        let right = card.x - wires_width - padding_ems * font;
         let ring = if has_heartbeats {
             (spacing.ring * font).min(pitch - gap - 4.0)
         } else {
@@ -141,12 +144,17 @@ impl<'v> Layout<'v> {
         let shelf = |(index, broker): (usize, &'v BrokerView)| {
             let frame = Rect::new(left, card.y + gap + pitch * index as f64, right - left, pitch - gap);
             let name = Rect::new(left + spacing.crown * font, frame.y, spacing.name * font, frame.h);
-            let h = (STRIP_SHARE * frame.h).min(MAX_STRIP_HEIGHT).round();
+            let strip_height = (STRIP_SHARE * frame.h).min(MAX_STRIP_HEIGHT).round();
             Shelf {
                 broker,
                 frame,
                 name,
-                strip: Rect::new(name.right(), frame.centre().y - h / 2.0, strips_right - name.right(), h),
+                strip: Rect::new(
+                    name.right(),
+                    frame.centre().y - strip_height / 2.0,
+                    strips_right - name.right(),
+                    strip_height,
+                ),
             }
         };
 

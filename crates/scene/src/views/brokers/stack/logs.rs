@@ -14,11 +14,13 @@ const DUPLICATE_MS: f64 = 4_000.0;
 /// The instance of its tile.
 const DUPLICATE: u16 = u16::MAX;
 
+/// Draws each replica's log. Consumers read the leader's, so only that has their cursor and committed offset.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
     let row = &stack.row;
     for (replica, strip) in &stack.replicas {
         let is_read = replica.role.has_crown();
-        let slot = replica.draw_log(sheet, row, strip, stack.cursor.filter(|_| is_read));
+        let read_up_to = if is_read { stack.cursor } else { None };
+        let slot = replica.draw_log(sheet, row, strip, read_up_to);
         replica.add_hotspot(sheet, row, strip.rect);
 
         // What the log lacks is named where it would be.
@@ -33,21 +35,15 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
 
         let mut shapes = acknowledgements(sheet, stack, replica, strip);
         if is_read {
-            let committed = row
-                .partition
-                .committed
-                .filter(|_| sheet.style.details.has(Detail::Commits));
-            let committed = committed.filter(|offset| stack.cursor.is_some() && strip.shows(*offset));
-            shapes.extend(
-                committed
-                    .into_iter()
-                    .flat_map(|offset| commit_mark(strip.border(offset), strip.rect)),
-            );
-            shapes.extend(
-                stack
-                    .cursor
-                    .map(|offset| cursor(strip.border(offset), strip.rect, Ink::Text)),
-            );
+            if let Some(position) = stack.cursor {
+                if sheet.style.details.has(Detail::Commits)
+                    && let Some(committed) = row.partition.committed
+                    && strip.shows(committed)
+                {
+                    shapes.extend(commit_mark(strip.border(committed), strip.rect));
+                }
+                shapes.push(cursor(strip.border(position), strip.rect, Ink::Text));
+            }
             draw_watermark(sheet, stack, replica, strip);
             draw_duplicate(sheet, stack, strip, slot);
         }
@@ -60,12 +56,12 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
 fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Strip) -> Vec<Shape> {
     let view = replica.view;
     let has_led = replica.role.has_crown() || replica.role == Role::Deposed || view.diverges_at < view.log_end;
-    let is_asked = sheet
+    let shows_acks = sheet
         .style
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::Acks));
-    if !is_asked || !has_led || !strip.has_cells() {
+    if !shows_acks || !has_led || !strip.has_cells() {
         return Vec::new();
     }
 
@@ -93,13 +89,16 @@ fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Str
 /// Draws the leader's high watermark across all replicas, with its name in a gap between two of them.
 fn draw_watermark(sheet: &mut Sheet, stack: &Stack, leader: &Replica, strip: &Strip) -> Option<()> {
     let x = leader.watermark(sheet, strip)?;
-    let all = stack
+    let strips = stack
         .replicas
         .iter()
         .map(|(_, strip)| strip.rect)
         .reduce(|all, rect| all.union(&rect))?;
-    sheet.front.push(watermark(x, (all.y - 3.0, all.bottom() + 3.0), true));
+    sheet
+        .front
+        .push(watermark(x, (strips.y - 3.0, strips.bottom() + 3.0), true));
 
+    // The caption may go into the gap above any follower, or below the last strip, on either side of the line.
     let shelves = stack
         .layout
         .shelves
@@ -107,8 +106,8 @@ fn draw_watermark(sheet: &mut Sheet, stack: &Stack, leader: &Replica, strip: &St
         .filter(|shelf| shelf.broker.id != leader.broker.id);
     let gaps = shelves
         .map(|shelf| stack.layout.ribbon_y(shelf) + 1.0)
-        .filter(|y| *y > all.y);
-    let labels = gaps.chain([all.bottom() + sheet.font]).flat_map(|y| {
+        .filter(|y| *y > strips.y);
+    let labels = gaps.chain([strips.bottom() + sheet.font]).flat_map(|y| {
         let label = |x: f64| sheet.text(x, y, Ink::Ok, "high watermark").strong();
         [label(x - 6.0).end(), label(x + 6.0)]
     });

@@ -49,20 +49,31 @@ impl Stack<'_> {
     }
 }
 
-pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
+/// Lays out the stack for the first of the `candidates`, and draws all its parts.
+pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
     sheet.focus_on_logs();
-    let is_opened = wanted.is_opened;
-    let Some(row) = wanted.split(sheet, 1).0.pop() else {
+    let is_opened = candidates.is_opened;
+    let (mut rows, _) = candidates.split(sheet, 1);
+    let Some(row) = rows.pop() else {
         return sheet.nothing_to_show("The topic does not exist.");
     };
 
     let layout = Layout::new(sheet, &row);
     let partition = row.partition;
     let has_consumers = layout.card.w > 0.0;
-    let mut consumers = sheet.shown.view.consumers.iter().filter(|_| has_consumers);
-    let first = consumers.clone().next();
-    let owner = consumers.find(|one| one.owned.iter().any(|owned| owned.partition == partition.index));
-    let cursor = partition.position.or(partition.committed).filter(|_| has_consumers);
+    let consumers: &[ConsumerView] = if has_consumers {
+        &sheet.shown.view.consumers
+    } else {
+        &[]
+    };
+    let owner = consumers
+        .iter()
+        .find(|consumer| consumer.owned.iter().any(|owned| owned.partition == partition.index));
+    let cursor = if has_consumers {
+        partition.position.or(partition.committed)
+    } else {
+        None
+    };
 
     let replicas = Replica::all(sheet, &row);
     let strip = |replica: &Replica| {
@@ -92,7 +103,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, wanted: RowCandidates<'v>) {
     logs::draw(sheet, &stack);
     frames::draw_crowns(sheet, &stack);
     head::draw(sheet, &stack, is_opened);
-    if let Some(consumer) = owner.or(first) {
+    if let Some(consumer) = owner.or(consumers.first()) {
         consumer::draw(sheet, consumer, card);
         sheet.target(Target::Group, card);
     }

@@ -38,36 +38,35 @@ pub(super) fn card(sheet: &Sheet, stack: &Stack) -> Rect {
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficRoute> {
     let layout = &stack.layout;
     let crowned = stack.crowned(sheet);
+    // The producers send to the leader that they know of, which may be a frozen former one.
     let addressed = frozen_leader(sheet, stack).or(crowned);
-    let ribbon = |broker: BrokerId| Some((layout.ribbon_y(stack.shelf(broker)?), slot(stack, broker)?));
-    let to_leader = addressed
-        .and_then(ribbon)
-        .map(|(y, slot)| layout.producers.ribbon(layout.trunk_x, y, slot));
+    let ribbon_to = |broker: BrokerId| {
+        let y = layout.ribbon_y(stack.shelf(broker)?);
+        Some(layout.producers.ribbon(layout.trunk_x, y, slot(stack, broker)?))
+    };
+    let to_leader = addressed.and_then(ribbon_to);
 
     let reader = reader_line(stack, crowned, card);
     let routes = traffic::routes(sheet, &stack.row, &|kind, leader, to| match (kind, to) {
         // No record goes to a leader that the producer does not know of.
-        (FlightKind::Produce, _) if to == leader.into() => to_leader.clone().filter(|_| addressed == crowned),
-        (FlightKind::Produce, NodeId::Broker(id)) => {
-            ribbon(BrokerId(id)).map(|(y, slot)| layout.producers.ribbon(layout.trunk_x, y, slot))
-        }
+        (FlightKind::Produce, _) if to == leader.into() && addressed != crowned => None,
+        (FlightKind::Produce, _) if to == leader.into() => to_leader.clone(),
+        (FlightKind::Produce, NodeId::Broker(id)) => ribbon_to(BrokerId(id)),
         (_, NodeId::Broker(id)) => fetch_line(stack, leader, BrokerId(id)),
-        _ => reader
-            .as_ref()
-            .filter(|_| stack.owner.is_some())
-            .map(|line| line.courses.clone()),
+        _ if stack.owner.is_some() => reader.as_ref().map(|line| line.courses.clone()),
+        _ => None,
     });
 
     let width = (RIBBON_SHARE * layout.gap).clamp(MIN_RIBBON, MAX_RIBBON);
     let ribbon = |courses: &[Course]| Ink::Edge.stroke(width).flat().faded(0.5).path(path_along(courses));
     let mut shapes = Vec::from_iter(to_leader.as_deref().map(ribbon));
     let mut arrows = PathData::default();
-    addressed
-        .and_then(|leader| slot(stack, leader))
-        .into_iter()
-        .for_each(|slot| sheet.add_arrowhead(&mut arrows, slot));
+    if let Some(free_slot) = addressed.and_then(|leader| slot(stack, leader)) {
+        sheet.add_arrowhead(&mut arrows, free_slot);
+    }
     for route in &routes {
         match route.kind {
+            // A deposed leader that still takes writes gets a ribbon, too.
             FlightKind::Produce if addressed.map(NodeId::from) != Some(route.to) => shapes.push(ribbon(&route.courses)),
             FlightKind::Replicate => _ = draw_fetch(sheet, stack, route),
             _ => {}
@@ -96,7 +95,8 @@ fn frozen_leader(sheet: &Sheet, stack: &Stack) -> Option<BrokerId> {
 
 /// Returns the line from the leader's cursor to the consumer.
 fn reader_line(stack: &Stack, leader: Option<BrokerId>, card: Rect) -> Option<ReaderLine> {
-    let (shelf, (_, strip)) = (stack.shelf(leader?)?, stack.replica(leader?)?);
+    let shelf = stack.shelf(leader?)?;
+    let (_, strip) = stack.replica(leader?)?;
     let y = shelf.frame.bottom() + 0.45 * stack.layout.gap;
     let lane = Rect {
         w: shelf.frame.right() - TURN_RADIUS - strip.rect.x,
@@ -129,27 +129,31 @@ fn draw_fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<
         .shelves
         .iter()
         .find(|shelf| route.to == shelf.broker.id.into())?;
-    let first = route
-        .courses
-        .first()
-        .filter(|_| ProcessStatus::from(shelf.broker.process).runs())?;
+    if !ProcessStatus::from(shelf.broker.process).runs() {
+        return None;
+    }
+
+    let first = route.courses.first()?;
     let mut path = path_along(&route.courses);
     // A caption is known by its layer. In a shared one, the label of one follower would be taken for that of the other.
     let id = format!("fetch-P{}-B{}", stack.row.partition.index, shelf.broker.id.0);
-    if route.passed_us.is_none() && stack.replica(shelf.broker.id)?.0.view.log_end > 0 {
+    // No record has passed to an empty replica either, but its route is not blocked.
+    let log_end = || stack.replica(shelf.broker.id).map(|(replica, _)| replica.view.log_end);
+    let is_blocked = route.passed_us.is_none() && log_end()? > 0;
+    if is_blocked {
         sheet.layer(id, vec![Ink::Edge.stroke(1.2).dashed().path(path)]);
         return Some(());
     }
 
     let tip = first.at(0.0);
     path.add_arrow(Point::new(tip.x + 1.0, tip.y), tip, 0.4 * sheet.font);
-    let is_below = tip.y < shelf.frame.y;
-    let y = if is_below {
+    let is_below_leader = tip.y < shelf.frame.y;
+    let label_y = if is_below_leader {
         shelf.frame.y - stack.layout.gap / 2.0
     } else {
         shelf.frame.bottom() + stack.layout.gap / 2.0
     };
-    let label = sheet.text(stack.layout.fetch_x, y, Ink::Soft, "fetch").middle();
+    let label = sheet.text(stack.layout.fetch_x, label_y, Ink::Soft, "fetch").middle();
     sheet.layer(id, vec![Ink::Soft.stroke(0.13 * sheet.font).path(path)]);
     // A step about heartbeats does not need the word, which would blink as a followed record passes it.
     if !sheet.style.details.is_chosen(Detail::Heartbeats) {
@@ -181,17 +185,19 @@ fn draw_unstored(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
 fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Option<()> {
     let row = &stack.row;
     row.blocking_symptom(sheet)?;
-    let (shelf, slot) = (stack.shelf(leader?)?, slot(stack, leader?)?);
+    let leader = leader?;
+    let shelf = stack.shelf(leader)?;
+    let slot = slot(stack, leader)?;
     let status = ProcessStatus::from_broker(shelf.broker, &sheet.shown.view);
     let is_closed = !status.runs() || status == ProcessStatus::CutOff || row.partition.unavailable_since_us.is_some();
 
-    let h = (0.6 * stack.layout.gap).max(8.0);
+    let height = (0.6 * stack.layout.gap).max(8.0);
     let left = shelf.name.x + sheet.font;
-    let tier = Rect::new(
+    let bounds = Rect::new(
         left,
-        stack.layout.ribbon_y(shelf) - h / 2.0,
+        stack.layout.ribbon_y(shelf) - height / 2.0,
         shelf.frame.right() - left,
-        h,
+        height,
     );
     let stuck = if sheet.style.details.has(Detail::Buffer) {
         row.waiting
@@ -203,6 +209,7 @@ fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Opt
         is_closed,
         ink: Ink::Warn,
     };
-    sheet.stuck_records("producers", tier, &stack.replica(leader?)?.1, slot, records);
+    let (_, strip) = stack.replica(leader)?;
+    sheet.stuck_records("producers", bounds, strip, slot, records);
     Some(())
 }

@@ -27,8 +27,10 @@ pub(crate) struct Chart {
     pub(crate) bands: Vec<RebalanceBand>,
 }
 
-/// Width of the lane names, in a wide and in a narrow chart.
-const NAMES: (f64, f64) = (112.0, 94.0);
+/// The width of the lane names in a wide chart.
+const WIDE_NAMES: f64 = 112.0;
+/// The width of the lane names in a narrow chart.
+const NARROW_NAMES: f64 = 94.0;
 /// Below this width, a chart is narrow.
 const NARROW: f64 = 560.0;
 /// Margin on the right.
@@ -38,20 +40,20 @@ const FOOT: f64 = 20.0;
 
 impl Chart {
     /// Lays out the history in a chart that is `width` pixels wide.
-    pub(crate) fn new(past: &ChartHistory, reading: ChartLanes, width: f64) -> Self {
-        let names = if width < NARROW { NAMES.1 } else { NAMES.0 };
-        let (from_us, until_us) = past.window.at(past.now_us);
+    pub(crate) fn new(history: &ChartHistory, lane_kind: ChartLanes, width: f64) -> Self {
+        let names_width = if width < NARROW { NARROW_NAMES } else { WIDE_NAMES };
+        let (from_us, until_us) = history.window.at(history.now_us);
         let axis = Axis {
             from_us,
             until_us,
-            now_us: past.now_us,
-            x0: names,
-            x1: (width - EDGE).max(names + 40.0),
+            now_us: history.now_us,
+            x0: names_width,
+            x1: (width - EDGE).max(names_width + 40.0),
         };
         let top = f64::from(ROWS) * ROW + 6.0;
-        let lanes = match reading {
-            ChartLanes::Members => of_members(past, &axis, top),
-            ChartLanes::Partitions => of_partitions(past, &axis, top),
+        let lanes = match lane_kind {
+            ChartLanes::Members => of_members(history, &axis, top),
+            ChartLanes::Partitions => of_partitions(history, &axis, top),
         };
         let bottom = lanes.last().map_or(top + 40.0, |lane| lane.y + lane.h + 6.0);
         Self {
@@ -60,7 +62,7 @@ impl Chart {
             top,
             bottom,
             ticks: axis.ticks(),
-            bands: bands(past, &axis),
+            bands: bands(history, &axis),
             lanes,
             axis,
         }
@@ -100,11 +102,16 @@ impl Axis {
 
     /// Returns the x and the label of each tick.
     pub(crate) fn ticks(&self) -> Vec<(f64, String)> {
-        const STEPS: [Micros; 10] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
-        let span = (self.until_us - self.from_us).max(1);
+        const STEPS_S: [Micros; 10] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
+        let span_us = (self.until_us - self.from_us).max(1);
         let max_ticks = ((self.x1 - self.x0) / APART).max(1.0) as Micros;
-        let wide = |step: &Micros| span / (step * 1_000_000) < max_ticks;
-        let step = STEPS.into_iter().find(wide).unwrap_or(span / 1_000_000 / max_ticks + 1) * 1_000_000;
+        let is_wide_enough = |step_s: &Micros| span_us / (step_s * 1_000_000) < max_ticks;
+        let step_s = STEPS_S
+            .into_iter()
+            .find(is_wide_enough)
+            .unwrap_or(span_us / 1_000_000 / max_ticks + 1);
+        let step = step_s * 1_000_000;
+
         let first = self.from_us.div_ceil(step);
         (first..=self.until_us / step)
             .map(|n| (self.x(n * step), clock_s(n * step)))
@@ -160,70 +167,85 @@ const LETTER: f64 = 6.1;
 const AROUND: f64 = 12.0;
 
 /// Returns the visible rebalance bands, oldest first. Newer bands have priority for label space.
-pub(crate) fn bands(past: &ChartHistory, axis: &Axis) -> Vec<RebalanceBand> {
+pub(crate) fn bands(history: &ChartHistory, axis: &Axis) -> Vec<RebalanceBand> {
     let mut bands: Vec<(RebalanceBand, &ExplainedRebalance)> = Vec::new();
-    for explained in &past.rebalances {
-        let one = &explained.rebalance;
-        let until = one.until_us.unwrap_or(past.now_us);
-        let Some((from, end)) = axis.visible_range(one.from_us, until) else {
+    for explained in &history.rebalances {
+        let rebalance = &explained.rebalance;
+        let until_us = rebalance.until_us.unwrap_or(history.now_us);
+        let Some((left, right)) = axis.visible_range(rebalance.from_us, until_us) else {
             continue;
         };
-        let w = (end - from).max(NARROWEST);
-        let generation = one.generation;
-        if let Some((last, of)) = bands.last_mut().filter(|(last, _)| from < last.x + NARROWEST) {
-            last.w = (from + w - last.x).max(last.w);
+        let w = (right - left).max(NARROWEST);
+        let generation = rebalance.generation;
+
+        // A rebalance that starts too close to the last band joins it. The band then stands for the newer one.
+        if let Some((last, newest)) = bands.last_mut()
+            && left < last.x + NARROWEST
+        {
+            last.w = (left + w - last.x).max(last.w);
             last.count += 1;
-            (last.reason, last.generation, last.is_open) = (one.reason, generation, one.until_us.is_none());
-            *of = explained;
+            last.reason = rebalance.reason;
+            last.generation = generation;
+            last.is_open = rebalance.until_us.is_none();
+            *newest = explained;
             continue;
         }
         let band = RebalanceBand {
-            x: from,
+            x: left,
             w,
-            reason: one.reason,
+            reason: rebalance.reason,
             generation,
-            is_open: one.until_us.is_none(),
+            is_open: rebalance.until_us.is_none(),
             count: 1,
             label: None,
             title: String::new(),
         };
         bands.push((band, explained));
     }
-    let mut taken: [f64; ROWS as usize] = [f64::INFINITY; ROWS as usize];
+
+    let mut left_edges: [f64; ROWS as usize] = [f64::INFINITY; ROWS as usize];
     for (band, explained) in bands.iter_mut().rev() {
-        band.title = title(band, explained, past);
-        band.label = label(band, explained, past, axis, &mut taken);
+        band.title = title(band, explained, history);
+        band.label = label(band, explained, history, axis, &mut left_edges);
     }
     bands.into_iter().map(|(band, _)| band).collect()
 }
 
 /// Lays out a band's label in the lowest row with space beside the existing labels. Returns `None` if it fits nowhere.
+/// `left_edges` has the x of the leftmost label in each row.
 fn label(
     band: &RebalanceBand,
     explained: &ExplainedRebalance,
-    past: &ChartHistory,
+    history: &ChartHistory,
     axis: &Axis,
-    taken: &mut [f64; ROWS as usize],
+    left_edges: &mut [f64; ROWS as usize],
 ) -> Option<RebalanceLabel> {
-    let (short, long) = first_line(band, explained, past);
-    let wide = |text: &str| text.chars().count() as f64 * LETTER + AROUND;
-    let full = wide(&long).max(wide(&explained.why));
+    let (short, long) = first_line(band, explained, history);
+    let width_of = |text: &str| text.chars().count() as f64 * LETTER + AROUND;
+    let full_width = width_of(&long).max(width_of(&explained.why));
     let why = explained.why.as_str();
-    let brief = wide(&short).max(wide(why));
-    for (first, second, w) in [(&long, why, full), (&short, why, brief), (&short, "", wide(&short))] {
+    let brief_width = width_of(&short).max(width_of(why));
+
+    // The variants go from the most text to the least.
+    for (first, second, w) in [
+        (&long, why, full_width),
+        (&short, why, brief_width),
+        (&short, "", width_of(&short)),
+    ] {
         // If the label does not fit to the right of its band, it ends at the band's right edge.
         let is_left = band.x + w > axis.x1;
         let x = if is_left { band.x + band.w - w } else { band.x };
         // The label must be left of all labels in its row and above, because their lines go down through its row. Its
         // own line must be left of the labels below.
-        let line = if is_left { x + w } else { x };
-        let free = |row: &usize| {
-            taken[*row..].iter().all(|edge| x + w + 4.0 <= *edge)
-                && taken[..*row].iter().all(|edge| line + 2.0 <= *edge)
+        let line_x = if is_left { x + w } else { x };
+        let is_free = |row: &usize| {
+            left_edges[*row..].iter().all(|edge| x + w + 4.0 <= *edge)
+                && left_edges[..*row].iter().all(|edge| line_x + 2.0 <= *edge)
         };
-        let row = (0..taken.len()).find(free);
-        if let (Some(row), true) = (row, x >= axis.x0) {
-            taken[row] = x;
+        if x >= axis.x0
+            && let Some(row) = (0..left_edges.len()).find(is_free)
+        {
+            left_edges[row] = x;
             return Some(RebalanceLabel {
                 x,
                 w,
@@ -238,24 +260,28 @@ fn label(
 }
 
 /// Returns the first line of a rebalance's label, in a short form and with all metrics.
-fn first_line(band: &RebalanceBand, explained: &ExplainedRebalance, past: &ChartHistory) -> (String, String) {
-    let one = &explained.rebalance;
+fn first_line(band: &RebalanceBand, explained: &ExplainedRebalance, history: &ChartHistory) -> (String, String) {
+    let rebalance = &explained.rebalance;
     // The classic protocol knows the new generation only when all members have joined.
-    let short = match one.until_us {
-        None if !past.is_modern => "rebalance".to_owned(),
-        _ => format!("{} {}", if past.is_modern { "epoch" } else { "gen" }, band.generation),
+    let short = match rebalance.until_us {
+        None if !history.is_modern => "rebalance".to_owned(),
+        _ => format!(
+            "{} {}",
+            if history.is_modern { "epoch" } else { "gen" },
+            band.generation
+        ),
     };
-    let time = time_down(one.until_us.unwrap_or(past.now_us) - one.from_us);
-    let long = match one.until_us {
+    let time = time_down(rebalance.until_us.unwrap_or(history.now_us) - rebalance.from_us);
+    let long = match rebalance.until_us {
         _ if band.count > 1 => format!("{short} · {} rebalances", band.count),
         None => format!("{short} · {time} so far"),
-        Some(_) => format!("{short} · {time} · {} moved", one.moved),
+        Some(_) => format!("{short} · {time} · {} moved", rebalance.moved),
     };
     (short, long)
 }
 
-fn title(band: &RebalanceBand, explained: &ExplainedRebalance, past: &ChartHistory) -> String {
-    format!("{} · {}. Why?", first_line(band, explained, past).1, explained.why)
+fn title(band: &RebalanceBand, explained: &ExplainedRebalance, history: &ChartHistory) -> String {
+    format!("{} · {}. Why?", first_line(band, explained, history).1, explained.why)
 }
 
 #[cfg(test)]

@@ -12,14 +12,18 @@ use partitura_engine::log::TransactionState;
 use partitura_format::{grouped, shortened_among, time_up};
 use partitura_lesson::IntendedSymptom;
 
-/// The minimum and maximum distance between the centres of two cards.
-const PITCH: (f64, f64) = (64.0, 190.0);
+// The distance between the centres of two cards.
+const MIN_PITCH: f64 = 64.0;
+const MAX_PITCH: f64 = 190.0;
 
+/// Draws a card for each writer in the column `bounds`, with its wires to the `logs`.
 pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog], bounds: Rect) {
     let count = writers.len() as f64;
     let names = Vec::from_iter(writers.iter().map(|writer| writer.name.as_str()));
-    let pitch = (bounds.h / count.max(1.0)).clamp(PITCH.0, PITCH.1);
+    let pitch = (bounds.h / count.max(1.0)).clamp(MIN_PITCH, MAX_PITCH);
     sheet.grow_to(pitch * count);
+
+    // The cards are centred on the logs that they write to, as far as the picture allows.
     let is_written = |log: &&PlacedLog| writers.iter().any(|writer| writer.topics.contains(&log.topic.name));
     let written = logs
         .iter()
@@ -29,32 +33,14 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
     let top = (written.unwrap_or(bounds).centre().y - pitch * count / 2.0)
         .min(bounds.bottom() - pitch * count)
         .max(0.0);
+
     for (writer, index) in writers.iter().zip(0..) {
         let centre = Point::new(bounds.centre().x, top + pitch * (f64::from(index) + 0.5));
         let rect = around(centre, bounds.w, (pitch - 8.0).min(0.9 * bounds.w + 14.0));
         for log in logs.iter().filter(|log| log.replica.is_read) {
-            let is_open = writer
-                .transaction
-                .as_ref()
-                .is_some_and(|own| own.partitions.contains(&log.replica.id.0));
-            let from = Point::new(rect.x, centre.y);
-            let slot = log.next_slot();
-            let above = Point::new(log.lane.right(), log.lane.y - 0.4 * log.line);
-            let onward = turn_into(above, slot, 0.0);
-            let mut wire = path_along(&[vec![Course::Horizontal(from, above)], onward].concat());
-            let tip = Point::new(slot.centre().x, slot.y);
-            wire.add_arrow(Point::new(tip.x, above.y), tip, 5.0);
-            if is_open || writer.topics.contains(&log.topic.name) {
-                sheet.front.push(
-                    if is_open {
-                        Ink::Warn.stroke(3.0)
-                    } else {
-                        Ink::Edge.stroke(1.2)
-                    }
-                    .path(wire),
-                );
-            }
+            draw_wire(sheet, writer, Point::new(rect.x, centre.y), log);
         }
+
         let id = format!("writer-{}", writer.name);
         sheet.layer(
             &id,
@@ -65,7 +51,9 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
             NodeId::Consumer(number) => Target::Consumer(number),
             _ => Target::Producers,
         });
-        target.into_iter().for_each(|target| sheet.target(target, rect));
+        if let Some(target) = target {
+            sheet.target(target, rect);
+        }
         sheet.say(writer.description.trim_end());
         sheet.hotspot(
             id,
@@ -76,10 +64,36 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
     }
 }
 
+/// Draws an arrow from the point `from` on a writer's card to the free slot of `log`, if the writer writes there.
+fn draw_wire(sheet: &mut Sheet, writer: &LogWriter, from: Point, log: &PlacedLog) {
+    let (partition, _) = log.replica.id;
+    let is_open = writer
+        .transaction
+        .as_ref()
+        .is_some_and(|transaction| transaction.partitions.contains(&partition));
+    if !is_open && !writer.topics.contains(&log.topic.name) {
+        return;
+    }
+
+    let slot = log.next_slot();
+    let above = Point::new(log.lane.right(), log.lane.y - 0.4 * log.line);
+    let onward = turn_into(above, slot, 0.0);
+    let mut wire = path_along(&[vec![Course::Horizontal(from, above)], onward].concat());
+    let tip = Point::new(slot.centre().x, slot.y);
+    wire.add_arrow(Point::new(tip.x, above.y), tip, 5.0);
+    let pen = if is_open {
+        Ink::Warn.stroke(3.0)
+    } else {
+        Ink::Edge.stroke(1.2)
+    };
+    sheet.front.push(pen.path(wire));
+}
+
+/// Returns a writer's card: its symbol with a ring for the transaction's timeout, its `label`, and its state.
 fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape> {
     let transaction = writer.transaction.as_ref();
     let font = sheet.font;
-    let (ink, word) = match transaction.map(|own| own.state) {
+    let (ink, state_text) = match transaction.map(|transaction| transaction.state) {
         Some(TransactionState::Ongoing) => (Ink::Warn, "open"),
         Some(TransactionState::PrepareCommit) => (Ink::Warn, "commits"),
         Some(TransactionState::PrepareAbort) => (Ink::Warn, "aborts"),
@@ -88,21 +102,22 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         Some(TransactionState::Empty) | None => (Ink::Soft, ""),
     };
     let mut shapes = symbols::card(rect, writer.is_gone, (ink == Ink::Warn).then_some(ink));
-    let line = |from_below: f64, text: &str| {
+    let line = |lines_from_bottom: f64, text: &str| {
         text_at(
             rect.centre().x,
-            rect.bottom() - (1.25 * from_below + 0.9) * font,
+            rect.bottom() - (1.25 * lines_from_bottom + 0.9) * font,
             font,
             text,
         )
         .middle()
     };
+
     let radius = (0.5 * (rect.h - 3.0 * font) - 4.0).min(0.22 * rect.w);
     let centre = Point::new(rect.centre().x, rect.y + 0.5 * (rect.h - 2.7 * font));
-    let left = transaction.and_then(|own| own.left);
+    let time_left = transaction.and_then(|transaction| transaction.left);
     match writer.process {
         Some((NodeId::Consumer(_), status)) => {
-            let timeout = left.map(|(_, share)| share);
+            let timeout = time_left.map(|(_, share)| share);
             shapes.extend(
                 ConsumerSymbol {
                     timeout,
@@ -113,12 +128,15 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         }
         _ => {
             shapes.extend(
-                left.into_iter()
+                time_left
+                    .into_iter()
                     .flat_map(|(_, share)| symbols::ring(centre, radius, share, Ink::Warn)),
             );
+            // A negative radius makes the symbol point left, at the logs.
             shapes.extend(symbols::producer(centre, -0.62 * radius, Ink::Soft));
         }
     }
+
     // The transactional ids of real clients are long.
     let min_font = if sheet.style.is_simplified { sheet.min_font } else { 9.0 };
     let mut name = line(1.0, label);
@@ -130,18 +148,23 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         .clone()
         .size((font * (rect.w - 3.0) / name.clone().strong().width()).clamp(min_font, font));
     shapes.push(Ink::Text.text(name.strong().fit(rect.w)));
-    let notice = writer
-        .process
-        .and_then(|(_, status)| status.notice().filter(|_| !status.runs()));
+
+    let notice = match writer.process {
+        Some((_, status)) if !status.runs() => status.notice(),
+        _ => None,
+    };
     let state = match (notice, transaction) {
         (Some(notice), _) => line(0.0, &notice).ink(if writer.is_gone { Ink::Bad } else { Ink::Warn }),
-        (None, Some(own)) if own.waiting > 0 => line(0.0, &format!("holds {}", grouped(own.waiting))).ink(Ink::Warn),
+        (None, Some(transaction)) if transaction.waiting > 0 => {
+            line(0.0, &format!("holds {}", grouped(transaction.waiting))).ink(Ink::Warn)
+        }
         // The time left could give away the answer to the lesson's open question.
-        _ => match left.filter(|_| !sheet.style.hides_results) {
-            Some((left_us, _)) => line(0.0, &format!("{word}, {} left", time_up(left_us)))
-                .or(line(0.0, word), rect.w)
+        _ if sheet.style.hides_results => line(0.0, state_text).ink(ink),
+        _ => match time_left {
+            Some((left_us, _)) => line(0.0, &format!("{state_text}, {} left", time_up(left_us)))
+                .or(line(0.0, state_text), rect.w)
                 .ink(ink),
-            None => line(0.0, word).ink(ink),
+            None => line(0.0, state_text).ink(ink),
         },
     };
     shapes.push(Shape::Text(state.fit(rect.w)));

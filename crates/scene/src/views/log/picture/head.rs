@@ -9,6 +9,7 @@ use partitura_draw::{Ink, Label, Point, Rect, text_at};
 use partitura_format::counted;
 use partitura_lesson::Detail;
 
+/// Draws the header of `log`. The name comes from the left, the badges from the right, and the notes fill the rest.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let topic = log.topic;
     let replica = log.replica;
@@ -19,22 +20,25 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         None => (log.head.x, log.head.y + log.line / 2.0),
     };
     let mut shapes = Vec::new();
-    let first = topic.replicas.iter().find(|replica| replica.store.is_none());
-    let is_first = first.is_some_and(|first| first.id == replica.id);
+    let first_replica = topic.replicas.iter().find(|replica| replica.store.is_none());
+    let is_first = first_replica.is_some_and(|first| first.id == replica.id);
     let policy = log.policy.map(|rect| Ink::Soft.text(policy_label(topic, rect, font)));
     if let Some(store) = &replica.store {
         sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
         return super::store::draw_head(sheet, log, store.symptom.as_deref());
     }
     shapes.extend(policy);
+
     let is_close_up = sheet
         .style
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::CloseUp));
-    let name = match is_close_up && topic.replicas.len() + topic.hidden == 1 {
-        true => topic.name.clone(),
-        false => format!("{} P{}", topic.name, partition.index),
+    let is_only_log = topic.replicas.len() + topic.hidden == 1;
+    let name = if is_close_up && is_only_log {
+        topic.name.clone()
+    } else {
+        format!("{} P{}", topic.name, partition.index)
     };
     let name = text_at(x, y, font + 2.0, name)
         .strong()
@@ -50,36 +54,47 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         ));
         left += 1.5 * font;
     }
+
     if sheet.style.details.is_free() {
         let files = Badge {
             is_filled: sheet.request.choices.replica == Some(replica.id),
             ..Badge::new("Files", Ink::Soft)
         };
         right -= files.width() + 6.0;
-        let at = Point::new(right + 6.0, y);
-        sheet.drawing.hints.extend(files.shapes(at));
+        let button_left = Point::new(right + 6.0, y);
+        sheet.drawing.hints.extend(files.shapes(button_left));
         let description = "Lists the files of this log, or closes the list.".to_owned();
         let click = Click::on(Target::Files(partition, broker));
-        sheet.hotspot(format!("files-{}", log.id), files.frame(at), description, click);
+        sheet.hotspot(
+            format!("files-{}", log.id),
+            files.frame(button_left),
+            description,
+            click,
+        );
     }
-    let title = topic.marks.title.as_ref().filter(|_| is_first);
-    let symptom = topic
-        .marks
-        .partitions
-        .get(&partition.index)
-        .filter(|_| replica.is_read)
-        .or(title);
-    if let Some(mark) = symptom.filter(|_| !is_close_up) {
+
+    // A partition's symptom goes on the replica that consumers read, and the topic's on its first log.
+    let topic_mark = if is_first { topic.marks.title.as_ref() } else { None };
+    let partition_mark = if replica.is_read {
+        topic.marks.partitions.get(&partition.index)
+    } else {
+        None
+    };
+    let symptom = partition_mark.or(topic_mark);
+    if !is_close_up && let Some(mark) = symptom {
         let badge = mark.badge_within(right - left, sheet.min_font);
         right -= badge.width() + 6.0;
         shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
     }
-    let location = match replica.is_leader {
-        _ if is_close_up => String::new(),
-        // A phone has no space for both, and the broker matters only beside another replica.
-        true if sheet.is_narrow() && topic.replicas.len() == 1 && !replica.metrics.is_empty() => String::new(),
-        true => replica.broker.clone(),
-        false => format!("{} · {}", replica.broker, replica.role),
+
+    // A phone has no space for both the broker and the metrics, and the broker matters only beside another replica.
+    let prefers_metrics = sheet.is_narrow() && topic.replicas.len() == 1 && !replica.metrics.is_empty();
+    let location = if is_close_up || (replica.is_leader && prefers_metrics) {
+        String::new()
+    } else if replica.is_leader {
+        replica.broker.clone()
+    } else {
+        format!("{} · {}", replica.broker, replica.role)
     };
     // The most urgent text gets its space first. A narrow header keeps only the end of the batch text, which has the
     // bytes per record.
@@ -99,15 +114,19 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let mut fitting = notes.map(|(text, ink)| {
         let label = text_at(0.0, y, font, text).ink(ink);
         let fits = !text.is_empty() && label.width() <= free_width;
-        free_width -= if fits { label.width() + gap } else { 0.0 };
+        if fits {
+            free_width -= label.width() + gap;
+        }
         fits.then_some(label)
     });
+    // In the line, the two most urgent texts come last.
     fitting.rotate_left(2);
     for mut label in fitting.into_iter().flatten() {
         label.at.x = left;
         left += label.width() + gap;
         shapes.push(label.ink.text(label));
     }
+
     if topic.hidden > 0 && topic.replicas.last().is_some_and(|last| last.id == replica.id) {
         let below = log.readers.last().unwrap_or(&log.foot).bottom() + log.line / 2.0 + 2.0;
         let more = counted(topic.hidden as u64, "more partition");
@@ -134,6 +153,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         sheet.say(format!("Topic {}. {}", topic.name, topic.policy));
     }
     sheet.say(description.trim_end());
+
     let click = if topic.is_shown {
         Click::on(Target::Replica(partition.index, broker))
     } else {

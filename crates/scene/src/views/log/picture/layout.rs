@@ -6,17 +6,18 @@ use crate::views::log::strip::COLUMNS;
 use partitura_draw::{Course, Point, Rect};
 use std::ops::Range;
 
-/// The minimum and maximum height of a record.
-const TILE: (f64, f64) = (16.0, 92.0);
+// The height of a record.
+const MIN_TILE: f64 = 16.0;
+const MAX_TILE: f64 = 92.0;
 /// The height of the retention bars, as a multiple of the height of a record. `READER` is that factor for the row of a
 /// group.
 const LIFE: f64 = 1.3;
 const READER: f64 = 0.6;
 /// How much higher than a line of text the card of a group is.
 pub(super) const CARD_PADDING: f64 = 5.0;
-/// The minimum and maximum height of the row in which the producers' ribbon runs, in lines of text. The highest has space
-/// for a tag.
-const RIBBON_LINES: (f64, f64) = (0.8, 1.7);
+// The height of the row in which the producers' ribbon runs, in lines of text. The highest has space for a tag.
+const MIN_RIBBON_LINES: f64 = 0.8;
+const MAX_RIBBON_LINES: f64 = 1.7;
 /// The height of a header that has the producers' card, in lines of text.
 const CARD_LINES: f64 = 1.35;
 /// The possible capacities of a lane, in columns. A lane moves to the next one only when it is full, so that its
@@ -115,19 +116,26 @@ struct Scale {
     has_feet: bool,
 }
 
+/// Lays out the logs in `bounds`, with the highest records that fit. If space is short, the text gets smaller and the
+/// optional rows are dropped. The sheet grows if that is not enough.
 pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) -> Vec<PlacedLog<'s>> {
     let is_free = sheet.style.details.is_free();
-    let height = |scale| stack(scene, bounds, scale, is_free).1 - bounds.y;
+    let height = |scale| {
+        let (_, bottom) = stack(scene, bounds, scale, is_free);
+        bottom - bounds.y
+    };
     let scale_for = |font: f64| Scale {
         line: (1.3 * font).round(),
-        tile: TILE.0,
+        tile: MIN_TILE,
         gap: 3.0,
         has_segments: scene.has_segments,
         has_notes: true,
         has_feet: true,
     };
+
     // Many logs in a low picture need smaller text.
-    let small = (sheet.font, sheet.min_font);
+    let small_font = sheet.font;
+    let small_min_font = sheet.min_font;
     sheet.focus_on_logs();
     let lowest = Scale {
         has_notes: is_free,
@@ -136,49 +144,58 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
         ..scale_for(sheet.font)
     };
     if height(lowest) > bounds.h {
-        (sheet.font, sheet.min_font) = small;
+        sheet.font = small_font;
+        sheet.min_font = small_min_font;
     }
+
     let mut scale = scale_for(sheet.font);
     scale.has_notes = is_free
         || height(Scale {
-            tile: 1.5 * TILE.0,
+            tile: 1.5 * MIN_TILE,
             ..scale
         }) <= bounds.h;
     if height(scale) > bounds.h {
-        (scale.has_feet, scale.line) = (false, (1.2 * sheet.font).round());
+        scale.has_feet = false;
+        scale.line = (1.2 * sheet.font).round();
     }
+
     // A record that is much higher than wide looks like a bar.
     let slots = scene.topics.iter().map(slots).min().unwrap_or(COLUMNS);
-    let highest = (3.4 * bounds.w / slots as f64).min(0.3 * bounds.w).min(TILE.1);
+    let highest = (3.4 * bounds.w / slots as f64).min(0.3 * bounds.w).min(MAX_TILE);
     let grown = |tile: f64| Scale {
         tile,
         gap: (0.3 * tile - 2.0).min(24.0),
         ..scale
     };
-    let fitting = (TILE.0 as u32..=highest as u32)
+    let candidates = (MIN_TILE as u32..=highest as u32)
         .step_by(2)
         .map(f64::from)
         .collect::<Vec<_>>();
-    let index = fitting.partition_point(|tile| height(grown(*tile)) <= bounds.h);
-    let tile = index.checked_sub(1).map_or(TILE.0, |last| fitting[last]);
-    sheet.grow_to(height(grown(tile)) + 4.0);
-    let y = bounds.y + 0.45 * (bounds.h - height(grown(tile))).max(0.0);
+    let fitting_count = candidates.partition_point(|tile| height(grown(*tile)) <= bounds.h);
+    let tile = fitting_count.checked_sub(1).map_or(MIN_TILE, |last| candidates[last]);
+
     let scale = grown(tile);
-    stack(scene, Rect { y, ..bounds }, scale, is_free).0
+    let total_height = height(scale);
+    sheet.grow_to(total_height + 4.0);
+    let y = bounds.y + 0.45 * (bounds.h - total_height).max(0.0);
+    let (logs, _) = stack(scene, Rect { y, ..bounds }, scale, is_free);
+    logs
 }
 
+/// Returns the number of columns for which the topic's lanes have space.
 fn slots(topic: &TopicLogs) -> usize {
     let has_widths = topic.replicas.iter().any(|replica| !replica.widths.is_empty());
+    if has_widths {
+        return COLUMNS;
+    }
+
     let longest = topic
         .replicas
         .iter()
         .map(|replica| replica.strip.columns.len())
         .max()
         .unwrap_or(0);
-    SLOTS
-        .into_iter()
-        .find(|slots| *slots >= longest && !has_widths)
-        .unwrap_or(COLUMNS)
+    SLOTS.into_iter().find(|slots| *slots >= longest).unwrap_or(COLUMNS)
 }
 
 /// Whether the picture has only one short compacted log without readers. A table of each key's newest record is then
@@ -201,6 +218,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
     let Scale { line, tile, .. } = scale;
     let mut y = bounds.y;
     let mut logs = Vec::new();
+    // Takes the next row of this height, below the rows taken so far.
     let mut row = |height: f64| {
         y += height;
         Rect::new(bounds.x, y - height, bounds.w, height)
@@ -209,7 +227,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
     for topic in &scene.topics {
         let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_free || !topic.is_usual);
         // The slot for the next record needs space even if the lane is full.
-        let inlet = bounds.w / (slots(topic) + 1) as f64;
+        let next_slot_width = bounds.w / (slots(topic) + 1) as f64;
         for (index, replica) in topic.replicas.iter().enumerate() {
             row(if logs.is_empty() { 0.0 } else { scale.gap });
             let policy = (has_policy && index == 0).then(|| row(line));
@@ -219,7 +237,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
             } else {
                 line + 0.5 * pad
             });
-            let ribbon_height = (0.75 * tile).clamp(RIBBON_LINES.0 * line, RIBBON_LINES.1 * line);
+            let ribbon_height = (0.75 * tile).clamp(MIN_RIBBON_LINES * line, MAX_RIBBON_LINES * line);
             let ribbon = row(if has_ribbon { ribbon_height } else { 0.0 });
             let lifetime_bars = row(if replica.lifetimes.is_empty() {
                 0.0
@@ -232,16 +250,20 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                 .map(|bracket| bracket.level + 1)
                 .max()
                 .unwrap_or(1);
-            let brackets = row(match topic.has_transactions {
-                true => levels as f64 * (line + 0.4 * pad),
-                false if replica.last_batch.is_empty() => 0.0,
-                false => 4.0 + 0.5 * pad,
+            let brackets = row(if topic.has_transactions {
+                levels as f64 * (line + 0.4 * pad)
+            } else if replica.last_batch.is_empty() {
+                0.0
+            } else {
+                // The brackets around batches have no label.
+                4.0 + 0.5 * pad
             });
-            let above = pad + if scale.has_segments { line } else { 0.0 };
-            let lane = row(above + tile + pad);
-            let tiles = Rect::new(lane.x + pad, lane.y + above, lane.w - pad - inlet, tile);
+
+            let above_tiles = pad + if scale.has_segments { line } else { 0.0 };
+            let lane = row(above_tiles + tile + pad);
+            let tiles = Rect::new(lane.x + pad, lane.y + above_tiles, lane.w - pad - next_slot_width, tile);
             let pitch = tiles.w / slots(topic) as f64;
-            let ends = (0..replica.strip.columns.len()).scan(tiles.x, |x, column| {
+            let right_edges = (0..replica.strip.columns.len()).scan(tiles.x, |x, column| {
                 *x += pitch * replica.widths.get(column).unwrap_or(&1.0);
                 Some(*x)
             });
@@ -250,10 +272,12 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
             } else {
                 0.0
             });
+
+            let (partition, broker) = replica.id;
             logs.push(PlacedLog {
                 topic,
                 replica,
-                id: format!("{}-{}-B{}", topic.name, replica.id.0.index, replica.id.1.0),
+                id: format!("{}-{}-B{}", topic.name, partition.index, broker.0),
                 line,
                 policy,
                 head,
@@ -269,7 +293,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                     .map(|_| row((READER * tile).clamp(11.0, 44.0) + line + CARD_PADDING))
                     .collect(),
                 latest: has_latest(scene).then(|| row(0.9 * tile + 6.0 * line)),
-                borders: [tiles.x].into_iter().chain(ends).collect(),
+                borders: [tiles.x].into_iter().chain(right_edges).collect(),
             });
         }
         // Reserve a row for the text about the hidden partitions.

@@ -6,8 +6,9 @@ use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
 use crate::views::log::cleanup::SegmentState;
 use partitura_draw::{Ink, RecordLook, around, symbols};
 
+/// Returns the entries of the legend of the view *Log*.
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
-    let at = SAMPLE.centre();
+    let centre = SAMPLE.centre();
     let tile = |look| sample_tile("A", look).shapes();
     entries([
         (
@@ -21,14 +22,17 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "A tombstone: it has no value, and deletes its key.",
         ),
         (
-            vec![symbols::empty_slots([around(at, 20.0, 22.0)], Ink::Edge)],
+            vec![symbols::empty_slots([around(centre, 20.0, 22.0)], Ink::Edge)],
             "The cleaner or retention has removed the record. Its offset stays empty.",
         ),
         (
-            symbols::tick_symbol(at, 11.0).to_vec(),
+            symbols::tick_symbol(centre, 11.0).to_vec(),
             "A commit marker. It takes an offset, and no application sees it.",
         ),
-        (symbols::cross_symbol(at, 11.0, Ink::Soft).to_vec(), "An abort marker."),
+        (
+            symbols::cross_symbol(centre, 11.0, Ink::Soft).to_vec(),
+            "An abort marker.",
+        ),
         (
             segment(SAMPLE.inset(2.0), SegmentState::Closed(Some(0.6)), "7 s", 11.0),
             "A segment, with the time until retention deletes it.",
@@ -38,11 +42,11 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "A segment in the remote store. The disk can free it.",
         ),
         (
-            last_stable(around(at, 40.0, 30.0)).to_vec(),
+            last_stable(around(centre, 40.0, 30.0)).to_vec(),
             "The last stable offset. A consumer with read_committed stops here.",
         ),
         (
-            vec![symbols::watermark(at.x, (4.0, 32.0), true)],
+            vec![symbols::watermark(centre.x, (4.0, 32.0), true)],
             "The high watermark. All consumers stop here.",
         ),
     ])

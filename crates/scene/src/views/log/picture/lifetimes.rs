@@ -7,18 +7,21 @@ use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_engine::setup::Setting;
 use partitura_format::{percent_rounded, seconds_down};
 
+/// Draws the bars of a log's records. A timestamp in the future or too far in the past gets a red arrow instead.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.replica.lifetimes.is_empty() {
         return;
     }
-    let limit = log.lifetime_bars.y + 2.0 * log.line;
-    let floor = log.lifetime_bars.bottom() - 2.0;
+
+    let full_y = log.lifetime_bars.y + 2.0 * log.line;
+    let floor_y = log.lifetime_bars.bottom() - 2.0;
     let font = sheet.font;
     let mut shapes = vec![Ink::Edge.stroke(1.0).dashed().path(PathData::lines(&[
-        (log.lifetime_bars.x, limit),
-        (log.lifetime_bars.right(), limit),
+        (log.lifetime_bars.x, full_y),
+        (log.lifetime_bars.right(), full_y),
     ]))];
-    let mut taken: Vec<Rect> = Vec::new();
+
+    let mut label_bounds: Vec<Rect> = Vec::new();
     for (index, lifetime) in log
         .replica
         .lifetimes
@@ -28,69 +31,89 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     {
         let slot = log.span(index..index + 1, log.lifetime_bars);
         let x = slot.centre().x;
-        let half = (0.2 * slot.w).min(14.0);
-        let (ink, top, said) = match lifetime.beyond {
+        let half_width = (0.2 * slot.w).min(14.0);
+        let (ink, top, verdict) = match lifetime.beyond {
             Some(Beyond::Future) => (Ink::Bad, log.lifetime_bars.y + log.line, "is in the future".to_owned()),
-            Some(Beyond::Past) => (Ink::Bad, floor - 2.0 * half, "was too old when it was sent".to_owned()),
+            Some(Beyond::Past) => (
+                Ink::Bad,
+                floor_y - 2.0 * half_width,
+                "was too old when it was sent".to_owned(),
+            ),
             None => {
-                let said = format!(
+                let verdict = format!(
                     "leaves it {} of retention.ms",
                     percent_rounded((1_000.0 * lifetime.left) as u64)
                 );
-                (Ink::Soft, floor - ((floor - limit) * lifetime.left).max(2.0), said)
+                (
+                    Ink::Soft,
+                    floor_y - ((floor_y - full_y) * lifetime.left).max(2.0),
+                    verdict,
+                )
             }
         };
-        let bar = |top: f64| ink.fill().rect(Rect::new(x - half, top, 2.0 * half, floor - top), 2.0);
-        let tip = |y: f64, side: f64| {
+
+        let bar = |top: f64| {
+            ink.fill()
+                .rect(Rect::new(x - half_width, top, 2.0 * half_width, floor_y - top), 2.0)
+        };
+        let tip = |y: f64, direction: f64| {
             ink.fill().path(
-                PathData::scaled_lines(Point::new(x, y), half, &[(-1.7, 0.0), (1.7, 0.0), (0.0, 2.0 * side)]).closed(),
+                PathData::scaled_lines(
+                    Point::new(x, y),
+                    half_width,
+                    &[(-1.7, 0.0), (1.7, 0.0), (0.0, 2.0 * direction)],
+                )
+                .closed(),
             )
         };
         match lifetime.beyond {
-            Some(Beyond::Future) => shapes.extend([bar(top + 2.0 * half - 1.0), tip(top + 2.0 * half, -1.0)]),
+            Some(Beyond::Future) => {
+                shapes.extend([bar(top + 2.0 * half_width - 1.0), tip(top + 2.0 * half_width, -1.0)]);
+            }
             Some(Beyond::Past) => shapes.push(tip(top, 1.0)),
             None => shapes.push(bar(top)),
         }
-        let y = if lifetime.is_replaced { limit } else { top } - log.line / 2.0;
-        let mut label = text_at(x, y, font, &lifetime.label).strong().middle();
+
+        let label_y = if lifetime.is_replaced { full_y } else { top } - log.line / 2.0;
+        let mut label = text_at(x, label_y, font, &lifetime.label).strong().middle();
+        // Move the label inwards if it sticks out on either side.
         label.at.x += (log.lifetime_bars.x - label.bounds().x).max(0.0)
             - (label.bounds().right() - log.lifetime_bars.right()).max(0.0);
         // Where neighbouring labels would overlap, only the first is drawn.
-        if !lifetime.label.is_empty() && !taken.iter().any(|other| other.overlaps(&label.bounds())) {
+        if !lifetime.label.is_empty() && !label_bounds.iter().any(|other| other.overlaps(&label.bounds())) {
             let bounds = label.bounds();
-            let struck = PathData::lines(&[(bounds.x, y), (bounds.right(), y)]);
-            taken.push(bounds);
-            shapes.extend(
-                [ink.text(label)]
-                    .into_iter()
-                    .chain(lifetime.is_replaced.then(|| ink.stroke(1.5).path(struck))),
-            );
+            label_bounds.push(bounds);
+            shapes.push(ink.text(label));
+            // The producer's timestamp is struck out if the broker has replaced it.
+            if lifetime.is_replaced {
+                let strike = PathData::lines(&[(bounds.x, label_y), (bounds.right(), label_y)]);
+                shapes.push(ink.stroke(1.5).path(strike));
+            }
         }
-        let left = format!("{} left", seconds_down(lifetime.left_us));
-        let left = text_at(x, top - log.line / 2.0, font, left).middle();
-        if lifetime.label.is_empty() && left.width() <= slot.w && top - log.line >= limit {
-            shapes.push(Ink::Soft.text(left));
+        let time_left = format!("{} left", seconds_down(lifetime.left_us));
+        let time_left = text_at(x, top - log.line / 2.0, font, time_left).middle();
+        if lifetime.label.is_empty() && time_left.width() <= slot.w && top - log.line >= full_y {
+            shapes.push(Ink::Soft.text(time_left));
         }
-        let bar = Rect::new(slot.x, top, slot.w, floor - top);
+
+        let bar = Rect::new(slot.x, top, slot.w, floor_y - top);
         sheet.keep_clear(bar);
         let description = format!(
-            "The timestamp of offset {} {said}.",
+            "The timestamp of offset {} {verdict}.",
             log.replica.strip.columns[index].offsets.start
         );
         sheet.hotspot(format!("life-{}-{index}", log.id), bar, description, Click::NOTHING);
     }
+
     let name = text_at(
         log.lifetime_bars.right(),
-        limit - log.line / 2.0,
+        full_y - log.line / 2.0,
         font,
         Setting::RETENTION_MS.name,
     )
     .end();
-    shapes.extend(
-        taken
-            .iter()
-            .all(|other| !other.overlaps(&name.bounds()))
-            .then(|| Ink::Soft.text(name)),
-    );
+    if !label_bounds.iter().any(|other| other.overlaps(&name.bounds())) {
+        shapes.push(Ink::Soft.text(name));
+    }
     sheet.layer(format!("lives-{}", log.id), shapes);
 }

@@ -20,6 +20,7 @@ use super::writers::writers;
 use crate::drawing::Sheet;
 use partitura_draw::Rect;
 
+/// Builds the scene of the view *Log*, without what the step hides, and draws each log and the writers.
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
     let shown = sheet.shown;
     let run = sheet.run;
@@ -42,15 +43,18 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if scene.topics.iter().all(|topic| topic.replicas.is_empty()) {
         return sheet.nothing_to_show("The topic does not exist.");
     }
+
     let writers = writers(sheet.focus);
     let (width, height) = sheet.size;
     let margin = (0.02 * width).clamp(6.0, 20.0);
-    let (cards, gutter) = match writers.is_empty() {
-        true => (0.0, 0.0),
-        false => ((0.17 * width).clamp(88.0, 180.0), (0.05 * width).max(14.0)),
+    let (cards_width, gutter) = if writers.is_empty() {
+        (0.0, 0.0)
+    } else {
+        ((0.17 * width).clamp(88.0, 180.0), (0.05 * width).max(14.0))
     };
-    let bounds = Rect::new(margin, 2.0, width - 2.0 * margin - cards - gutter, height - 4.0);
+    let bounds = Rect::new(margin, 2.0, width - 2.0 * margin - cards_width - gutter, height - 4.0);
     let logs = layout::lay_out(sheet, &scene, bounds);
+
     for log in &logs {
         head::draw(sheet, log);
         segments::draw(sheet, log, scene.has_segments);
@@ -65,6 +69,6 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         sheet,
         &writers,
         &logs,
-        Rect::new(bounds.right() + gutter, bounds.y, cards, bounds.h),
+        Rect::new(bounds.right() + gutter, bounds.y, cards_width, bounds.h),
     );
 }

@@ -10,30 +10,31 @@ use partitura_draw::symbols::{self, ConsumerCard, ConsumerStatus, ConsumerSymbol
 use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, text_at};
 use partitura_lesson::IntendedSymptom;
 
+/// Draws each group that reads `log`: its cursor, the records that it has processed, and its card with labels.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     for (reader, row) in log.replica.readers.iter().zip(&log.readers) {
         let card_height = log.line + CARD_PADDING;
-        let way = Rect {
+        let records_row = Rect {
             h: row.h - card_height,
             ..*row
         };
-        let x = log.border(reader.reach);
+        let cursor_x = log.border(reader.reach);
         let name = text_at(0.0, 0.0, sheet.font, &reader.group).strong().fit(0.5 * row.w);
         let width = name.width() + 1.7 * card_height;
-        let left = (x - 0.5 * card_height).min(row.right() - width).max(row.x);
-        let marked = Rect::new(left, way.bottom(), width, card_height);
+        let left = (cursor_x - 0.5 * card_height).min(row.right() - width).max(row.x);
+        let card_bounds = Rect::new(left, records_row.bottom(), width, card_height);
 
-        let line = PathData::lines(&[(x, log.lane.bottom()), (x, marked.y)]);
+        let line = PathData::lines(&[(cursor_x, log.lane.bottom()), (cursor_x, card_bounds.y)]);
         let paint = match reader.status {
             ConsumerStatus::Works => Ink::Edge.stroke(3.0).flat().faded(0.45),
             _ => Ink::Edge.stroke(2.0).dashed(),
         };
         // The line of a later group passes behind the card of an earlier one.
         sheet.back.push(paint.path(line));
-        let mut shapes = vec![symbols::cursor(x, log.lane, Ink::Text)];
+        let mut shapes = vec![symbols::cursor(cursor_x, log.lane, Ink::Text)];
         // The copies only tell something if a group may not get what it has passed.
         if log.topic.has_transactions || !reader.skipped.is_empty() || !reader.counts.is_empty() {
-            shapes.extend(got(sheet, log, reader, way));
+            shapes.extend(processed_records(sheet, log, reader, records_row));
         }
         let card = ConsumerCard {
             symbol: ConsumerSymbol::new(reader.status),
@@ -42,36 +43,41 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             role: None,
             font: sheet.font,
         };
-        shapes.extend(card.shapes(marked));
-        let (labels, said) = fitting_labels(
+        shapes.extend(card.shapes(card_bounds));
+
+        let (labels, description) = fitting_labels(
             reader,
             Rect {
                 x: row.x,
                 w: row.w,
-                ..marked
+                ..card_bounds
             },
-            marked,
+            card_bounds,
             sheet.font,
         );
-        let whole = labels.iter().fold(marked, |all, label| all.union(&label.bounds()));
+        let hotspot_bounds = labels.iter().fold(card_bounds, |all, label| all.union(&label.bounds()));
         shapes.extend(labels.into_iter().map(Shape::Text));
         sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
-        sheet.keep_clear(marked);
-        sheet.keep_clear(Rect { w: x - way.x, ..way });
+        sheet.keep_clear(card_bounds);
+        sheet.keep_clear(Rect {
+            w: cursor_x - records_row.x,
+            ..records_row
+        });
+
         let is_shown = log.topic.is_shown && reader.group == sheet.focus.group().name();
         if is_shown && log.replica.id.0.index == 0 {
-            sheet.target(Target::Group, marked);
+            sheet.target(Target::Group, card_bounds);
         }
         if let Some(number) = reader.owner {
-            sheet.target(Target::Consumer(number), marked);
+            sheet.target(Target::Consumer(number), card_bounds);
         }
         let click = reader.owner.map(Target::Consumer).or(is_shown.then_some(Target::Group));
-        sheet.say(said.clone());
+        sheet.say(description.clone());
         sheet
             .hotspot(
                 format!("reader-{}-{}", reader.group, log.id),
-                whole,
-                said,
+                hotspot_bounds,
+                description,
                 click.map_or(Click::NOTHING, Click::on),
             )
             .value = Some(reader.got.len() as u64);
@@ -79,7 +85,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
 }
 
 /// Draws a small tile for each record that the group has processed, and a cross for each that it has skipped.
-fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) -> Vec<Shape> {
+fn processed_records(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, row: Rect) -> Vec<Shape> {
     let has_skipped = reader
         .counts
         .iter()
@@ -87,9 +93,9 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) ->
     let mut tiles = Vec::new();
     let mut shapes = Vec::new();
     for (index, column) in log.replica.strip.columns.iter().enumerate().take(reader.reach) {
-        let side = (0.72 * way.h).min(log.tile(index).w);
+        let side = (0.72 * row.h).min(log.tile(index).w);
         let rect = around(
-            Point::new(log.tile(index).centre().x, way.centre().y + 0.05 * way.h),
+            Point::new(log.tile(index).centre().x, row.centre().y + 0.05 * row.h),
             side,
             side,
         );
@@ -113,14 +119,14 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, way: Rect) ->
 fn fitting_labels(reader: &GroupReadProgress, row: Rect, card: Rect, font: f64) -> (Vec<Label>, String) {
     let label = |text: &str, ink: Ink| text_at(0.0, row.centre().y, font, text).ink(ink);
     let count = |count: &ReaderCount| label(&count.label, count.fault.map_or(Ink::Text, |_| Ink::Bad)).strong();
-    let mut all = Vec::from_iter(reader.counts.iter().map(count));
-    all.extend([
+    let mut labels = Vec::from_iter(reader.counts.iter().map(count));
+    labels.extend([
         label(reader.level, Ink::Soft).mono(),
         label(&reader.status(), Ink::Soft),
     ]);
-    all.retain(|label| !label.text.is_empty());
-    let texts = std::iter::once(reader.group.as_str()).chain(all.iter().map(|label| label.text.as_str()));
-    let said = format!("Group {}.", Vec::from_iter(texts).join(", "));
+    labels.retain(|label| !label.text.is_empty());
+    let texts = std::iter::once(reader.group.as_str()).chain(labels.iter().map(|label| label.text.as_str()));
+    let description = format!("Group {}.", Vec::from_iter(texts).join(", "));
 
     let gap = 0.6 * font;
     let is_left = card.x - row.x > row.right() - card.right();
@@ -129,19 +135,19 @@ fn fitting_labels(reader: &GroupReadProgress, row: Rect, card: Rect, font: f64) 
     } else {
         row.right() - card.right()
     };
-    let mut used = 0.0;
-    all.retain_mut(|label| {
-        let end = used + gap + label.width();
+    let mut used_width = 0.0;
+    labels.retain_mut(|label| {
+        let end = used_width + gap + label.width();
         if end > space {
             return false;
         }
         label.at.x = if is_left {
             card.x - end
         } else {
-            card.right() + used + gap
+            card.right() + used_width + gap
         };
-        used = end;
+        used_width = end;
         true
     });
-    (all, said)
+    (labels, description)
 }

@@ -16,21 +16,28 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     let ColumnContent::Record { id, is_tombstone, .. } = &column.content else {
         return None;
     };
-    let look = match replica.outcomes[index] {
-        _ if *is_tombstone => RecordLook::Tombstone,
-        Some(BracketOutcome::Aborted) => RecordLook::Void,
-        Some(BracketOutcome::Open | BracketOutcome::Decided) => RecordLook::Uncommitted,
-        _ if replica.lines[1].is_some_and(|border| index >= border) => RecordLook::Uncommitted,
-        _ if !replica.readers.is_empty() && replica.readers.iter().all(|reader| reader.got.contains(&index)) => {
-            RecordLook::Read
-        }
-        _ => RecordLook::Plain,
+    let outcome = replica.outcomes[index];
+    let [_, high_watermark] = replica.lines;
+    let is_uncommitted = matches!(outcome, Some(BracketOutcome::Open | BracketOutcome::Decided))
+        || high_watermark.is_some_and(|border| index >= border);
+    let look = if *is_tombstone {
+        RecordLook::Tombstone
+    } else if outcome == Some(BracketOutcome::Aborted) {
+        RecordLook::Void
+    } else if is_uncommitted {
+        RecordLook::Uncommitted
+    } else if !replica.readers.is_empty() && replica.readers.iter().all(|reader| reader.got.contains(&index)) {
+        RecordLook::Read
+    } else {
+        RecordLook::Plain
     };
-    // A record can be in several topics and replicas, and twice in one log.
-    let log_number = (replica.id.0.topic.0 % 8) << 5 | u16::from(replica.id.1.0 % 32);
-    let tile = sheet
-        .tile(*id, log_number << 8 | (column.offsets.start % 256) as u16, rect)
-        .with_look(look);
+
+    // A record can be in several topics and replicas, and twice in one log. So the instance of its tile has 3 bits
+    // of the topic, 5 of the broker, and 8 of the offset.
+    let (partition, broker) = replica.id;
+    let log_number = (partition.topic.0 % 8) << 5 | u16::from(broker.0 % 32);
+    let instance = log_number << 8 | (column.offsets.start % 256) as u16;
+    let tile = sheet.tile(*id, instance, rect).with_look(look);
     Some(tile.quiet_if(replica.is_down))
 }
 
@@ -67,6 +74,7 @@ fn fitting_text(sheet: &Sheet, log: &PlacedLog) -> Option<usize> {
     })
 }
 
+/// Draws each column of `log` with its tooltip. A leader's new record flies in along the producers' ribbon.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let replica = log.replica;
     let mut shapes = Vec::new();
@@ -79,6 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let text_kind = fitting_text(sheet, log);
     let mut route = Vec::from_iter(log.ribbon_courses(sheet).into_iter().flat_map(Course::points));
     route.push(log.next_slot().centre());
+
     for (index, column) in replica
         .strip
         .columns
@@ -90,13 +99,20 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let centre = rect.centre();
         let radius = 0.42 * rect.w.min(rect.h).min(48.0);
         let offset = column.offsets.start;
-        let has_space =
+        let fits_offset =
             |tile: &Tile| tile.has_two_lines() && Tile::width_for(&offset.to_string(), tile.min_font) <= rect.w;
         let mut tile = tile(sheet, log, index, rect);
         if let Some((kind, texts)) = text_kind.zip(texts(sheet, column)) {
             tile = tile.map(|tile| tile.with_text(&texts[kind]));
         }
-        let tile = tile.map(|tile| if has_space(&tile) { tile.numbered(offset) } else { tile });
+        let tile = tile.map(|tile| {
+            if fits_offset(&tile) {
+                tile.numbered(offset)
+            } else {
+                tile
+            }
+        });
+
         match (&column.content, tile) {
             _ if replica.strip.is_freed(index) && column.content != ColumnContent::More => {
                 shapes.extend(empty_slot(sheet, column, rect));
@@ -136,6 +152,7 @@ fn empty_slot(sheet: &Sheet, column: &StripColumn, rect: Rect) -> impl Iterator<
     [symbols::empty_slots([rect], Ink::Edge)].into_iter().chain(label)
 }
 
+/// Returns the label of an empty slot: its offset, or a short range of deleted offsets.
 fn number(column: &StripColumn) -> String {
     match (column.offsets.start, column.offsets.end - 1) {
         (first, last) if first == last => first.to_string(),
@@ -148,17 +165,17 @@ fn number(column: &StripColumn) -> String {
 fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Rect) {
     let replica = log.replica;
     let column = &log.replica.strip.columns[column_index];
-    let (what, click) = match &column.content {
+    let (content, click) = match &column.content {
         ColumnContent::Record {
             id, text, is_tombstone, ..
         } => {
-            let kind = is_tombstone
-                .then_some("tombstone")
-                .or(replica
-                    .strip
-                    .is_freed(column_index)
-                    .then_some("only in the remote store"))
-                .or(replica.outcomes[column_index].map(BracketOutcome::label));
+            let kind = if *is_tombstone {
+                Some("tombstone")
+            } else if replica.strip.is_freed(column_index) {
+                Some("only in the remote store")
+            } else {
+                replica.outcomes[column_index].map(BracketOutcome::label)
+            };
             // Only the records of real clients have a content to show.
             let click = if sheet.run.is_live() {
                 Click::on(Target::Record(*id))
@@ -177,19 +194,22 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
         ColumnContent::More | ColumnContent::Nothing => ("not shown".to_owned(), Click::NOTHING),
     };
     let tooltip = match (column.offsets.start, column.offsets.end - 1) {
-        (first, last) if first == last => format!("Offset {}, {what}", grouped(first)),
-        (first, last) => format!("Offsets {} to {}, {what}", grouped(first), grouped(last)),
+        (first, last) if first == last => format!("Offset {}, {content}", grouped(first)),
+        (first, last) => format!("Offsets {} to {}, {content}", grouped(first), grouped(last)),
     };
     sheet.hotspot(format!("entry-{}-{column_index}", log.id), rect, tooltip, click);
+
     if log.topic.is_shown && replica.is_read {
         let pointed = sheet.shown.pointed.clone();
-        let index = replica.id.0.index;
-        let is_here =
-            |target: &Target| matches!(target, Target::Offset(of, at) if *of == index && column.offsets.contains(at));
+        let partition_index = replica.id.0.index;
+        let is_here = |target: &Target| match target {
+            Target::Offset(partition, offset) => *partition == partition_index && column.offsets.contains(offset),
+            _ => false,
+        };
         if pointed.is_marking {
             // The rest of the tile marks the record.
-            let number = Rect::new(rect.x, rect.bottom() - rect.h / 3.0, rect.w, rect.h / 3.0);
-            sheet.target(Target::Offset(index, column.offsets.start), number);
+            let offset_bounds = Rect::new(rect.x, rect.bottom() - rect.h / 3.0, rect.w, rect.h / 3.0);
+            sheet.target(Target::Offset(partition_index, column.offsets.start), offset_bounds);
         }
         for target in pointed.targets.iter().copied().filter(is_here) {
             sheet.target(target, rect);

@@ -6,6 +6,7 @@ use crate::target::Target;
 use crate::views::log::cleanup::SegmentState;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
+/// Draws the lane of `log`, with `has_segments` a frame for each segment, and then the producers that write to it.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let replica = log.replica;
     let symptom = replica.store.as_ref().and_then(|store| store.symptom.as_ref());
@@ -14,39 +15,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
         Some(_) => symbols::lane(log.lane, symptom.map(|_| Ink::Bad)),
         None => symbols::open_lane(log.lane, log.next_slot(), None),
     };
-    let mut segments = Vec::new();
-    let rim = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
-    for (frame, (state, label)) in replica
-        .strip
-        .frames
-        .iter()
-        .zip(&replica.states)
-        .filter(|_| has_segments)
-    {
-        let rect = log.span(frame.columns.clone(), log.lane.inset(rim));
-        let own = segment(
-            Rect {
-                w: rect.w - 1.5,
-                ..rect
-            },
-            *state,
-            label,
-            sheet.font,
-        );
-        // Each segment has a layer, so that its frame does not turn into that of its neighbour.
-        let first = replica
-            .strip
-            .columns
-            .get(frame.columns.start)
-            .map(|column| column.offsets.start);
-        segments.push((
-            format!("segment-{}-{:?}-{}", log.id, first, *state == SegmentState::Deleted),
-            own,
-        ));
-    }
     sheet.layer(format!("lane-{}", log.id), shapes);
-    for (id, shapes) in segments {
-        sheet.layer(id, shapes);
+    if has_segments {
+        draw_frames(sheet, log);
     }
 
     let mut shapes = Vec::new();
@@ -57,6 +28,30 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
         shapes.extend(producers(sheet, log));
     }
     sheet.layer(format!("inlet-{}", log.id), shapes);
+}
+
+/// Draws the frame of each segment inside the lane.
+fn draw_frames(sheet: &mut Sheet, log: &PlacedLog) {
+    let replica = log.replica;
+    let inset = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
+    for (frame, (state, label)) in replica.strip.frames.iter().zip(&replica.states) {
+        let rect = log.span(frame.columns.clone(), log.lane.inset(inset));
+        let shapes = segment(
+            Rect {
+                w: rect.w - 1.5,
+                ..rect
+            },
+            *state,
+            label,
+            sheet.font,
+        );
+
+        // Each segment has a layer, so that its frame does not turn into that of its neighbour.
+        let first_column = replica.strip.columns.get(frame.columns.start);
+        let first_offset = first_column.map(|column| column.offsets.start);
+        let is_deleted = *state == SegmentState::Deleted;
+        sheet.layer(format!("segment-{}-{first_offset:?}-{is_deleted}", log.id), shapes);
+    }
 }
 
 /// Draws the producers above the log, with their ribbon to its end.
@@ -80,7 +75,7 @@ fn producers(sheet: &mut Sheet, log: &PlacedLog) -> Vec<Shape> {
 
 /// Draws the frame of a segment with its label. A closed segment gets a ring for its remaining retention time.
 pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -> Vec<Shape> {
-    let (ground, ink) = match state {
+    let (background, ink) = match state {
         SegmentState::Active => (Ink::Panel.fill(), Ink::Text),
         SegmentState::Expired | SegmentState::Dirty => (Ink::Warn.fill().faded(0.14), Ink::Warn),
         SegmentState::Clean | SegmentState::Remote => (Ink::Ok.fill().faded(0.1), Ink::Ok),
@@ -88,22 +83,27 @@ pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -
         SegmentState::Many | SegmentState::Closed(_) => (Ink::Lead.fill(), Ink::Soft),
     };
     let edge = ink.stroke(1.2).dashed_if(state == SegmentState::Deleted);
-    let mut shapes = vec![ground.rect(rect, 6.0), edge.rect(rect, 6.0)];
-    let mut at = Point::new(rect.x + 4.0, rect.y + 0.72 * font);
-    if let SegmentState::Closed(Some(left)) = state
+    let mut shapes = vec![background.rect(rect, 6.0), edge.rect(rect, 6.0)];
+
+    let mut label_start = Point::new(rect.x + 4.0, rect.y + 0.72 * font);
+    if let SegmentState::Closed(Some(share_left)) = state
         && rect.w >= 6.5 * font
     {
         shapes.extend(symbols::ring(
-            Point::new(at.x + 0.5 * font, at.y),
+            Point::new(label_start.x + 0.5 * font, label_start.y),
             0.38 * font,
-            left,
+            share_left,
             Ink::Warn,
         ));
-        at.x += 1.3 * font;
+        label_start.x += 1.3 * font;
     }
     // A narrow frame has space only for `7 s` of `7 s left`.
     let variants = [label, label.trim_end_matches(" left")].map(str::to_owned);
-    let label = text_at(at.x, at.y, font, "").ink(ink);
-    shapes.extend(label.fitting(&variants, rect.right() - at.x + 1.0).map(Shape::Text));
+    let label = text_at(label_start.x, label_start.y, font, "").ink(ink);
+    shapes.extend(
+        label
+            .fitting(&variants, rect.right() - label_start.x + 1.0)
+            .map(Shape::Text),
+    );
     shapes
 }

@@ -6,6 +6,7 @@ use crate::views::log::scene::StoreRow;
 use partitura_draw::symbols;
 use partitura_draw::{Ink, Point, Rect, Shape, text_at};
 
+/// Draws the header of the remote store's row: a cylinder, its name, its size if that fits, and its `symptom`.
 pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str>) {
     let head = log.head;
     let font = sheet.font;
@@ -21,15 +22,18 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
         shapes.extend(badge.shapes(Point::new(right, y)));
     }
     let size = text_at(left, y, font, &log.replica.size);
-    shapes.extend((size.bounds().right() < right).then(|| Ink::Soft.text(size)));
+    if size.bounds().right() < right {
+        shapes.push(Ink::Soft.text(size));
+    }
     sheet.layer(format!("head-{}", log.id), shapes);
-    let offsets = log
+
+    let frames = log
         .replica
         .strip
         .frames
         .iter()
         .filter(|frame| !frame.segments.is_empty());
-    let segments = partitura_format::counted(offsets.map(|frame| frame.segments.len() as u64).sum(), "segment");
+    let segments = partitura_format::counted(frames.map(|frame| frame.segments.len() as u64).sum(), "segment");
     let mut text = format!("The remote store has {segments} of P{}.", log.replica.id.0.index);
     text.extend(symptom.map(|symptom| format!(" Its problem: {symptom}.")));
     sheet.say(text.clone());

@@ -2,7 +2,7 @@
 
 use super::layout::PlacedLog;
 use crate::drawing::Sheet;
-use crate::views::log::brackets::BracketOutcome;
+use crate::views::log::brackets::{Bracket, BracketOutcome};
 use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_lesson::IntendedSymptom;
 
@@ -32,6 +32,7 @@ fn bracket(rect: Rect, is_open: bool) -> PathData {
     )
 }
 
+/// Draws a bracket with its outcome above each transaction. A busy log without transactions gets one above each batch.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let replica = log.replica;
     let row = log.brackets;
@@ -42,26 +43,34 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .map(|bracket| bracket.level + 1)
         .max()
         .unwrap_or(1) as f64;
-    for one in replica.brackets.iter().filter(|_| row.h > 0.0) {
+    let transactions: &[Bracket] = if row.h > 0.0 { &replica.brackets } else { &[] };
+    for transaction in transactions {
         let h = row.h / levels;
         let level = Rect {
-            y: row.bottom() - h * (one.level + 1) as f64,
+            y: row.bottom() - h * (transaction.level + 1) as f64,
             h,
             ..row
         };
-        let rect = log.span(one.columns.clone(), level);
-        let ink = outcome_ink(sheet, one.outcome);
-        let is_open = matches!(one.outcome, BracketOutcome::Open | BracketOutcome::Decided);
+        let rect = log.span(transaction.columns.clone(), level);
+        let ink = outcome_ink(sheet, transaction.outcome);
+        let is_open = matches!(transaction.outcome, BracketOutcome::Open | BracketOutcome::Decided);
         shapes.push(ink.stroke(2.0).path(bracket(rect, is_open)));
-        let label = text_at(rect.x + 6.0, rect.centre().y + 1.0, sheet.font, one.outcome.label());
+        let label = text_at(
+            rect.x + 6.0,
+            rect.centre().y + 1.0,
+            sheet.font,
+            transaction.outcome.label(),
+        );
         // No bracket follows an open one in its row, so the label can use the rest of the row.
         let max_width = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;
-        shapes.extend((label.width() <= max_width).then(|| ink.text(label)));
+        if label.width() <= max_width {
+            shapes.push(ink.text(label));
+        }
         sheet.keep_clear(Rect { h: 3.0, ..rect });
     }
     if !replica.last_batch.is_empty() && !log.topic.has_transactions {
-        let one = |columns| Ink::Soft.stroke(1.0).path(bracket(log.span(columns, row), false));
-        shapes.extend(replica.strip.batches().into_iter().map(one));
+        let batch_bracket = |columns| Ink::Soft.stroke(1.0).path(bracket(log.span(columns, row), false));
+        shapes.extend(replica.strip.batches().into_iter().map(batch_bracket));
     }
     sheet.layer(format!("brackets-{}", log.id), shapes);
 }

@@ -15,22 +15,28 @@ pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
     ]
 }
 
+/// Draws the last stable offset and the high watermark of `log`, where they hold records back. Only one gets a label.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let [stable, committed] = log.replica.lines;
+    let [stable, high_watermark] = log.replica.lines;
     let mut shapes = Vec::new();
     let row = log.lane.union(&log.foot);
-    shapes.extend(
-        stable
-            .into_iter()
-            .flat_map(|border| last_stable(log.span(border..log.end(), log.lane))),
-    );
-    shapes.extend(committed.map(|border| symbols::watermark(log.border(border), (row.y, row.bottom()), true)));
-    let named = stable.map(|border| (border, "last stable offset", Ink::Warn));
+    if let Some(border) = stable {
+        shapes.extend(last_stable(log.span(border..log.end(), log.lane)));
+    }
+    if let Some(border) = high_watermark {
+        shapes.push(symbols::watermark(log.border(border), (row.y, row.bottom()), true));
+    }
+
     // A lesson that has not explained the high watermark shows only its line.
-    let committed = committed.filter(|_| sheet.style.details.has(Detail::Watermark));
-    if let Some((border, name, ink)) = named
-        .or(committed.map(|border| (border, "high watermark", Ink::Ok)))
-        .filter(|_| log.foot.h > 0.0)
+    let explained_watermark = if sheet.style.details.has(Detail::Watermark) {
+        high_watermark
+    } else {
+        None
+    };
+    let stable_label = stable.map(|border| (border, "last stable offset", Ink::Warn));
+    let watermark_label = explained_watermark.map(|border| (border, "high watermark", Ink::Ok));
+    if log.foot.h > 0.0
+        && let Some((border, name, ink)) = stable_label.or(watermark_label)
     {
         let label = |x: f64| text_at(x, log.foot.centre().y, sheet.font, name);
         let x = log.border(border);
@@ -41,8 +47,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             label(x - 5.0).end()
         }));
     }
+
     if log.topic.is_shown && log.replica.is_read {
-        let x = log.border(committed.unwrap_or(log.end()));
+        let x = log.border(explained_watermark.unwrap_or(log.end()));
         sheet.target(
             Target::HighWatermark(log.replica.id.0.index),
             Rect::new(x - 3.0, row.y, 6.0, row.h),

@@ -128,20 +128,20 @@ impl LogScene {
         symptoms: &Symptoms,
         opened: Option<OpenedReplica>,
     ) -> Self {
-        let all: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
+        let partition_count: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
         let is_shown = |topic: &Focus| topic.topic().name == shown.topic().name;
         let topics: Vec<Focus> = shown
             .world()
             .topics()
-            .filter(|topic| all <= PARTITIONS || is_shown(topic))
+            .filter(|topic| partition_count <= PARTITIONS || is_shown(topic))
             .collect();
         let views: Vec<ClusterView> = topics.iter().map(Focus::view).collect();
-        let nothing = Highlights::default();
+        let no_highlights = Highlights::default();
         let topic = |(topic, view): (&Focus, &ClusterView)| {
             let (focus, pointed) = if is_shown(topic) {
                 (shown, pointed)
             } else {
-                (*topic, &nothing)
+                (*topic, &no_highlights)
             };
             TopicFacts {
                 focus,
@@ -186,7 +186,8 @@ impl LogScene {
     pub(crate) fn with_symptoms(mut self, shown: Focus, symptoms_of: &dyn Fn(Focus) -> Rc<Symptoms>) -> Self {
         for topic in &mut self.topics {
             let other = shown.world().topics().find(|other| other.topic().name == topic.name);
-            let symptoms = symptoms_of(other.filter(|_| !topic.is_shown).unwrap_or(shown));
+            let focus = if topic.is_shown { shown } else { other.unwrap_or(shown) };
+            let symptoms = symptoms_of(focus);
             topic.marks = TopicMarks::new(&symptoms, topic.replicas.iter().map(|replica| replica.id.0.index));
         }
         self
@@ -200,45 +201,52 @@ impl LogScene {
         if details.is_chosen(Detail::OneTopic) {
             self.topics.retain(|topic| topic.is_shown);
         }
-        let busy = self
+
+        let busy_logs = self
             .topics
             .iter()
             .flat_map(|topic| &topic.replicas)
             .filter(|replica| !replica.last_batch.is_empty());
-        let largest = busy
+        let largest_bytes = busy_logs
             .flat_map(|replica| &replica.strip.columns)
             .filter_map(|column| column.bytes)
             .max();
+
         for replica in self.topics.iter_mut().flat_map(|topic| &mut topic.replicas) {
             if !details.has(Detail::Offsets) {
                 replica.metrics.clear();
             }
             // The workbench also has the records that are not processed yet, and calls those the lag.
-            let lag = if details.is_free() { "committed lag" } else { "lag" };
+            let lag_name = if details.is_free() { "committed lag" } else { "lag" };
             for reader in &mut replica.readers {
                 if details.has(Detail::Lag) || details.has(Detail::Commits) {
-                    reader.metrics += &format!(" · {lag} {}", grouped(reader.lag));
+                    reader.metrics += &format!(" · {lag_name} {}", grouped(reader.lag));
                 } else {
                     reader.metrics.clear();
                 }
             }
+
             // Outside of lessons, the bars appear only with a timestamp that retention does not expect.
             let is_unusual = replica
                 .lifetimes
                 .iter()
                 .flatten()
                 .any(|lifetime| lifetime.beyond.is_some());
-            if !details
+            let shows_lifetimes = details
                 .chosen()
-                .map_or(is_unusual, |details| details.has(Detail::Timestamps))
-            {
+                .map_or(is_unusual, |details| details.has(Detail::Timestamps));
+            if !shows_lifetimes {
                 replica.lifetimes.clear();
             }
+
             if !details.has(Detail::Bytes) {
-                (replica.size, replica.last_batch) = Default::default();
+                replica.size.clear();
+                replica.last_batch.clear();
             }
-            if let Some(largest) = largest.filter(|_| !replica.last_batch.is_empty()) {
-                let width = |bytes: u32| f64::from(bytes) / f64::from(largest.max(1));
+            if !replica.last_batch.is_empty()
+                && let Some(largest_bytes) = largest_bytes
+            {
+                let width = |bytes: u32| f64::from(bytes) / f64::from(largest_bytes.max(1));
                 replica.widths = replica
                     .strip
                     .columns
@@ -255,15 +263,14 @@ impl LogScene {
         for topic in &mut self.topics {
             topic.policy.clear();
             for replica in &mut topic.replicas {
-                (
-                    replica.metrics,
-                    replica.size,
-                    replica.next,
-                    replica.last_batch,
-                    replica.widths,
-                ) = Default::default();
+                replica.metrics.clear();
+                replica.size.clear();
+                replica.next.clear();
+                replica.last_batch.clear();
+                replica.widths.clear();
                 for reader in &mut replica.readers {
-                    (reader.metrics, reader.counts) = Default::default();
+                    reader.metrics.clear();
+                    reader.counts.clear();
                 }
                 let closed = replica
                     .states
@@ -293,6 +300,7 @@ impl TopicFacts<'_> {
         if partitions.len() > PARTITIONS {
             sort_by_cached_key(&mut partitions, |partition| rank(partition, symptoms));
         }
+
         let mut replicas = Vec::new();
         let mut hidden = 0;
         for (index, (partition, topic)) in partitions
@@ -305,7 +313,8 @@ impl TopicFacts<'_> {
                 hidden += 1;
                 continue;
             }
-            let first = partition
+            // Without a leader, show the last known leader, or else the first replica.
+            let read_from = partition
                 .leader
                 .or(partition.last_known_leader)
                 .or(partition.replicas.first().copied());
@@ -316,14 +325,17 @@ impl TopicFacts<'_> {
                 .replicas
                 .iter()
                 .copied()
-                .filter(|broker| Some(*broker) == first || is_wanted(broker));
-            if let Some(first) = first.filter(|_| self.is_tiered(id)) {
-                replicas.push(store::remote_log(self.focus.world(), id, first, &|record| {
+                .filter(|broker| Some(*broker) == read_from || is_wanted(broker));
+            if let Some(read_from) = read_from
+                && self.is_tiered(id)
+            {
+                replicas.push(store::remote_log(self.focus.world(), id, read_from, &|record| {
                     self.describe(record)
                 }));
             }
-            replicas.extend(brokers.filter_map(|broker| self.replica_log((id, broker), Some(broker) == first)));
+            replicas.extend(brokers.filter_map(|broker| self.replica_log((id, broker), Some(broker) == read_from)));
         }
+
         let config = self
             .focus
             .leader_of(0)
@@ -355,32 +367,44 @@ impl TopicFacts<'_> {
         describe(record, self.palette, value)
     }
 
+    /// Builds the log of a broker's replica; `None` if it has none. `is_read` marks the replica that consumers read.
     fn replica_log(&self, (id, broker): OpenedReplica, is_read: bool) -> Option<ReplicaLog> {
         // If the disk of a tiered partition is lost, an empty lane is drawn below the remote store.
         let focus = self.focus;
         let empty = (is_read && self.is_tiered(id)).then(Replica::default);
         let replica = focus.replica_at(broker, id).or(empty.as_ref())?;
         let log = replica.log();
-        let committed = replica.high_watermark();
+        let high_watermark = replica.high_watermark();
         let tasks = focus.next_log_tasks(broker);
         let strip = LogStrip::from_log(log, &|record| self.describe(record));
         let cleanup = Cleanup::from_replica(replica, focus.now(), tasks.unwrap_or_default());
-        let own = || {
+
+        let transactions = || {
             focus
                 .transactions()
                 .map(|(_, state)| state)
                 .filter(|state| state.partitions.contains(&id))
         };
-        let decided: Vec<_> = own()
+        let decided: Vec<_> = transactions()
             .filter(|state| state.decision().is_some())
             .map(|state| state.producer_id)
             .collect();
-        let groups = focus.groups().filter(|_| is_read);
-        let readers: Vec<GroupReadProgress> = groups
-            .filter_map(|group| GroupReadProgress::from_group(group, self.view, id, (&strip, log)))
-            .take(READERS)
-            .collect();
-        let lines = [(log.last_stable(committed), committed), (committed, log.end())];
+        let readers: Vec<GroupReadProgress> = if is_read {
+            focus
+                .groups()
+                .filter_map(|group| GroupReadProgress::from_group(group, self.view, id, (&strip, log)))
+                .take(READERS)
+                .collect()
+        } else {
+            Vec::new()
+        };
+
+        // The last stable offset and the high watermark get a line only if they hold records back.
+        let lines = [
+            (log.last_stable(high_watermark), high_watermark),
+            (high_watermark, log.end()),
+        ];
+
         let state = self.view.brokers.iter().find(|one| one.id == broker)?;
         let role = match ProcessStatus::from_broker(state, self.view) {
             ProcessStatus::Running if replica.is_leader() => "leader".to_owned(),
@@ -403,8 +427,8 @@ impl TopicFacts<'_> {
                 .map(|column| Some(BracketOutcome::at(log, column.transaction?, column.offsets.start)))
                 .collect(),
             brackets: brackets::brackets(&strip, log, &decided),
-            is_in_transaction: own().next().is_some(),
-            lines: lines.map(|(at, next)| (at < next && is_read).then(|| strip.border(at))),
+            is_in_transaction: transactions().next().is_some(),
+            lines: lines.map(|(offset, next_limit)| (offset < next_limit && is_read).then(|| strip.border(offset))),
             metrics: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
             size: bytes_down(log.bytes()),
             widths: Vec::new(),
@@ -425,18 +449,23 @@ fn is_written_in_transactions(topic: Focus) -> bool {
 /// Describes the newest batch of a log. Returns `None` for a log with few records, as in a lesson that is not about
 /// batches.
 fn last_batch(log: &Log) -> Option<String> {
-    let mut newest = log
-        .entries_backwards()
-        .take(2)
-        .filter(|_| log.end() > 2 * COLUMNS as u64);
+    if log.end() <= 2 * COLUMNS as u64 {
+        return None;
+    }
+
+    // The newest batch may have no records, as a transaction marker has none.
+    let mut newest = log.entries_backwards().take(2);
     let batch = &newest.find(|entry| !entry.batch.is_empty())?.batch;
     let records = counted(batch.len().into(), "record");
-    let each = u64::from(batch.size_bytes() / batch.len());
+    let bytes_per_record = u64::from(batch.size_bytes() / batch.len());
     let codec = match batch.codec() {
         Codec::None => "plain",
         codec => codec.name(),
     };
-    Some(format!("{records} in a batch, {codec}, {} each", bytes_down(each)))
+    Some(format!(
+        "{records} in a batch, {codec}, {} each",
+        bytes_down(bytes_per_record)
+    ))
 }
 
 #[cfg(test)]

@@ -28,20 +28,26 @@ pub(super) fn remote_log(world: &World, id: PartitionId, reader: BrokerId, descr
         1 => (SegmentState::Remote, "copy".to_owned()),
         count => (SegmentState::Remote, counted(count as u64, "segment")),
     };
+
     let refused = StoreCall::ALL.into_iter().filter(|call| store.refuses(*call));
     let refused: Vec<&str> = refused.map(StoreCall::name).collect();
-    let max_us = world
+    let max_wait_us = world
         .broker_of(reader)
         .map_or(u64::MAX, Broker::remote_fetch_max_wait_us);
     let symptom = match refused.len() {
-        0 if store.read_us() > max_us => Some(format!("too slow: {}", time_exact(store.read_us()))),
+        0 if store.read_us() > max_wait_us => Some(format!("too slow: {}", time_exact(store.read_us()))),
         0 => None,
-        3 => Some("down".to_owned()),
+        count if count == StoreCall::ALL.len() => Some("down".to_owned()),
         _ => Some(format!("cannot {}", refused.join(" or "))),
     };
+
     let log_end = world.replica_at(reader, id).map_or(0, |replica| replica.log().end());
-    let emptied = store.deleted_end(id).filter(|_| store.segments(id).is_empty());
-    let emptied = emptied.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
+    let deleted_end = if store.segments(id).is_empty() {
+        store.deleted_end(id)
+    } else {
+        None
+    };
+    let emptied = deleted_end.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
     ReplicaLog {
         id: (id, BrokerId(0)),
         store: Some(StoreRow { symptom, emptied }),

@@ -74,7 +74,10 @@ impl RollingFacts {
     pub(in crate::views::brokers) fn waits_after(&self, view: &ClusterView) -> Option<BrokerId> {
         let mut brokers = view.brokers.iter().map(|broker| broker.id);
         let is_waiting = !self.is_done && !brokers.clone().any(|id| self.has_turn(id));
-        brokers.rfind(|id| is_waiting && self.of(*id) == BrokerRestartState::Started)
+        if !is_waiting {
+            return None;
+        }
+        brokers.rfind(|id| self.of(*id) == BrokerRestartState::Started)
     }
 
     /// Says how far the rolling restart is, in a sentence that fits a phone.

@@ -17,6 +17,7 @@ pub(super) fn new_ink() -> Ink {
     Ink::Key(Colour::from_rank(6))
 }
 
+/// Tints the brokers that have the new version, and writes the progress of the rolling restart above the columns.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts) {
     let grid = &cluster.grid;
     let Some(band) = grid.track else { return };
