@@ -43,7 +43,8 @@ pub fn set_frame_waker(on_wake: Callback<()>) {
 /// The days since 1970, in local time.
 pub fn today() -> u32 {
     let now = web_sys::js_sys::Date::new_0();
-    ((now.get_time() / 60_000.0 - now.get_timezone_offset()) / (24.0 * 60.0)) as u32
+    let local_minutes = now.get_time() / 60_000.0 - now.get_timezone_offset();
+    (local_minutes / (24.0 * 60.0)) as u32
 }
 
 /// Returns the browser's `localStorage`, or `None` if it is unavailable. Nothing is persisted then.

@@ -134,6 +134,7 @@ fn wake(state: &Rc<State>) {
     }
 }
 
+/// Requests the next animation frame. Each frame requests another, until the loop has been awake for `AWAKE_MS`.
 fn ask_for_frame(state: &Rc<State>) {
     let weak = Rc::downgrade(state);
     let next = request_animation_frame(move |wall_ms| {
@@ -141,6 +142,7 @@ fn ask_for_frame(state: &Rc<State>) {
         let until_ms = state.awake_until_ms.get().unwrap_or(wall_ms + AWAKE_MS);
         state.awake_until_ms.set(Some(until_ms));
         frame(&state, wall_ms);
+        // The deadline is read again, because a wake-up during the frame has cleared it.
         if state.awake_until_ms.get().is_none_or(|until_ms| wall_ms < until_ms) {
             ask_for_frame(&state);
         } else {
@@ -177,12 +179,13 @@ fn spare_work(state: &Rc<State>) {
     }
 }
 
+/// Handles one animation frame: advances the run, has Yew render the parts that are due, and paints the canvases.
 fn frame(state: &Rc<State>, wall_ms: f64) {
     let started = now_ms();
     let now_us = (wall_ms * 1000.0) as u64;
     let mut drawn = state.drawn.borrow_mut();
-    let sum_up = wall_ms - drawn.summed_ms >= SUMMED_EVERY_MS;
-    if sum_up {
+    let are_metrics_due = wall_ms - drawn.summed_ms >= SUMMED_EVERY_MS;
+    if are_metrics_due {
         drawn.summed_ms = wall_ms;
         publish_keyframes(&state.context.read().playback);
     }
@@ -195,16 +198,20 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
     let paint = move || {
         canvases.paint(now_us);
         times.borrow_mut().add((now_ms() - started) as f32);
-        if let Some(p95) = sum_up.then(|| times.borrow().p95()).flatten() {
+        if are_metrics_due && let Some(p95) = times.borrow().p95() {
             publish("data-frame-p95", format_args!("{:.1}", f64::from(p95)));
         }
     };
-    let Some(&step_us) = steps.last().filter(|_| !due.is_empty()) else {
+    if due.is_empty() {
+        return paint();
+    }
+    let Some(&step_us) = steps.last() else {
         return paint();
     };
     state.targets.canvases.draw_for(drawing_time_us(step_us));
-    due.into_iter()
-        .for_each(|part| state.context.advance(|_| ((), Some(part))));
+    for part in due {
+        state.context.advance(|_| ((), Some(part)));
+    }
     // Yew draws after this call, and before the browser. What is spawned now runs after that.
     spawn_local(async move { paint() });
 }
@@ -215,8 +222,8 @@ fn take_steps(state: &State, page: &mut PageState, steps: &[u64], started_ms: f6
         return Vec::new();
     };
     let playback = &mut page.playback;
-    let leaps = playback.seek().is_some();
-    let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
+    let is_seeking = playback.seek().is_some();
+    let budget_ms = if is_seeking { SEEKING_BUDGET_MS } else { BUDGET_MS };
     let motion = play_steps(playback, steps, |playback, step_us| {
         state.play(playback, step_us, started_ms + budget_ms)
     });
@@ -236,11 +243,13 @@ fn take_steps(state: &State, page: &mut PageState, steps: &[u64], started_ms: f6
     due
 }
 
+/// Writes `now` into the clock of the header, if the clock is due and shows another time, or if its element is new.
 fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn) {
     // The clock element is added and removed with the lab and with slides, even while the run is paused.
     let node = nodes.moment.get();
     if (is_due && drawn.now != Some(now)) || drawn.clock != node {
-        (drawn.now, drawn.clock) = (Some(now), node);
+        drawn.now = Some(now);
+        drawn.clock = node;
         let (moment, micros) = clock_us(now);
         for (node_ref, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {
             // A new text node would make the browser check each `:has()` again.

@@ -55,8 +55,8 @@ pub(super) fn Header() -> Html {
     header(if is_lesson || is_stage { "lesson-top" } else { "" }, true, content)
 }
 
-fn open_menu(context: &RunContext, of: MenuKind) -> Callback<MouseEvent> {
-    context.on_change(move |page, event| page.layout.menu = Some((of, under(&event))))
+fn open_menu(context: &RunContext, kind: MenuKind) -> Callback<MouseEvent> {
+    context.on_change(move |page, event| page.layout.menu = Some((kind, under(&event))))
 }
 
 fn with_icon(icon: Icon, text: &'static str) -> Html {
@@ -115,6 +115,7 @@ fn controls(context: &RunContext, page: &PageState) -> Html {
     }
 }
 
+/// Renders the buttons at the right end of the header, in a lesson and in the workbench.
 fn actions(context: &RunContext, page: &PageState) -> Html {
     let is_lesson = page.playback.is_lesson();
     let square = if is_lesson { "ghost square" } else { "quiet square" };

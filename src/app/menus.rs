@@ -18,9 +18,13 @@ use yew::prelude::*;
 #[partitura_component::component]
 pub(super) fn Menus() -> Html {
     let open = use_run(Pace::Still).read().layout.menu;
-    let moves = matches!(open, Some((MenuKind::Thing(_) | MenuKind::Submenu(_), _)));
-    let context = use_run(if moves { Pace::Picture(Side::Left) } else { Pace::Still });
-    let menu = open.and_then(|(of, at)| Some((entries(&context, of)?, at)));
+    let is_of_picture = matches!(open, Some((MenuKind::Thing(_) | MenuKind::Submenu(_), _)));
+    let context = use_run(if is_of_picture {
+        Pace::Picture(Side::Left)
+    } else {
+        Pace::Still
+    });
+    let menu = open.and_then(|(kind, at)| Some((entries(&context, kind)?, at)));
     let on_close = context.on_change(|page, ()| page.layout.menu = None);
     // The target of the menu may no longer exist.
     use_effect_with(open.is_some() && menu.is_none(), {
@@ -38,7 +42,8 @@ pub(super) fn Menus() -> Html {
     }
 }
 
-fn entries(context: &RunContext, of: MenuKind) -> Option<Menu> {
+/// Builds the menu of that kind. `None` if its target is gone, or none of its entries can be used.
+fn entries(context: &RunContext, kind: MenuKind) -> Option<Menu> {
     let page = context.read();
     let shown = context.shown(page.layout.side);
     let focus = page.panel_run().focus();
@@ -50,16 +55,17 @@ fn entries(context: &RunContext, of: MenuKind) -> Option<Menu> {
     let usable = |mut menu: Menu| {
         menu.entries
             .retain(|entry| !page.layout.is_presenting || !needs_panel(entry));
-        Some(menu).filter(|menu| !menu.entries.is_empty())
+        if menu.entries.is_empty() { None } else { Some(menu) }
     };
-    match of {
+    match kind {
         MenuKind::Thing(target) => Some(usable(menu::menu_of(target, &shown.view, focus)?)?.shortened(target)),
         MenuKind::Submenu(submenu) => usable(menu::more(submenu, &shown.view, focus)?),
         MenuKind::Compare => Some(compare::menu::menu(&trials(context))),
         MenuKind::More => Some(menu::more::menu(page.layout.view)),
         MenuKind::Lessons => {
             let id = page.playback.run().scenario().id.as_str();
-            let mut menu = menu::lessons(Some(id).filter(|_| page.origin.is_none()));
+            let is_built_in = page.origin.is_none();
+            let mut menu = menu::lessons(is_built_in.then_some(id));
             // The editor writes steps, and a challenge has none.
             menu.entries
                 .retain(|entry| entry.does != MenuAction::EditCopy || !page.is_challenge());
@@ -89,6 +95,7 @@ fn file_entries(open_file: Option<&str>) -> impl Iterator<Item = Entry> {
         })
 }
 
+/// Closes the open menu, and carries out the entry that was chosen in it.
 fn choose(context: &RunContext, action: MenuAction) {
     let (_, at) = context.change(|page| page.layout.menu.take()).unzip();
     match action {

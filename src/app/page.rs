@@ -150,12 +150,13 @@ fn Seeking() -> Html {
     let context = use_run(Pace::Progress);
     let playback = &context.read().playback;
     let on_intent = context.on_intent();
-    let Some(seek) = playback
-        .seek()
-        .filter(|seek| playback.is_seeking() && seek.to.saturating_sub(seek.from) > SHORT_US)
-    else {
+    let Some(seek) = playback.seek() else {
         return Html::default();
     };
+    if !playback.is_seeking() || seek.to.saturating_sub(seek.from) <= SHORT_US {
+        return Html::default();
+    }
+
     let done = playback.run().now().saturating_sub(seek.from);
     let whole = seek.to - seek.from;
     let stop = on_intent.reform(|_| Intent::StopSeeking);

@@ -67,8 +67,8 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
             }
         })
     };
-    let first = on_key(EventListenerPhase::Capture);
-    let last = on_key(EventListenerPhase::Bubble);
+    let capture = on_key(EventListenerPhase::Capture);
+    let bubble = on_key(EventListenerPhase::Bubble);
     let pointer = EventListener::new(&window, "pointerdown", move |event| {
         origin.is_clicked.set(true);
         origin
@@ -76,15 +76,15 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
             .set(is_within(event, "[data-picture], .menu, .menu-veil"));
     });
     Keyboard {
-        _listeners: [first, last, pointer],
+        _listeners: [capture, bubble, pointer],
     }
 }
 
-/// Handles a key press. Runs twice for each: in the capture phase (`is_first`), and in the bubble phase.
+/// Handles a key press. Runs twice for each: in the capture phase (`is_capture`), and in the bubble phase.
 ///
 /// A picture moves its focus with the arrow keys, but only if the user reached it by keyboard. After a click, all
 /// shortcuts take precedence. Shift with an arrow key always does.
-fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_first: bool) {
+fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_capture: bool) {
     let is_in_menu = is_within(event, ".menu");
     if event.key() == "Tab" {
         origin.is_clicked.set(false);
@@ -103,10 +103,12 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     if context.read().layout.is_at_start && !matches!(key, Key::Search | Key::Help) {
         return;
     }
+
     let is_after_click =
         origin.is_picture_clicked.get() && is_within(event, "[data-picture]") && !is_within(event, "[role=slider]");
-    if is_first {
-        if is_in_menu || !(is_after_click || matches!(key, Key::Skip(_))) {
+    if is_capture {
+        let takes_precedence = is_after_click || matches!(key, Key::Skip(_));
+        if is_in_menu || !takes_precedence {
             return;
         }
         event.stop_propagation();
@@ -132,6 +134,7 @@ fn is_within(event: &Event, selector: &str) -> bool {
     target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
 }
 
+/// Carries out the shortcut of `key`.
 fn press(context: &RunContext, key: Key) {
     let page = context.read();
     let speed = page.playback.speed();
@@ -164,9 +167,11 @@ fn press(context: &RunContext, key: Key) {
 fn choices(page: &PageState) -> usize {
     let playback = &page.playback;
     let is_open = playback.is_asking() || playback.is_lesson() && playback.action_question().is_some();
+    if !is_open || playback.is_at_summary() {
+        return 0;
+    }
     let ask = playback.step().and_then(|step| step.ask.as_ref());
-    ask.filter(|_| is_open && !playback.is_at_summary())
-        .map_or(0, |ask| ask.choices().len())
+    ask.map_or(0, |ask| ask.choices().len())
 }
 
 /// Blurs a focused button. Otherwise releasing Space would press it, even though the default of `keydown` was
@@ -178,6 +183,8 @@ fn leave_button() {
     }
 }
 
+/// Returns the shortcut that `event` triggers, unless the focused element uses the key itself. `is_clicked` says
+/// whether that element got the focus from a click.
 fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
     if event.alt_key() || event.default_prevented() {
         return None;
@@ -209,8 +216,9 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
                 .filter(|number| (1..=Preset::ALL.len()).contains(number))?,
         ),
     };
+
     let within = |selector: &str| is_within(event, selector);
-    let taken = match key {
+    let is_used_by_element = match key {
         // A remote control works while the field for a guess has the focus.
         Key::Next | Key::Back if event.key().starts_with("Page") && within(".slide") => false,
         // The timeline's slider keeps its keys only if the user reached it by keyboard.
@@ -224,10 +232,10 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         _ => false,
     };
     // A key that is held down repeats steps, but not play and pause.
-    let repeated = event.repeat()
+    let is_unwanted_repeat = event.repeat()
         && !matches!(
             key,
             Key::Step | Key::StepBack | Key::Skip(_) | Key::Faster | Key::Slower
         );
-    (!taken && !repeated).then_some(key)
+    (!is_used_by_element && !is_unwanted_repeat).then_some(key)
 }

@@ -31,18 +31,20 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
     let has_panel = panel::is_needed(playback, &shown.pointed);
     let has_topics = run.world().setup().topics.len() > 1 && PageState::view_has_topic_bar(view, playback);
-    let taken = |is_there: bool, length: f64| if is_there { length } else { 0.0 };
+
+    let space_if = |is_there: bool, length: f64| if is_there { length } else { 0.0 };
     let desk = (
-        DESK.0 - taken(has_panel, PANEL_WIDTH),
-        DESK.1 - taken(has_topics, TOPICS_HEIGHT),
+        DESK.0 - space_if(has_panel, PANEL_WIDTH),
+        DESK.1 - space_if(has_topics, TOPICS_HEIGHT),
     );
-    let of_text = if caption::has_question(playback) {
+    let text_height = if caption::has_question(playback) {
         ANSWERS_HEIGHT
     } else {
-        taken(playback.metric().is_some(), METRIC_HEIGHT)
+        space_if(playback.metric().is_some(), METRIC_HEIGHT)
     };
-    let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT) + of_text;
-    let phone = (PHONE.0, PHONE.1 - beside);
+    let lost_height = space_if(has_topics && view != ViewId::Clients, TOPICS_HEIGHT) + text_height;
+    let phone = (PHONE.0, PHONE.1 - lost_height);
+
     let picture = match (pictures.picture(phone), pictures.picture(desk)) {
         (Ok(small), Ok(large)) => html! {
             <div class="article-picture" role="img" tabindex="0" aria-label={large.description.clone()}>

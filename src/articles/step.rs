@@ -43,11 +43,14 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
         ));
     }
 
+    // A guess does not change the run, so the clip is played once for the replies to all choices.
     pictures.execute(Intent::Answer(GivenAnswer::Pass));
     let playback = pictures.playback();
     let reply = |given| {
         let mut guess = playback.guess().cloned();
-        guess.iter_mut().for_each(|guess| guess.given = given);
+        if let Some(guess) = &mut guess {
+            guess.given = given;
+        }
         step_explanation(step, &lesson, text::reply(step, &lesson, guess.as_ref()))
     };
     let choices = ask.choices().len();
@@ -89,6 +92,7 @@ pub(super) fn summary(pictures: &StepPictures) -> Result<Html, String> {
 
 /// Wraps a step in a section with the CSS classes of the app's page, so that nothing moves when the app replaces it.
 fn section(playback: &Playback, stages: Html, text: Html) -> Html {
+    // Steps count from 1, and the summary counts as one more step after the last.
     let number = playback.step_number() + 1 + usize::from(playback.is_at_summary());
     html! {
         <section
@@ -137,7 +141,7 @@ fn answers(ask: &Ask, glossary: &Glossary) -> Html {
 fn navigation(playback: &Playback, number: usize) -> Html {
     let lesson = playback.run().scenario();
     let is_last = number >= lesson.steps.len() && !playback.has_summary_next();
-    let next = next_after(&lesson.id, None).filter(|_| is_last);
+    let next = if is_last { next_after(&lesson.id, None) } else { None };
     html! {
         <div class="lesson-foot">
             <div class="lesson-nav">

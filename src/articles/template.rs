@@ -123,12 +123,16 @@ fn way_up(folder: &str) -> String {
 /// article.
 fn linked(html: &str, folder: &str) -> String {
     replaced(html, [" href=\"", "\""], |target| {
-        let other = folder_of(target).unwrap_or_default();
-        match other.split('/').nth(1) {
-            _ if other == folder || !target.starts_with('#') => target.to_owned(),
+        // A fragment without an article belongs to the start page, whose folder is empty.
+        let target_folder = folder_of(target).unwrap_or_default();
+        if target_folder == folder || !target.starts_with('#') {
+            return target.to_owned();
+        }
+        let path = way_up(folder) + &target_folder;
+        match target_folder.split('/').nth(1) {
             // The folder alone opens the first step.
-            Some(id) if target == lesson_address(id, None) => way_up(folder) + &other,
-            _ => way_up(folder) + &other + target,
+            Some(id) if target == lesson_address(id, None) => path,
+            _ => path + target,
         }
     })
 }

@@ -90,6 +90,7 @@ fn title(context: &RunContext, own: Option<&PartId>, name: &str) -> Html {
     }
 }
 
+/// Renders the buttons at the bottom of the card. Each is left out if it does not apply to the card's part.
 fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Html {
     let leave = |text: &'static str, id: &'static str, go: Callback<()>| {
         let onclick = context.callback(move |context, _| {
@@ -99,7 +100,9 @@ fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Ht
         button("ghost", id).on(onclick).text(text)
     };
     let selection = selection_of(card.part.as_ref(), run, board);
-    let inside = selection.clone().filter(|_| card.part.is_some()).map(|selection| {
+    // The card of the brokers has no part to look inside.
+    let part_selection = if card.part.is_some() { selection.clone() } else { None };
+    let inside = part_selection.map(|selection| {
         let open = move |context: &RunContext, ()| context.open_view(Destination::Flow(selection.clone()));
         leave("Look inside", "look-inside", context.callback(open))
     });
@@ -149,8 +152,10 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
         move || {
             let is_nowhere = |now: Element| is_within(&now, ".board-card") || now.tag_name() == "BODY";
             let is_lost = document().active_element().is_none_or(is_nowhere);
+            if !is_lost {
+                return;
+            }
             match before.filter(|before| before.is_connected() && before.tag_name() != "BODY") {
-                _ if !is_lost => {}
                 Some(before) => _ = before.unchecked_into::<HtmlElement>().focus(),
                 None => focus_stage(),
             }
@@ -164,10 +169,14 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
             let Some(card) = node.cast::<HtmlElement>() else {
                 return;
             };
-            let name = card.query_selector("input").ok().flatten().filter(|_| is_new.take());
-            match name.and_then(|name| name.dyn_into::<HtmlInputElement>().ok()) {
-                Some(name) => _ = name.focus().map(|()| name.select()),
-                None => _ = card.focus(),
+            // The name of a new part is selected once, so that typing replaces it.
+            if let Ok(Some(name)) = card.query_selector("input")
+                && is_new.take()
+                && let Ok(name) = name.dyn_into::<HtmlInputElement>()
+            {
+                _ = name.focus().map(|()| name.select());
+            } else {
+                _ = card.focus();
             }
         });
         move || drop(timer)
@@ -181,8 +190,8 @@ fn use_dismissal(context: &RunContext) {
         let context = context.clone();
         let listener = EventListener::new(&window(), "click", move |event| {
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            let keeps = ".board-card, .board-tools button, .drawing-things rect";
-            if target.is_some_and(|target| target.is_connected() && !is_within(&target, keeps)) {
+            let keeps_card_open = ".board-card, .board-tools button, .drawing-things rect";
+            if target.is_some_and(|target| target.is_connected() && !is_within(&target, keeps_card_open)) {
                 close_card(&context);
             }
         });

@@ -53,15 +53,14 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
 /// part at once.
 fn begin(context: &RunContext, id: &PartId, direction: Direction, is_needed: bool) {
     let offers = ConnectionCandidate::all(context.read().playback.run().plan(), id, direction);
-    if let ([only], true) = (
-        &Vec::from_iter(offers.iter().filter_map(|offer| offer.edit.as_ref()))[..],
-        is_needed,
-    ) {
+    let edits = Vec::from_iter(offers.iter().filter_map(|offer| offer.edit.as_ref()));
+    if is_needed && let [only] = edits[..] {
         apply(context, only);
         return;
     }
     change_card(context, |card| {
-        (card.offers, card.problem) = (Some((direction, offers.into())), None);
+        card.offers = Some((direction, offers.into()));
+        card.problem = None;
     });
 }
 
@@ -73,7 +72,10 @@ pub(super) fn cancel(context: &RunContext) -> bool {
         .0
         .as_ref()
         .is_some_and(|card| card.offers.is_some());
-    change_card(context, |card| (card.offers, card.problem) = (None, None));
+    change_card(context, |card| {
+        card.offers = None;
+        card.problem = None;
+    });
     is_open
 }
 

@@ -28,9 +28,10 @@ pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
         return Html::default();
     };
     let bounds_of = |id: &PartId| part_bounds.iter().find(|(own, _)| own == id).map(|(_, rect)| *rect);
-    let own = card.part.as_ref().map(bounds_of);
+    // `None` for the card of the brokers, and `Some(None)` for a part that is not in the picture.
+    let card_bounds = card.part.as_ref().map(bounds_of);
     // Undo may have removed the part.
-    if own == Some(None) {
+    if card_bounds == Some(None) {
         return Html::default();
     }
     let offered = |offer: &ConnectionCandidate| {
@@ -39,7 +40,7 @@ pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
     };
     html! {
         <div class="board-marks" data-screen-only="">
-            if let Some(Some(rect)) = own { <div class="board-chosen" style={style(rect)}></div> }
+            if let Some(Some(rect)) = card_bounds { <div class="board-chosen" style={style(rect)}></div> }
             <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(offered) }</div>
             // The card goes into a portal, because the picture would clip it.
             if let Some(host) = gloo::utils::document().get_element_by_id("card") {

@@ -88,8 +88,13 @@ fn apply(context: &RunContext, edit: &Edit) -> bool {
     let problem = intents.as_ref().err().cloned();
     let is_possible = problem.is_none();
     change_card(context, |card| {
-        (card.problem, card.offers) = (problem, None);
-        if let (Edit::Rename(_, name), Some(part), true) = (edit, &mut card.part, is_possible) {
+        card.problem = problem;
+        card.offers = None;
+        // The card finds its part by name, so it has to follow a rename.
+        if is_possible
+            && let Edit::Rename(_, name) = edit
+            && let Some(part) = &mut card.part
+        {
             part.name.clone_from(name);
         }
     });

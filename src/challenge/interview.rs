@@ -14,7 +14,7 @@ pub fn use_clarifications(context: &RunContext) -> Option<Vec<Clarification>> {
         let interview = kept
             .0
             .as_ref()
-            .filter(|one| one.stage == MockStage::Design && one.tests == 0)?;
+            .filter(|interview| interview.stage == MockStage::Design && interview.tests == 0)?;
         Some((interview.challenge.clone(), interview.clarifications.clone()))
     });
     let page = context.read();
@@ -28,8 +28,9 @@ pub fn note_on_board(context: &RunContext, change: impl FnOnce(&mut MockIntervie
     let challenge = page.is_interview().then(|| page.playback.run().scenario().id.clone());
     drop(page);
     context.keep(|kept: &mut Option<MockInterview>| {
-        let is_drawing =
-            |one: &&mut MockInterview| one.stage == MockStage::Design && Some(&one.challenge) == challenge.as_ref();
+        let is_drawing = |interview: &&mut MockInterview| {
+            interview.stage == MockStage::Design && Some(&interview.challenge) == challenge.as_ref()
+        };
         if let Some(interview) = kept.as_mut().filter(is_drawing) {
             change(interview);
         }

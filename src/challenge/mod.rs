@@ -50,20 +50,27 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let examination = tested.map(|test| &test.examination);
     let has_passed = is_current && examination.is_some_and(Examination::has_passed);
     use_effect_with((has_passed, body.clone()), |(has_passed, body)| {
-        if let Some(body) = body.cast::<web_sys::Element>().filter(|_| *has_passed) {
+        // The result of a design that passes is at the top of the panel.
+        if *has_passed && let Some(body) = body.cast::<web_sys::Element>() {
             body.set_scroll_top(0);
         }
     });
     let (Some(challenge), Ok(design)) = (&scenario.challenge, Design::new(plan)) else {
         return Html::default();
     };
-    let number = CHALLENGES
-        .iter()
-        .position(|(id, _)| *id == scenario.id)
-        .filter(|_| page.origin.is_none() && page.layout.path.is_none());
-    let index = number.map_or(String::new(), |number| {
+
+    // Only a built-in challenge that was opened by itself is one of a numbered series.
+    let is_in_series = page.origin.is_none() && page.layout.path.is_none();
+    let number = if is_in_series {
+        CHALLENGES.iter().position(|(id, _)| *id == scenario.id)
+    } else {
+        None
+    };
+    let position = number.map_or(String::new(), |number| {
         format!(" {} of {}", number + 1, CHALLENGES.len())
     });
+
+    // In a mock interview, the candidate knows only the requirements that their questions have uncovered.
     let is_known = |requirement: &Requirement| {
         let mut asked = clarifications.iter().flatten();
         clarifications.is_none() || asked.any(|question| question.uncovers(requirement, challenge))
@@ -85,11 +92,12 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         .into(),
         None => prose(&scenario.summary, &scenario.glossary),
     };
+
     let verdicts = examination.map(Examination::verdicts);
     let met = verdicts
         .iter()
         .flatten()
-        .filter(|one| one.state == RequirementState::Met)
+        .filter(|verdict| verdict.state == RequirementState::Met)
         .count();
     let heading = match examination {
         None if clarifications.is_some() => "The requirements that you have asked about".to_owned(),
@@ -107,10 +115,12 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 .is_some_and(|all| all[index].state == RequirementState::Failed)
     };
     let (failed, others): (Vec<_>, Vec<_>) = known().partition(|(index, _)| has_failed(*index));
-    let requirements = failed.into_iter().chain(others).map(|(index, own)| {
+    let requirements = failed.into_iter().chain(others).map(|(index, requirement)| {
         let verdict = verdicts.as_ref().map(|verdicts| verdicts[index].clone());
-        html! { <requirement::RequirementRow key={index} {index} requirement={own.clone()} {verdict} is_stale={!is_current} /> }
+        let requirement = requirement.clone();
+        html! { <requirement::RequirementRow key={index} {index} {requirement} {verdict} is_stale={!is_current} /> }
     });
+
     let cost = design.cost();
     let is_busy = is_testing && is_current && !has_passed;
     let budget = known().find_map(|(_, requirement)| match requirement.test {
@@ -134,9 +144,9 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     html! {
         <aside class="panel left challenge" aria-label="The challenge" data-testid="challenge">
             <div class="challenge-body" ref={body} tabindex="0" role="group" aria-label="Task and requirements">
-                <p class="eyebrow">{ format!("Challenge{index} · {}", challenge.level.name()) }</p>
+                <p class="eyebrow">{ format!("Challenge{position} · {}", challenge.level.name()) }</p>
                 <h2>{ &scenario.title }</h2>
-                if let Some(examination) = examination.filter(|_| has_passed) {
+                if has_passed && let Some(examination) = examination {
                     { result::view(&context, examination, number, &props.on_more) }
                 } else {
                     <details class="challenge-task" open={examination.is_none()}>
@@ -148,7 +158,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 <h3 class="eyebrow" data-testid="verdict">{ &heading }</h3>
                 <p class="visually-hidden" role="status">{ if is_testing { "Testing your design" } else { &heading } }</p>
                 <ol class="requirements">{ for requirements }</ol>
-                if let Some(test) = examination.filter(|_| is_judged && !has_passed) {
+                if is_judged && !has_passed && let Some(test) = examination {
                     { test.objections.as_deref().map(|all| objections::view(&context, all)) }
                 }
                 <details class="challenge-given">

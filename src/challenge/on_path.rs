@@ -34,7 +34,8 @@ pub fn watch_design(context: &RunContext, challenge: &str, file: &str, replay: &
     match plan.and_then(|plan| Ok((address_of(&plan, path)?, plan))) {
         Ok((fragment, plan)) => {
             context.dispatch::<TestState>().reduce_mut(|state| {
-                (state.watched, state.is_watched_from_path) = (Some(Rc::new((plan, replay.clone()))), true);
+                state.watched = Some(Rc::new((plan, replay.clone())));
+                state.is_watched_from_path = true;
             });
             address::open_fragment(&fragment);
             gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
@@ -58,7 +59,8 @@ pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
         .replace(Some(plan.scenario.clone()))
         .is_some_and(|before| Rc::ptr_eq(&before, &plan.scenario));
     use_effect_with(is_on_path.then(|| plan.only_settings()), move |plan| {
-        if let Some(plan) = plan.as_ref().filter(|_| is_edit || is_file)
+        if (is_edit || is_file)
+            && let Some(plan) = plan
             && let Ok(setup) = plan.setup()
         {
             keep(&context, &plan.scenario.id, plan.scenario.write_design(&setup));

@@ -51,9 +51,12 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
                 has_hint.set(!*has_hint);
             }))
     };
-    let replay = verdict
-        .and_then(|verdict| verdict.replay.as_ref())
-        .filter(|_| !props.is_stale);
+    // A replay is played on the current design, so that of an earlier design is not offered.
+    let replay = if props.is_stale {
+        None
+    } else {
+        verdict.and_then(|verdict| verdict.replay.as_ref())
+    };
     let watch = replay.map(|replay| watch_button(&context, replay));
     let hint = verdict.and_then(|verdict| verdict.hint_text(requirement, &scenario.glossary));
     let is_failed = state == "failed";
@@ -75,7 +78,7 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
                 <p class="requirement-terms">{ requirement_terms(challenge, requirement) }</p>
                 <p class="requirement-ways">{ watch }{ hint.is_some().then(|| toggle.text("Hint")) }</p>
             }
-            if let Some(hint) = hint.filter(|_| *has_hint) {
+            if *has_hint && let Some(hint) = hint {
                 <p class="requirement-hint" data-testid="hint-text">
                     { prose(&hint, &scenario.glossary) }
                     if let Some(id) = verdict.and_then(|verdict| verdict.lesson(requirement)) {

@@ -23,7 +23,7 @@ pub(super) fn view(
     let follow_ups = examination.follow_ups();
     let cost = design.cost();
     let best = design.challenge.best_cost;
-    let beside = match cost.total.cmp(&best) {
+    let against_best = match cost.total.cmp(&best) {
         _ if !examination.is_good() => String::new(),
         Ordering::Less => format!(", {} less than the best known design", dollars(best - cost.total)),
         Ordering::Equal => ", the same as the best known design".to_owned(),
@@ -46,12 +46,12 @@ pub(super) fn view(
                 <b>
                     { if examination.is_good() { "Your design passes. " } else { "Your design meets the requirements. " } }
                 </b>
-                { format!("It costs {} for {}{beside}.", dollars(cost.total), cost.parts()) }
+                { format!("It costs {} for {}{against_best}.", dollars(cost.total), cost.parts()) }
             </p>
             { examination.objections.as_deref().map(|all| super::objections::view(context, all)) }
             // In a mock interview these statements would answer the follow-up questions, so they appear in its report
             // instead.
-            if let Some(sentences) = examination.sentences().filter(|_| !context.read().is_interview()) {
+            if !context.read().is_interview() && let Some(sentences) = examination.sentences() {
                 <h3>{ "Say it in the interview" }</h3>
                 <ol data-testid="sentences">{ for sentences.map(|one| html! { <li>{ one }</li> }) }</ol>
             }

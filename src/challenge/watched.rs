@@ -21,9 +21,10 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
             Err(problem) => return context.say(problem),
         };
         let watched = Some(Rc::new((plan.clone(), replay.clone())));
-        context
-            .dispatch::<TestState>()
-            .reduce_mut(|state| (state.watched, state.is_watched_from_path) = (watched, false));
+        context.dispatch::<TestState>().reduce_mut(|state| {
+            state.watched = watched;
+            state.is_watched_from_path = false;
+        });
         context.open_view(ViewId::System);
         context.execute(Intent::Watch(Box::new(plan), replay.from_us, replay.title.clone()));
         // On a phone the picture is above the requirements.
@@ -60,13 +61,17 @@ pub fn WatchedMetric() -> Html {
         context.execute(Intent::Watch(Box::new(plan), from_us, "A calm day".to_owned()));
     });
     let end = button("link", "end-watching").screen_only().on(calm);
-    let end = match page.layout.path {
-        Some(path @ PathId::Mock) => Some(html! { <a class="strong" href={path.row()[1]}>{ path.row()[2] }</a> }),
+    // A run that another page has opened ends with the link back to that page.
+    let way_back = match page.layout.path {
+        _ if !state.is_watched_from_path => None,
+        Some(path @ PathId::Mock) => {
+            let [_, href, label] = path.row();
+            Some(html! { <a class="strong" {href}>{ label }</a> })
+        }
         path @ Some(PathId::Marks) => super::on_path::way_back(path),
         _ => None,
-    }
-    .filter(|_| state.is_watched_from_path)
-    .unwrap_or_else(|| end.text("End the fault"));
+    };
+    let end = way_back.unwrap_or_else(|| end.text("End the fault"));
     let metric = replay.report.as_ref().map(|report| {
         let (label, value) = flaw_metric(report, amount);
         html! {

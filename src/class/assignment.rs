@@ -33,10 +33,15 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
     });
     use_effect_with(
         (named.0.is_empty(), work.assignment.clone()),
-        move |(is_unnamed, parts)| match is_unnamed {
-            _ if parts.is_empty() => {}
-            true => address::redirect(&ClassPage::Assignment(parts.clone()).to_string()),
-            false => context.keep(|kept: &mut Homework| kept.open(parts)),
+        move |(is_unnamed, parts)| {
+            if parts.is_empty() {
+                return;
+            }
+            if *is_unnamed {
+                address::redirect(&ClassPage::Assignment(parts.clone()).to_string());
+            } else {
+                context.keep(|kept: &mut Homework| kept.open(parts));
+            }
         },
     );
     let ids = named.lessons();
@@ -54,7 +59,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
         .iter()
         .map(|id| part(id, lessons.iter().find(|one| one.id == *id), &work))
         .collect();
-    let open = parts.iter().filter(|(is_done, _)| !is_done).count();
+    let unfinished = parts.iter().filter(|(is_done, _)| !is_done).count();
     let value = (*name).clone();
     let hand_in = StudentSubmission::new(&name, work);
     html! {
@@ -70,7 +75,9 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
                     label="Your name" {value} max_length={StudentSubmission::MAX_NAME} on_input={move |text| name.set(text)}
                 />
                 if let Some(hand_in) = hand_in {
-                    if open > 0 { { warning(format!("You have not finished {}.", counted(open as u64, "part"))) } }
+                    if unfinished > 0 {
+                        { warning(format!("You have not finished {}.", counted(unfinished as u64, "part"))) }
+                    }
                     { ways_to_hand_in(hand_in) }
                 } else {
                     { note("Type your name, and you get a link and a file for your teacher.") }

@@ -34,10 +34,16 @@ fn add(store: &Dispatch<Class>, source: &str, text: &str) {
 
 fn play(store: Dispatch<Class>) {
     if !store.get().is_playing {
-        store.reduce_mut(|class| (class.is_playing, class.problem) = (true, None));
+        store.reduce_mut(|class| {
+            class.is_playing = true;
+            class.problem = None;
+        });
         spawn_local(async move {
             let problem = play_all(&store).await.err();
-            store.reduce_mut(|class| (class.is_playing, class.problem) = (false, problem));
+            store.reduce_mut(|class| {
+                class.is_playing = false;
+                class.problem = problem;
+            });
         });
     }
 }
@@ -51,6 +57,8 @@ async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
         if count == 0 {
             return Ok(());
         }
+
+        // The workers share both queues. Each takes the next job when it is free.
         let lessons = RefCell::new(lessons.into_iter());
         let designs = RefCell::new(designs.into_iter());
         let next_lesson = || lessons.borrow_mut().next();

@@ -19,8 +19,15 @@ pub fn HomeworkRecorder() -> Html {
     });
     let context = use_run(Pace::Controls);
     let page = context.read();
-    let guesses = page.playback.guesses().filter(|_| page.origin.is_none());
-    let guesses: Vec<_> = guesses.map(|(guess, _)| (guess.step, guess.given)).collect();
+    // Only the guesses in a built-in lesson are homework.
+    let guesses: Vec<_> = if page.origin.is_none() {
+        page.playback
+            .guesses()
+            .map(|(guess, _)| (guess.step, guess.given))
+            .collect()
+    } else {
+        Vec::new()
+    };
     let context = context.clone();
     use_effect_with(
         (page.playback.run().scenario().id.clone(), guesses),

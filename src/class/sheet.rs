@@ -44,6 +44,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
             .class(class)
             .class(begins_part(index).then_some("begins-part"))
     };
+
     let columns = || sheet.columns.iter().enumerate();
     let mut head = vec![TableCell::heading("Name")];
     head.extend(
@@ -53,15 +54,15 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
     );
     head.extend(columns().map(|(index, column)| TableCell::heading(index + 1).title(column.title.clone())));
     head.extend(headings(["Notes"]));
-    let rows = sheet.rows.iter().enumerate().map(|(row, own)| {
-        let name = TableCell::heading(format!("{}. {}", row + 1, if hides_names { "" } else { &own.name }));
+    let rows = sheet.rows.iter().enumerate().map(|(row, student)| {
+        let name = TableCell::heading(format!("{}. {}", row + 1, if hides_names { "" } else { &student.name }));
         let marks = columns().map(|column| cell(row, column));
         TableRow::new(
             [name]
                 .into_iter()
                 .chain(sheet.totals(row).map(TableCell::new))
                 .chain(marks)
-                .chain([TableCell::new(own.notes.join(" "))]),
+                .chain([TableCell::new(student.notes.join(" "))]),
         )
     });
     html! {

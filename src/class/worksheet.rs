@@ -58,6 +58,7 @@ pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
     }
 }
 
+/// Renders a question of the worksheet: with its answer if `solution` is given, and otherwise to be filled in.
 fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
     let answer = solution.and_then(|solution| Guess::solved(0, GivenAnswer::Pass, *solution).verdict(ask)?.solution);
     let choices = match &ask.answers {
@@ -83,7 +84,10 @@ fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
 /// Lists each requirement of a challenge, with the choices of the best known design that satisfy it. Returns `None` if
 /// `id` is not a challenge.
 pub(super) fn answers(id: &str) -> Option<Html> {
-    let challenge = Scenario::built_in(id).filter(|_| is_challenge(id))?.challenge?;
+    if !is_challenge(id) {
+        return None;
+    }
+    let challenge = Scenario::built_in(id)?.challenge?;
     Some(html! {
         <ul class="practice-bullets" data-testid="choices">
             for (requirement, choices) in challenge.requirements.iter().zip(best_choices(id)) {

@@ -58,7 +58,8 @@ impl Button {
 
     /// Marks the button as opening a menu. `is_open` is `None` if the page does not know whether the menu is open.
     pub fn menu(mut self, is_open: Option<bool>) -> Self {
-        (self.menu, self.expanded) = (true, is_open);
+        self.menu = true;
+        self.expanded = is_open;
         self
     }
 

@@ -44,7 +44,10 @@ impl Component for MenuPopup {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        let Some(list) = self.list.cast::<HtmlElement>().filter(|_| first) else {
+        if !first {
+            return;
+        }
+        let Some(list) = self.list.cast::<HtmlElement>() else {
             return;
         };
         // The size is known only after rendering.
@@ -92,12 +95,13 @@ impl Component for MenuPopup {
 
 /// Positions the menu at the given point, or as near to it as the window allows.
 fn keep_inside(list: &HtmlElement, (x, y): (f64, f64)) {
+    const MARGIN_PX: f64 = 8.0;
     let (width, height) = window_size();
-    for (side, at, own, space) in [
+    for (side, wanted, menu_size, space) in [
         ("left", x, list.offset_width(), width),
         ("top", y, list.offset_height(), height),
     ] {
-        let position = at.min(space - f64::from(own) - 8.0).max(8.0);
+        let position = wanted.min(space - f64::from(menu_size) - MARGIN_PX).max(MARGIN_PX);
         let _ = list.style().set_property(side, &format!("{position:.0}px"));
     }
 }
@@ -151,13 +155,13 @@ impl MenuPopup {
             let Some(list) = list.cast::<Element>() else { return };
             let entries = entries(&list);
             let focused = document().active_element();
-            let at = entries
+            let current = entries
                 .iter()
                 .position(|entry| Some(AsRef::<Element>::as_ref(entry)) == focused.as_ref());
             let count = entries.len().max(1);
             let next = match event.key().as_str() {
-                "ArrowDown" => at.map_or(0, |at| (at + 1) % count),
-                "ArrowUp" => at.map_or(0, |at| (at + count - 1) % count),
+                "ArrowDown" => current.map_or(0, |current| (current + 1) % count),
+                "ArrowUp" => current.map_or(0, |current| (current + count - 1) % count),
                 "Home" => 0,
                 "End" => count - 1,
                 "Escape" | "Tab" => {

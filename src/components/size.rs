@@ -12,7 +12,7 @@ pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
     use_effect_with((), move |()| {
         let watched = element.cast::<Element>();
         let measured = watched.clone();
-        let metric = Closure::<dyn FnMut()>::new(move || {
+        let on_resize = Closure::<dyn FnMut()>::new(move || {
             if let Some(element) = &measured {
                 let width = element.client_width();
                 let height = element.client_height();
@@ -21,7 +21,7 @@ pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
                 }
             }
         });
-        let observer = ResizeObserver::new(metric.as_ref().unchecked_ref()).ok();
+        let observer = ResizeObserver::new(on_resize.as_ref().unchecked_ref()).ok();
         if let (Some(observer), Some(element)) = (&observer, &watched) {
             observer.observe(element);
         }
@@ -29,7 +29,7 @@ pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
             if let Some(observer) = observer {
                 observer.disconnect();
             }
-            drop(metric);
+            drop(on_resize);
         }
     });
     *size

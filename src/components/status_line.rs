@@ -16,8 +16,8 @@ pub fn status_line(line: &StatusLine, has_time: bool) -> Html {
         <>
             <p class={classes!("caption-text", line.tone.name(), line.text.is_empty().then_some("is-empty"))} data-testid="caption">
                 <i aria-hidden="true"></i><strong class="tabular">{ &line.text }</strong>
-                if let Some(news) = line.beside.as_ref().filter(|_| has_time) { <small class="beside">{ news }</small> }
-                if let Some(at_us) = line.at_us.filter(|_| has_time) { <small class="mono">{ clock_s(at_us) }</small> }
+                if has_time && let Some(news) = &line.beside { <small class="beside">{ news }</small> }
+                if has_time && let Some(at_us) = line.at_us { <small class="mono">{ clock_s(at_us) }</small> }
                 { for line.badges.iter().map(|badge| symptom_badge(Some(badge))) }
             </p>
             <LiveRegion text={line.announcement.clone()} />

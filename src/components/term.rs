@@ -71,11 +71,12 @@ impl Component for Term {
         let props = ctx.props();
         let link = ctx.link();
         let on_key = link.batch_callback(|event: KeyboardEvent| {
-            matches!(event.key().as_str(), "Enter" | " ").then(|| {
-                event.prevent_default();
-                event.stop_propagation();
-                TermMsg::Show
-            })
+            if !matches!(event.key().as_str(), "Enter" | " ") {
+                return None;
+            }
+            event.prevent_default();
+            event.stop_propagation();
+            Some(TermMsg::Show)
         });
         // The focus may move from the word to the link in its explanation.
         let whole = self.whole.clone();

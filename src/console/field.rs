@@ -75,8 +75,12 @@ pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProp
             .clipboard_data()?
             .get_data("text")
             .ok()?;
-        let msg = text.contains('\n').then_some(ConsoleMsg::Paste(text));
-        msg.inspect(|_| event.prevent_default())
+        // The browser pastes a text without a line break itself.
+        if !text.contains('\n') {
+            return None;
+        }
+        event.prevent_default();
+        Some(ConsoleMsg::Paste(text))
     });
     html! {
         <label class="console-line">

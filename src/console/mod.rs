@@ -29,7 +29,8 @@ struct ConsoleSwitch {
 pub fn open(context: &RunContext) {
     context.change(|page| {
         page.playback.enter_workbench();
-        (page.layout.is_text_folded, page.layout.is_panel_folded) = (true, true);
+        page.layout.is_text_folded = true;
+        page.layout.is_panel_folded = true;
         page.execute(Intent::Speed(Speed::Permille(1_000)));
         page.play();
     });

@@ -159,7 +159,9 @@ impl ConsoleState {
     /// Lets the running command continue. Returns whether it has printed.
     fn follow_run(&mut self, context: &RunContext) -> bool {
         let screen = self.screen.cast::<Element>();
-        if let Some(screen) = screen.as_ref().filter(|_| std::mem::take(&mut self.wants_end)) {
+        if let Some(screen) = &screen
+            && std::mem::take(&mut self.wants_end)
+        {
             screen.set_scroll_top(screen.scroll_height());
         }
         let has_printed = self.console.is_active() && self.poll(context);

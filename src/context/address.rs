@@ -131,13 +131,15 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
     let fragment = run_fragment();
     let (link, problems) = Link::parse(&fragment);
     let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
-    let says_nothing = || link.scenario == DEFAULT && link == Link::parse("").0;
+    let has_only_defaults = || link.scenario == DEFAULT && link == Link::parse("").0;
     let failed = |problems: Problems| OpenedLink {
         playback: is_first.then(|| plain(scenario())),
         problems: Some(problems),
         link_state: LinkedPage::default(),
     };
-    if !problems.is_empty() && !names_a_run && says_nothing() {
+
+    // A damaged link opens as far as it can be read, unless nothing of it is left.
+    if !problems.is_empty() && !names_a_run && has_only_defaults() {
         return failed(link_problems(&problems, &format!("It cannot be read: {otherwise}")));
     }
     match playback_of(&link, link.lesson()) {
@@ -199,7 +201,10 @@ fn moved_lesson_notice(fragment: &str) -> Option<Problems> {
 /// Returns the notice for a link whose changes name keys or partitions that its lesson no longer has.
 fn stale_changes_notice(plan: &Plan) -> Option<Problems> {
     let lines = plan.unknown_targets();
-    (!lines.is_empty() && !plan.scenario.steps.is_empty()).then(|| Problems {
+    if lines.is_empty() || plan.scenario.steps.is_empty() {
+        return None;
+    }
+    Some(Problems {
         title: "Some changes in this link do not apply.".to_owned(),
         outcome: "The lesson may have changed since the link was made. The rest is open.".to_owned(),
         lines,
@@ -279,8 +284,7 @@ pub(super) fn go_to(scenario: &str, before_interview: bool) -> bool {
         EMPTY => format!("#{FREE_MODE}"),
         _ => format!("#v1;scenario={scenario}{path}"),
     };
-    let there = fragment() == wanted;
-    !there && gloo::utils::window().location().set_hash(&wanted).is_ok()
+    fragment() != wanted && gloo::utils::window().location().set_hash(&wanted).is_ok()
 }
 
 pub(super) fn path() -> String {

@@ -47,13 +47,16 @@ pub(super) fn own_fragment() -> Option<String> {
 
 /// Returns the full URL that opens `fragment` fastest: through its article, if it has one.
 pub fn address_of(fragment: &str) -> String {
-    let Some(folder) = folder_of(fragment).filter(|_| has_articles()) else {
-        return home() + fragment;
-    };
-    // `static/boot.js` cannot read the step of a packed link.
-    let step = fragment.starts_with("#v1z").then(|| Link::parse(fragment).0.step);
-    let query = step.flatten().map(|step| format!("?step={}", step + 1));
-    format!("{}{folder}{}{fragment}", site(), query.unwrap_or_default())
+    if let Some(folder) = folder_of(fragment)
+        && has_articles()
+    {
+        // `static/boot.js` cannot read the step of a packed link.
+        let is_packed = fragment.starts_with("#v1z");
+        let step = if is_packed { Link::parse(fragment).0.step } else { None };
+        let query = step.map(|step| format!("?step={}", step + 1));
+        return format!("{}{folder}{}{fragment}", site(), query.unwrap_or_default());
+    }
+    home() + fragment
 }
 
 /// The folder of the start page.

@@ -85,6 +85,7 @@ pub async fn text_of(file: &File) -> Result<String, String> {
     text.ok_or_else(|| "it cannot be read".to_owned())
 }
 
+/// Parses a scenario file or a design file, and opens its run. `text` is an `Err` if the file could not be read.
 pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>), Problems> {
     let problems = |lines: Vec<String>| Problems::beside_the_run(format!("{name} cannot be played."), lines);
     let problem = |line: String| problems(vec![line]);

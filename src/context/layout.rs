@@ -63,7 +63,11 @@ pub struct PageLayout {
 impl PageLayout {
     /// Returns the page that is shown instead of the start page, if any.
     pub fn site_page(&self) -> Option<&SitePage> {
-        self.site_page.as_ref().filter(|_| self.is_at_start)
+        if self.is_at_start {
+            self.site_page.as_ref()
+        } else {
+            None
+        }
     }
 
     /// Whether neither a run nor another page is shown.

@@ -161,7 +161,8 @@ impl RunContext {
         let revision = Some(self.0.revisions.get().at(Pace::Picture(side)));
         let (made_at, shown) = &mut self.0.shown.borrow_mut()[side as usize];
         if *made_at != revision {
-            (*made_at, *shown) = (revision, Rc::new(self.read().shown(side, shown)));
+            *shown = Rc::new(self.read().shown(side, shown));
+            *made_at = revision;
         }
         shown.clone()
     }

@@ -66,12 +66,11 @@ impl RunContext {
             Ok(opened) => opened,
             Err(problems) => return self.report(problems),
         };
-        if origin
+        let is_kept = origin
             .file
             .as_ref()
-            .and_then(|text| recent_files::keep(name, text))
-            .is_none()
-        {
+            .is_some_and(|text| recent_files::keep(name, text).is_some());
+        if !is_kept {
             self.say("The browser cannot keep this file, so it is not in the list.");
         }
         address::clear();
@@ -106,6 +105,7 @@ impl RunContext {
         }
     }
 
+    /// Remembers the current URL as the one that the page has opened or written.
     fn take_address(&self) {
         self.0.path.replace(address::path());
         self.0.fragment.replace(address::fragment());

@@ -19,8 +19,12 @@ pub struct ProofState {
 impl ProofState {
     /// Restores the proof that this browser tab had open before a reload.
     pub(super) fn restore() -> Self {
-        let kept = has_storage().then(|| SessionStorage::get::<OpenedProof>(STORAGE_KEY).ok());
-        let last = kept.flatten().filter(|last| last.has_lesson_of(&address::fragment()));
+        let stored = if has_storage() {
+            SessionStorage::get::<OpenedProof>(STORAGE_KEY).ok()
+        } else {
+            None
+        };
+        let last = stored.filter(|last| last.has_lesson_of(&address::fragment()));
         let is_open = last.is_some();
         let restored = Self { last, is_open };
         restored.store();
@@ -37,8 +41,10 @@ impl ProofState {
     /// Saves the open proof in session storage, or deletes the entry if none is open. Without storage, only Back leads
     /// to the question after a reload.
     fn store(&self) {
+        if !has_storage() {
+            return;
+        }
         match self.open() {
-            _ if !has_storage() => {}
             Some(proof) => _ = SessionStorage::set(STORAGE_KEY, proof),
             None => SessionStorage::delete(STORAGE_KEY),
         }
@@ -46,7 +52,7 @@ impl ProofState {
 
     /// The proof whose run is on the screen. The person may have changed that run.
     pub fn open(&self) -> Option<&OpenedProof> {
-        self.last.as_ref().filter(|_| self.is_open)
+        if self.is_open { self.last.as_ref() } else { None }
     }
 
     /// Whether the address is exactly the link that *Show me* has opened.

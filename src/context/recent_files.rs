@@ -29,7 +29,10 @@ pub fn keep(name: &str, text: &str) -> Option<()> {
     let mut names = others(name);
     names.insert(0, name.to_owned());
     storage()?.set_item(NAMES, &names.join("\n")).ok()?;
-    names.get(MAX_FILES).map_or(Some(()), |oldest| remove(oldest))
+    if let Some(oldest) = names.get(MAX_FILES) {
+        remove(oldest)?;
+    }
+    Some(())
 }
 
 pub fn remove(name: &str) -> Option<()> {

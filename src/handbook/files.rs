@@ -21,9 +21,11 @@ pub struct ChapterFiles {
     pub figures: Vec<(String, Html)>,
 }
 
+/// Fetches the chapter `id`, the next chapter, and the lessons that it links to.
 pub async fn load(id: String) -> Result<ChapterFiles, String> {
     let (contents, moments) = try_join(library::chapter(""), library::moments()).await?;
     let ids = contents.linked_chapters();
+    // The chapter itself and the one after it. Neither is found if `id` is unknown.
     let wanted = ids.iter().skip_while(|known| **known != id).take(2);
     let moments: Vec<HandbookStep> = moments.0.into_iter().filter(|moment| moment.chapter == id).collect();
     let mut lessons: Vec<&str> = moments.iter().map(|moment| moment.lesson.as_str()).collect();

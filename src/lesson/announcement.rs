@@ -59,7 +59,9 @@ fn plain_text(playback: &Playback) -> String {
     let mut sentences = Vec::new();
     if playback.is_at_summary() {
         sentences.extend(playback.run().scenario().remember.iter().map(Text::to_string));
-    } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.is_asking()) {
+    } else if playback.is_asking()
+        && let Some(ask) = &step.ask
+    {
         sentences.extend(ask.hint.iter().map(Text::to_string));
         match &ask.answers {
             Answers::Choices(choices) => {

@@ -46,10 +46,8 @@ fn LineAndMetric() -> Html {
         status_line(&line, true)
     });
     let metric = use_unless_seeking(playback, || metric(playback));
-    let (line, metric) = (
-        use_with_picture(&context, &text, line),
-        use_with_picture(&context, "", metric),
-    );
+    let line = use_with_picture(&context, &text, line);
+    let metric = use_with_picture(&context, "", metric);
     html! { <>{ line }{ metric }</> }
 }
 
@@ -81,12 +79,17 @@ pub fn line(playback: &Playback, symptoms: &Symptoms) -> StatusLine {
     }
 }
 
+/// Renders the row above the picture: the status line, the metric, what lies ahead, and the button that plays the clip.
 pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
     let ahead = playback.ahead().map(|ahead| {
-        let seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
         // The stage does not give away what a class is waiting for.
-        (!playback.mode().is_stage()).then(|| format!("In {}: {}.", time_exact(seconds * 1_000_000), ahead.text))
+        if playback.mode().is_stage() {
+            return None;
+        }
+        let rounded_seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
+        let wait = time_exact(rounded_seconds * 1_000_000);
+        Some(format!("In {wait}: {}.", ahead.text))
     });
     let is_watched = playback.is_lesson() && !playback.is_asking();
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();

@@ -88,8 +88,9 @@ fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
     let key = page.layout.key.clone().unwrap_or_default().0;
     let oninput = context.on_change(|page, event: InputEvent| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        page.layout.key = Some((typed, KeyEncoding::Text)).filter(|(typed, _)| !typed.is_empty());
-        (page.is_touched, page.is_dragged) = (true, true);
+        page.layout.key = (!typed.is_empty()).then_some((typed, KeyEncoding::Text));
+        page.is_touched = true;
+        page.is_dragged = true;
     });
     let onsubmit = context.on_change(|page, event: SubmitEvent| {
         event.prevent_default();

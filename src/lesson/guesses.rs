@@ -24,7 +24,10 @@ pub fn GuessRecorder() -> Html {
 fn judged(page: &PageState) -> Vec<JudgedGuess> {
     let playback = &page.playback;
     let is_as_written = page.origin.is_none() && !playback.has_left_lesson();
-    let guesses = playback.guesses().filter(|_| is_as_written).filter_map(|(guess, ask)| {
+    if !is_as_written {
+        return Vec::new();
+    }
+    let guesses = playback.guesses().filter_map(|(guess, ask)| {
         let verdict = guess.verdict(ask)?;
         let (answer, why) = verdict.solution?;
         Some(JudgedGuess {

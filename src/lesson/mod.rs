@@ -29,7 +29,8 @@ pub fn TextPanel() -> Html {
     let playback = &page.playback;
     let phase = [playback.is_asking(), playback.awaits_result(), playback.is_at_summary()];
     let text = (playback.step_number(), phase);
-    use_effect_with(Some(text).filter(|_| !is_folded), |text| {
+    // Each step, and each phase of a step, has another text, which is read from its top.
+    use_effect_with((!is_folded).then_some(text), |text| {
         if text.is_some() {
             scroll_to_top();
         }

@@ -20,15 +20,16 @@ pub fn use_progress() {
     let page = context.read();
     let playback = &page.playback;
     let layout = &page.layout;
-    let is_own = page.origin.is_some() || layout.is_at_start || layout.is_embedded || page.proof.is_unchanged();
-    let step = playback
-        .step()
-        .filter(|_| !is_own)
-        .map(|_| (playback.step_number(), playback.is_asking()));
+    let is_untracked = page.origin.is_some() || layout.is_at_start || layout.is_embedded || page.proof.is_unchanged();
+    let step = if is_untracked || playback.step().is_none() {
+        None
+    } else {
+        Some((playback.step_number(), playback.is_asking()))
+    };
     let scenario = playback.run().scenario().clone();
     let path = layout.path.filter(|path| *path == PathId::Interview);
     use_effect_with((page.counts.subjects, step), move |(_, step)| match *step {
-        Some((step, false)) if step + 1 == scenario.steps.len() => finish(&scenario.id, path),
+        Some((step, is_asking)) if !is_asking && step + 1 == scenario.steps.len() => finish(&scenario.id, path),
         Some((step, _)) => {
             let link = match path {
                 Some(path) => path.address_of(&scenario.id, Some(step + 1)),

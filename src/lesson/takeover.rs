@@ -40,6 +40,7 @@ fn find(inside: &Element, selector: &str) -> Option<Element> {
     inside.query_selector(selector).ok()?
 }
 
+/// Repeats in the app what the reader has done in the article: their guesses, and the step that they have turned to.
 fn follow_reader(page: &mut PageState, article: &Element) {
     let count = page.playback.run().scenario().steps.len();
     let section = |step: usize| find(article, &format!("[data-step='{}']", step + 1));
@@ -54,7 +55,9 @@ fn follow_reader(page: &mut PageState, article: &Element) {
         if step != page.playback.step_number() && (guess.is_some() || step == last) {
             page.execute(Intent::GoToStep(step));
         }
-        if let Some(guess) = guess.filter(|_| page.playback.is_asking()) {
+        if let Some(guess) = guess
+            && page.playback.is_asking()
+        {
             page.execute(Intent::Answer(guess));
             page.execute(Intent::FinishClip);
         } else if guess.is_some() && page.playback.awaited_button().is_some() {
@@ -78,18 +81,18 @@ fn guess_in(section: &Element) -> Option<GivenAnswer> {
 /// Copies the reading state from the static article to the app: an expanded *Why?*, a half-typed number and the scroll
 /// position.
 fn keep_reading_position(article: &Element) -> Option<()> {
-    let read = find(article, "[data-open] .lesson-body")?;
-    let text = document().query_selector("#app .lesson-body").ok()??;
-    if let Some(why) = find(&read, ".why[open]").and(find(&text, ".why")) {
+    let article_text = find(article, "[data-open] .lesson-body")?;
+    let app_text = document().query_selector("#app .lesson-body").ok()??;
+    if let Some(why) = find(&article_text, ".why[open]").and(find(&app_text, ".why")) {
         let _ = why.set_attribute("open", "");
     }
     let field = |inside| find(inside, "[type=number]")?.dyn_into::<HtmlInputElement>().ok();
-    if let Some((typed, field)) = field(&read).zip(field(&text)) {
+    if let Some((typed, field)) = field(&article_text).zip(field(&app_text)) {
         field.set_value(&typed.value());
         if typed.matches(":focus") == Ok(true) {
             let _ = field.focus();
         }
     }
-    text.set_scroll_top(read.scroll_top());
+    app_text.set_scroll_top(article_text.scroll_top());
     Some(())
 }

@@ -69,9 +69,9 @@ fn view(shown: &LessonTextModel) -> Html {
                 if is_summary {
                     { score(shown) }
                     { summary(scenario) }
-                } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.is_asking()) {
+                } else if playback.is_asking() && let Some(ask) = &step.ask {
                     { question(ask, &scenario.glossary, &shown.on_intent.reform(Intent::Answer)) }
-                } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.awaits_verdict()) {
+                } else if playback.awaits_verdict() && let Some(ask) = &step.ask {
                     { watching(ask, shown) }
                 } else if let Some(situation) = playback.situation() {
                     { before_the_clip(situation, &scenario.glossary) }
@@ -92,9 +92,15 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     let is_summary = playback.is_at_summary();
     let count = scenario.steps.len();
     let number = playback.step_number();
-    let lesson_number = interview_position(&scenario.id).filter(|_| path == Some(PathId::Interview));
+    let lesson_number = if path == Some(PathId::Interview) {
+        interview_position(&scenario.id)
+    } else {
+        None
+    };
     let name = scenario.question.as_ref().unwrap_or(&scenario.title);
-    let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
+    // At the summary, the last step is done, too.
+    let current = if is_summary { number + 1 } else { number };
+    let beat = |step: usize| match step.cmp(&current) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "on",
         std::cmp::Ordering::Greater => "",
@@ -263,16 +269,23 @@ fn changed(shown: &LessonTextModel) -> Html {
     }
 }
 
+/// Renders *Back*, and the one button that leads on: through the open step, to the next one, or out of the lesson.
 fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     let id = &shown.playback.run().scenario().id;
     let ends_story = is_last && !shown.is_file && ends_story(id, shown.path);
-    let next = next_after(id, shown.path).filter(|_| is_last && !shown.is_file && !ends_story);
+    let offers_next_lesson = is_last && !shown.is_file && !ends_story;
+    let next = if offers_next_lesson {
+        next_after(id, shown.path)
+    } else {
+        None
+    };
     let back = button("quiet", "back")
         .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
         .on(shown.on_intent.reform(|_| Intent::PreviousStep));
     let awaits_answer = shown.playback.awaits_verdict() && !shown.playback.is_at_summary();
     let finish = shown.on_intent.reform(|_| Intent::FinishClip);
-    let on = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
+
+    let forward = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
         let show = shown.on_intent.reform(|_| Intent::Answer(GivenAnswer::Pass));
         button("strong", "show-me").on(show).text("Show me")
     } else if let Some(label) = shown.playback.awaited_button() {
@@ -317,12 +330,13 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     };
     html! {
         <div class="lesson-foot">
-            <div class="lesson-nav">{ back.text("Back") }{ on }</div>
-            if let Some(next) = next.filter(|_| !shown.playback.is_asking()) { <p class="lesson-next">{ next.question }</p> }
+            <div class="lesson-nav">{ back.text("Back") }{ forward }</div>
+            if !shown.playback.is_asking() && let Some(next) = next { <p class="lesson-next">{ next.question }</p> }
         </div>
     }
 }
 
+/// Renders a text of a lesson, with a tooltip on each term of the glossary.
 pub fn prose(text: &Text, glossary: &Glossary) -> Html {
     // A line can break after a term, as after any button. So a punctuation mark that follows is kept in one span with
     // it.
@@ -438,6 +452,6 @@ pub fn number_field(unit: &str) -> Html {
 
 /// Reads the guess from a [`number_field`]. Returns `None` unless it is a non-negative number.
 pub fn typed_number(field: &HtmlInputElement) -> Option<GivenAnswer> {
-    let number = Some(field.value_as_number()).filter(|number| number.is_finite() && *number >= 0.0)?;
-    Some(GivenAnswer::Number(number as u64))
+    let number = field.value_as_number();
+    (number.is_finite() && number >= 0.0).then_some(GivenAnswer::Number(number as u64))
 }

@@ -15,14 +15,16 @@ pub fn view(verdict: &Verdict, has_reply: bool, role: Option<&'static str>, glos
         Some(false) => "wrong",
         None => "shown",
     };
-    let wrong = verdict.given.as_ref().filter(|_| verdict.right == Some(false));
+    let is_wrong = verdict.right == Some(false);
     html! {
         <section class={classes!("verdict", class)} {role} data-testid="verdict">
             if let Some((answer, why)) = &verdict.solution {
                 <h3>{ heading(verdict, answer) }</h3>
                 if has_reply {
                     <p>
-                        if let Some(given) = wrong { <strong>{ format!("You said “{given}”. ") }</strong> }
+                        if is_wrong && let Some(given) = &verdict.given {
+                            <strong>{ format!("You said “{given}”. ") }</strong>
+                        }
                         { prose(verdict.why_not.as_ref().unwrap_or(why), glossary) }
                     </p>
                 }

@@ -47,10 +47,18 @@ pub fn LiveBar() -> Html {
         None => ("now", "Live", "Real clients. Pause stops only the picture.".to_owned()),
     };
     let to_now = button("quiet", "live-now").on(context.on_intent().reform(|_| Intent::GoToPresent));
-    let bootstrap = server.bootstrap.as_ref().filter(|_| server.problem.is_none());
+    let bootstrap = if server.problem.is_none() {
+        server.bootstrap.as_ref()
+    } else {
+        None
+    };
     // A picture that lags the server cannot know yet whether there is a topic.
     let is_waiting = feed.is_some() && behind_us <= MAX_LIVE_LAG_US && awaits_picture(&page);
-    let undrawn = feed.map_or(0, |_| playback.run().world().undrawn_topics());
+    let undrawn = if feed.is_some() {
+        playback.run().world().undrawn_topics()
+    } else {
+        0
+    };
     html! {
         <>
             <div
@@ -69,7 +77,7 @@ pub fn LiveBar() -> Html {
                 if feed.is_some() && !playback.is_at_present() { { to_now.text("Back to now") } }
                 if let Some(bootstrap) = bootstrap { <code title="bootstrap.servers">{ bootstrap }</code> }
             </div>
-            if let Some(bootstrap) = bootstrap.filter(|_| is_waiting) {
+            if is_waiting && let Some(bootstrap) = bootstrap {
                 <section class="live-waiting" data-testid="live-waiting">
                     <h2>{ "The brokers wait for your first topic" }</h2>
                     <p>{ "Connect any Kafka client to" }</p>

@@ -73,41 +73,41 @@ impl JournalFollower {
         // After a failure, checks from offset 0 whether the server has restarted, because its new journal may end
         // before the next offset.
         let has_failed = context.dispatch::<ServerState>().get().problem.is_some();
-        if has_failed && self.run.is_some() && self.is_of_another_run(&self.piece(0).await?) {
+        if has_failed && self.run.is_some() && self.is_of_another_run(&self.fetch(0).await?) {
             self.start_again(context);
         }
         if let Some(why) = &self.stopped {
             return Err(why.clone());
         }
-        let piece = self.piece(self.feed.bytes()).await?;
-        if self.is_of_another_run(&piece) {
+        let chunk = self.fetch(self.feed.bytes()).await?;
+        if self.is_of_another_run(&chunk) {
             self.start_again(context);
             return Ok(0);
         }
-        if self.run.replace(piece.run.clone()).is_none() {
+        if self.run.replace(chunk.run.clone()).is_none() {
             let bootstrap = server::bootstrap().await;
             context
                 .dispatch()
                 .reduce_mut(|state: &mut ServerState| state.bootstrap = bootstrap);
         }
-        self.stopped = self.take(&piece, context).err();
-        let pause_ms = if piece.complete_until_us.is_some() || piece.bytes.is_empty() {
-            POLL_INTERVAL_MS
-        } else {
-            0
-        };
-        self.stopped.clone().map_or(Ok(pause_ms), Err)
+        self.stopped = self.take(&chunk, context).err();
+        if let Some(why) = &self.stopped {
+            return Err(why.clone());
+        }
+        // While the server has more of the journal, the next chunk is fetched at once.
+        let is_at_end = chunk.complete_until_us.is_some() || chunk.bytes.is_empty();
+        Ok(if is_at_end { POLL_INTERVAL_MS } else { 0 })
     }
 
-    async fn piece(&self, from: u64) -> Result<JournalChunk, String> {
+    async fn fetch(&self, from: u64) -> Result<JournalChunk, String> {
         server::journal(from).await.map_err(|why| match self.is_shown {
             true => format!("{why} The picture keeps the run so far, and follows a server that starts again."),
             false => format!("{why} Start partitura serve, and open the address that it prints."),
         })
     }
 
-    fn is_of_another_run(&self, piece: &JournalChunk) -> bool {
-        self.run.as_ref().is_some_and(|run| *run != piece.run)
+    fn is_of_another_run(&self, chunk: &JournalChunk) -> bool {
+        self.run.as_ref().is_some_and(|run| *run != chunk.run)
     }
 
     fn start_again(&mut self, context: &RunContext) {
@@ -115,11 +115,12 @@ impl JournalFollower {
         context.change(|page| page.say("The server has started again. This is its new run."));
     }
 
-    fn take(&mut self, piece: &JournalChunk, context: &RunContext) -> Result<(), String> {
+    /// Adds a chunk to the feed, and shows the run once it can be opened. `Err` says why the picture ends here.
+    fn take(&mut self, chunk: &JournalChunk, context: &RunContext) -> Result<(), String> {
         const GOES_ON: &str = "The clients carry on. Start the server again for a new picture.";
         let unreadable = |why| format!("The page cannot play this run: {why}.");
         self.feed
-            .receive(&piece.bytes, piece.complete_until_us)
+            .receive(&chunk.bytes, chunk.complete_until_us)
             .map_err(unreadable)?;
         if !self.is_shown
             && let Some(run) = self.feed.open().map_err(unreadable)?
@@ -127,15 +128,17 @@ impl JournalFollower {
             self.is_shown = true;
             context.change(|page| page.open_live(Playback::following(run)));
         }
-        match &piece.ended {
-            _ if self.feed.bytes() > Feed::MAX_BYTES => Err(format!(
+
+        if self.feed.bytes() > Feed::MAX_BYTES {
+            return Err(format!(
                 "The picture ends here: the journal has more than {} MB. {GOES_ON}",
                 Feed::MAX_BYTES / 1_000_000
-            )),
-            Some(why) if piece.complete_until_us.is_some() || piece.bytes.is_empty() => {
-                Err(format!("The picture ends here: {why}. {GOES_ON}"))
-            }
-            _ => Ok(()),
+            ));
         }
+        let is_at_end = chunk.complete_until_us.is_some() || chunk.bytes.is_empty();
+        if is_at_end && let Some(why) = &chunk.ended {
+            return Err(format!("The picture ends here: {why}. {GOES_ON}"));
+        }
+        Ok(())
     }
 }

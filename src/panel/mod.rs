@@ -39,9 +39,11 @@ pub fn Panel() -> Html {
             </aside>
         };
     }
-    let open = Some(page.layout.tab)
-        .filter(|tab| tabs.contains(tab))
-        .unwrap_or(tabs[0]);
+    let open = if tabs.contains(&page.layout.tab) {
+        page.layout.tab
+    } else {
+        tabs[0]
+    };
     let body = match open {
         PanelTab::Settings => html! { <settings::SettingsPanel /> },
         PanelTab::Read => html! { <read::ReadPanel /> },

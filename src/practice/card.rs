@@ -71,9 +71,9 @@ fn send<T: 'static>(props: &QuestionCardProps, msg: fn(String, T) -> ProgressMsg
 }
 
 fn position(props: &QuestionCardProps, subject: &QuestionSubject) -> String {
-    let (number, size) = match props.progress.memory.round().filter(|_| props.in_round) {
-        Some(round) => (round.current_number(), round.size()),
-        None => (
+    let (number, size) = match props.progress.memory.round() {
+        Some(round) if props.in_round => (round.current_number(), round.size()),
+        _ => (
             subject.position(&props.id).map(|index| index + 1),
             subject.questions.len(),
         ),

@@ -189,14 +189,15 @@ fn ForgetAnswers(ForgetProps { progress }: &ForgetProps) -> Html {
         ),
     };
     let progress = progress.clone();
-    // The second half of a double click must not undo the first.
-    let onclick = move |event: MouseEvent| match (*forgotten).clone() {
-        _ if event.detail() > 1 => {}
-        Some(earlier) => {
+    let onclick = move |event: MouseEvent| {
+        // The second half of a double click must not undo the first.
+        if event.detail() > 1 {
+            return;
+        }
+        if let Some(earlier) = (*forgotten).clone() {
             progress.dispatch(ProgressMsg::Restore(earlier));
             forgotten.set(None);
-        }
-        None => {
+        } else {
             forgotten.set(Some(progress.memory.clone()));
             progress.dispatch(ProgressMsg::Forget);
         }

@@ -118,7 +118,7 @@ fn page(address: &PracticeAddress, progress: ProgressHandle) -> Html {
     match (address.page(), progress.memory.round().cloned()) {
         (PracticePage::CheatSheet(line), _) => {
             let bank = progress.bank.clone();
-            let line = line.filter(|_| unknown.is_none());
+            let line = if unknown.is_none() { line } else { None };
             html! { <CheatSheetPage key={address.to_string()} {bank} {line} {notice} /> }
         }
         (PracticePage::Mock(shared), _) => html! { <mock::MockPage {progress} {shared} /> },

@@ -94,7 +94,7 @@ impl Reducible for PracticeProgress {
             ProgressMsg::TakeStoredAnswers => memory.take_answers(stored_memory(bank)),
         }
         // Without a storage, the progress lasts until the page is closed.
-        if let Some(storage) = storage().filter(|_| is_stored) {
+        if is_stored && let Some(storage) = storage() {
             let _ = storage.set_item(STORAGE_KEY, &memory.to_json());
         }
         self

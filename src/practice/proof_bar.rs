@@ -22,10 +22,10 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let metrics = question.compared_metrics();
     let has_few = metrics.is_some() && !*shows_all;
     let chosen = use_dispatch::<ChosenMetrics>();
-    let rows = metrics
-        .clone()
-        .filter(|_| has_few)
-        .map_or(ChosenMetrics::All, ChosenMetrics::Only);
+    let rows = match &metrics {
+        Some(metrics) if has_few => ChosenMetrics::Only(metrics.clone()),
+        _ => ChosenMetrics::All,
+    };
     use_effect_with(rows, move |rows| {
         chosen.set(rows.clone());
         move || chosen.set(ChosenMetrics::Differing)

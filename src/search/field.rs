@@ -94,22 +94,25 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     }
 }
 
+/// Handles a key in the field or on a result. The field is the first of the stops that the arrow keys move through.
 fn press(container: &Element, event: &KeyboardEvent, set_query: &Callback<String>) {
     let Ok(list) = container.query_selector_all("input, .search-hit") else {
         return;
     };
     let stops: Vec<HtmlElement> = (0..list.length())
-        .filter_map(|at| list.get(at)?.dyn_into().ok())
+        .filter_map(|index| list.get(index)?.dyn_into().ok())
         .collect();
     let focused = document().active_element();
-    let Some(at) = stops.iter().position(|stop| focused.as_ref() == Some(stop.as_ref())) else {
+    let Some(current) = stops.iter().position(|stop| focused.as_ref() == Some(stop.as_ref())) else {
         return;
     };
+    if event.is_composing() {
+        return;
+    }
     match event.key().as_str() {
-        _ if event.is_composing() => return,
-        "ArrowDown" => _ = stops[(at + 1) % stops.len()].focus(),
-        "ArrowUp" => _ = stops[at.saturating_sub(1)].focus(),
-        "Enter" if at == 0 && stops.len() > 1 => stops[1].click(),
+        "ArrowDown" => _ = stops[(current + 1) % stops.len()].focus(),
+        "ArrowUp" => _ = stops[current.saturating_sub(1)].focus(),
+        "Enter" if current == 0 && stops.len() > 1 => stops[1].click(),
         // Escape closes a dialog at once, instead of first clearing the field.
         "Escape" => match container.closest("dialog") {
             Ok(Some(dialog)) => dialog.unchecked_into::<web_sys::HtmlDialogElement>().close(),

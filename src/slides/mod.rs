@@ -99,12 +99,12 @@ pub fn turn(context: &RunContext, is_forward: bool) {
         Move::NextLesson => {
             let next = next_lesson(&context.read());
             let path = context.read().layout.path;
-            match next {
-                Some(next) => address::open_fragment(&next.address),
-                None => match path {
-                    Some(path) => address::open_fragment(path.row()[1]),
-                    None => context.say("This is the end of the lesson."),
-                },
+            if let Some(next) = next {
+                address::open_fragment(&next.address);
+            } else if let Some([_, way_back, _]) = path.map(PathId::row) {
+                address::open_fragment(way_back);
+            } else {
+                context.say("This is the end of the lesson.");
             }
         }
     }
@@ -112,11 +112,15 @@ pub fn turn(context: &RunContext, is_forward: bool) {
 
 /// Returns the index of the part of the ready-made class that is being presented, or `None` outside that class.
 fn class_part(page: &PageState) -> Option<usize> {
-    let is_class = page.layout.path == Some(PathId::Class);
-    is_class.then(|| ready_class::part_of(&page.playback.run().scenario().id))?
+    if page.layout.path != Some(PathId::Class) {
+        return None;
+    }
+    ready_class::part_of(&page.playback.run().scenario().id)
 }
 
 fn next_lesson(page: &PageState) -> Option<NextLesson> {
-    let next = next_after(&page.playback.run().scenario().id, page.layout.path)?;
-    (!page.layout.is_embedded && page.origin.is_none()).then_some(next)
+    if page.layout.is_embedded || page.origin.is_some() {
+        return None;
+    }
+    next_after(&page.playback.run().scenario().id, page.layout.path)
 }

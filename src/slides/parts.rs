@@ -18,14 +18,18 @@ use yew::{Callback, Html, html};
 
 /// Returns the lesson's question if it is still waiting for an answer.
 pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
-    let ask = playback.step()?.ask.as_ref();
-    ask.filter(|_| playback.is_lesson() && playback.is_asking())
+    if !playback.is_lesson() || !playback.is_asking() {
+        return None;
+    }
+    playback.step()?.ask.as_ref()
 }
 
 /// Renders the slide's caption: the outcome of using the step's control, the button that the step waits for, or else
 /// the run's headline.
 pub(super) fn caption(playback: &Playback, symptoms: &Symptoms, on: &Callback<Msg>) -> Html {
-    if let Some(outcome) = control::outcome(playback).filter(|_| playback.own_record().is_none()) {
+    if let Some(outcome) = control::outcome(playback)
+        && playback.own_record().is_none()
+    {
         return html! {
             <p class="caption-text plain" role="status" data-testid="caption">
                 <i aria-hidden="true"></i><strong>{ outcome }</strong>
@@ -49,7 +53,10 @@ pub(super) fn number((name, value): (&str, String), is_fixed: bool, on: &Callbac
 /// Renders the lesson's text on a slide: its question, the point of its step, or its summary. Renders nothing while a
 /// clip is playing.
 pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html {
-    let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
+    if !playback.is_lesson() {
+        return Html::default();
+    }
+    let Some(step) = playback.step() else {
         return Html::default();
     };
     let scenario = playback.run().scenario();
@@ -91,16 +98,15 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             .on(press)
             .icon(icon)
     };
-    let position = match playback.step().filter(|_| playback.is_lesson()) {
-        Some(_) => {
-            let title = match playback.control_use() {
-                Some(_) => "Your turn",
-                None => playback.title_of(playback.step_number()).unwrap_or("Your guess"),
-            };
-            let steps = playback.run().scenario().steps.len();
-            format!("{} of {steps} · {title}", playback.step_number() + 1)
-        }
-        None => clock_s(playback.run().now()),
+    let position = if playback.is_lesson() && playback.step().is_some() {
+        let title = match playback.control_use() {
+            Some(_) => "Your turn",
+            None => playback.title_of(playback.step_number()).unwrap_or("Your guess"),
+        };
+        let steps = playback.run().scenario().steps.len();
+        format!("{} of {steps} · {title}", playback.step_number() + 1)
+    } else {
+        clock_s(playback.run().now())
     };
     html! {
         <footer class="slide-foot">

@@ -86,7 +86,11 @@ fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
         return html! { <>if has_full_screen() { { full_screen.text("Full screen (F)") } }{ leave.text("Leave (P)") }</> };
     }
     // Link to the same moment of the run, without `?embed`.
-    let moved = page.is_touched.then(|| page.link().to_fragment().ok()).flatten();
+    let moved = if page.is_touched {
+        page.link().to_fragment().ok()
+    } else {
+        None
+    };
     let fragment = moved.map_or_else(address::fragment, |fragment| format!("#{fragment}"));
     let href = home() + &fragment;
     html! { <a class="ghost whole-run" {href} target="_blank" rel="noopener">{ "Open the whole run" }</a> }

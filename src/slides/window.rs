@@ -41,14 +41,17 @@ pub fn SlideWindow() -> Html {
 
 fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) -> [EventListener; 7] {
     let options = |phase| EventListenerOptions { phase, passive: false };
-    let first = |name, handle: Box<dyn FnMut(&Event)>| {
+    let capture = |name, handle: Box<dyn FnMut(&Event)>| {
         EventListener::new_with_options(&window(), name, options(EventListenerPhase::Capture), handle)
     };
     let context = context.clone();
     let moved = pointer.clone();
     let left = pointer.clone();
     let typed = pointer.clone();
-    let on_move = move |event: &Event| moved.set(event.dyn_ref().map(|at: &MouseEvent| (at.client_x(), at.client_y())));
+    let on_move = move |event: &Event| {
+        let mouse = event.dyn_ref::<MouseEvent>();
+        moved.set(mouse.map(|mouse| (mouse.client_x(), mouse.client_y())));
+    };
     let on_out = move |event: &Event| {
         if event.dyn_ref().and_then(MouseEvent::related_target).is_none() {
             left.set(None);
@@ -61,12 +64,12 @@ fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) ->
         }
     };
     [
-        first("resize", Box::new(|_| fit())),
-        first("mousedown", Box::new(only_point)),
-        first("click", Box::new(only_point)),
-        first("pointermove", Box::new(on_move)),
-        first("pointerout", Box::new(on_out)),
-        first("keydown", Box::new(move |_| typed.set(None))),
+        capture("resize", Box::new(|_| fit())),
+        capture("mousedown", Box::new(only_point)),
+        capture("click", Box::new(only_point)),
+        capture("pointermove", Box::new(on_move)),
+        capture("pointerout", Box::new(on_out)),
+        capture("keydown", Box::new(move |_| typed.set(None))),
         EventListener::new_with_options(&window(), "keydown", options(EventListenerPhase::Bubble), on_key),
     ]
 }

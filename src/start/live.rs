@@ -23,7 +23,7 @@ pub(super) fn Live() -> Html {
     // The still picture stays until the run has reached its moment.
     let has_begun = use_mut_ref(|| false);
     *has_begun.borrow_mut() |= !playback.is_seeking();
-    let size = size.filter(|_| *has_begun.borrow());
+    let size = if *has_begun.borrow() { size } else { None };
     use_effect_with(size.is_some(), |is_live| {
         if let Some(host) = gloo::utils::document().get_element_by_id("live") {
             let _ = host.toggle_attribute_with_force("data-live", *is_live);

@@ -164,13 +164,13 @@ impl Axis {
         if props.steps.is_empty() || self.width <= 0.0 {
             return Html::default();
         }
-        let mut free = f64::NEG_INFINITY;
-        let station = |(index, (at, title)): (usize, &(Micros, Option<String>))| {
-            let x = (position(*at, props.shown.span_us) * self.width).max(free);
-            free = x + STATION_PX;
+        let mut first_free_x = f64::NEG_INFINITY;
+        let station = |(index, (at_us, title)): (usize, &(Micros, Option<String>))| {
+            let x = (position(*at_us, props.shown.span_us) * self.width).max(first_free_x);
+            first_free_x = x + STATION_PX;
             let open = index == props.step;
             let title = title.as_deref().unwrap_or("a question");
-            let label = format!("Step {}: {title}, at {}", index + 1, clock_ms(*at));
+            let label = format!("Step {}: {title}, at {}", index + 1, clock_ms(*at_us));
             let station = button(if open { "station on" } else { "station" }, "")
                 .title(label.clone())
                 .label(label)
@@ -186,7 +186,7 @@ impl Axis {
     }
 }
 
-fn head(metrics: &TimelineScene, is_playing: bool, tools: Html) -> Html {
+fn head(scene: &TimelineScene, is_playing: bool, tools: Html) -> Html {
     let curve = |class: &'static str, name: &'static str, value: String| {
         html! {
             <>
@@ -199,26 +199,26 @@ fn head(metrics: &TimelineScene, is_playing: bool, tools: Html) -> Html {
         <div class="timeline-head">
             <h2>{ "Timeline" }</h2>
             { tools }
-            <p class="ticker mono" title={metrics.last_event.clone()}>{ metrics.last_event.clone() }</p>
+            <p class="ticker mono" title={scene.last_event.clone()}>{ scene.last_event.clone() }</p>
             // These numbers change too often for a screen reader, which gets them during a pause.
             <p class="legend" aria-hidden={is_playing.then_some("true")}>
-                { curve("key area", "throughput ", grouped(metrics.per_second) + "/s") }
-                if let Some(lag) = metrics.lag { { curve("key line", "committed lag ", grouped(lag)) } }
-                if metrics.beside.is_some() {
+                { curve("key area", "throughput ", grouped(scene.per_second) + "/s") }
+                if let Some(lag) = scene.lag { { curve("key line", "committed lag ", grouped(lag)) } }
+                if scene.beside.is_some() {
                     <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
                 }
             </p>
             <RunDetailsButton />
             <p class="identity mono">
-                <span>{ "seed " }<b data-testid="seed">{ metrics.seed }</b></span>
+                <span>{ "seed " }<b data-testid="seed">{ scene.seed }</b></span>
                 <span>
-                    <MetricDisplay form={MetricForm::ValueFirst} value={metrics.events} name="events" value_id="events" />
+                    <MetricDisplay form={MetricForm::ValueFirst} value={scene.events} name="events" value_id="events" />
                 </span>
                 <b
                     data-testid="digest"
                     title="Digest of all events: the same number means the same run"
                 >
-                    { format!("{:016x}", metrics.digest) }
+                    { format!("{:016x}", scene.digest) }
                 </b>
             </p>
         </div>
@@ -253,9 +253,10 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
     // A future event has no causes to show, so a click seeks to it.
     let planned = mark.at_us > props.shown.now_us;
     let at_us = mark.at_us;
-    let onclick = match mark.event {
-        _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoToMark(at_us))),
-        event => event.map(|event| props.on_why.reform(move |_| event)),
+    let onclick = if planned {
+        Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoToMark(at_us)))
+    } else {
+        mark.event.map(|event| props.on_why.reform(move |_| event))
     };
     let cut = placed.label_px.map(|width| format!("max-width: {width:.0}px"));
     let planned = if planned { "planned" } else { "" };
@@ -301,9 +302,13 @@ impl ThemeColours {
 
 /// Draws the throughput and lag curves. The curves of a compared run, `beside`, are dashed lines on top.
 fn draw(canvas: &HtmlCanvasElement, inks: &mut ThemeColours, width: f64, curves: &Curves, beside: Option<&Curves>) {
-    let Some(context) = context_of(canvas).filter(|_| width > 0.0) else {
+    let Some(context) = context_of(canvas) else {
         return;
     };
+    // The width is 0 until the axis has been measured.
+    if width <= 0.0 {
+        return;
+    }
     inks.follow_theme();
     clear(&context, (width, HEIGHT), 1.0);
     let pen = Pen { context, inks, width };

@@ -12,7 +12,8 @@ use yew::{Callback, Html, html};
 pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Intent>) -> Html {
     let dot = |mark: &Mark| {
         let title = format!("{}: {}", clock_ms(mark.at_us), mark.label);
-        html! { <i class={super::axis::look_of(mark.kind).2} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
+        let (_, _, class) = super::axis::look_of(mark.kind);
+        html! { <i {class} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
     };
     let lane = |(number, lane): (usize, &BranchLane)| {
         let from = percent(lane.from_us, span);

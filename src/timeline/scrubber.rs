@@ -15,7 +15,8 @@ pub(super) fn Scrubber() -> Html {
     let on_focus = Callback::from(move |is_focused| has_focus.set(is_focused));
 
     let playback = &context.read().playback;
-    let (now_us, span_us) = (playback.run().now(), playback.span());
+    let now_us = playback.run().now();
+    let span_us = playback.span();
     let on_intent = context.on_intent();
     let on_input = on_intent.reform(|event: InputEvent| {
         Intent::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() / 100.0)

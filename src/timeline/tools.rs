@@ -12,12 +12,14 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 /// is bound to the *Run until* field.
 pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent: &Callback<Intent>) -> Html {
     let does = |intent: Intent| on_intent.reform(move |_| intent.clone());
-    let revert = |way: UndoDirection| revert_button(way, changes[way as usize].as_deref(), on_intent);
+    let revert = |direction: UndoDirection| revert_button(direction, changes[direction as usize].as_deref(), on_intent);
     let landmark = |landmark: Landmark| {
         let name = landmark.row();
-        let go = |way: &'static str, intent| {
-            let button = button("quiet", format!("{way}-{name}")).label(format!("{} {name}", capitalised(way)));
-            button.on(does(intent)).text(capitalised(way))
+        let go = |direction: &'static str, intent| {
+            button("quiet", format!("{direction}-{name}"))
+                .label(format!("{} {name}", capitalised(direction)))
+                .on(does(intent))
+                .text(capitalised(direction))
         };
         html! {
             <li>
@@ -67,8 +69,8 @@ pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent
 }
 
 /// Renders the button *Undo* or *Redo*. `change` names what it would revert.
-pub fn revert_button(way: UndoDirection, change: Option<&str>, on_intent: &Callback<Intent>) -> Html {
-    let (name, keys, icon) = match way {
+pub fn revert_button(direction: UndoDirection, change: Option<&str>, on_intent: &Callback<Intent>) -> Html {
+    let (name, keys, icon) = match direction {
         UndoDirection::Undo => ("undo", "Ctrl+Z", Icon::Undo),
         UndoDirection::Redo => ("redo", "Ctrl+Shift+Z", Icon::Redo),
     };
@@ -78,7 +80,7 @@ pub fn revert_button(way: UndoDirection, change: Option<&str>, on_intent: &Callb
         .title(title.clone())
         .label(title)
         .disabled(change.is_none())
-        .on(on_intent.reform(move |_| Intent::Revert(way)))
+        .on(on_intent.reform(move |_| Intent::Revert(direction)))
         .icon(icon)
 }
 

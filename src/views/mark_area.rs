@@ -67,7 +67,10 @@ impl PositionInView {
     /// author picks an element to highlight.
     fn measure(area: &Element) -> Option<(Element, Self)> {
         let around = |selector| area.closest(selector).ok().flatten();
-        let viewport = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
+        let viewport = around(".clients-room, [data-picture]")?;
+        if around("[data-marking]").is_some() {
+            return None;
+        }
         let hotspot = area.get_bounding_client_rect();
         let seen = viewport.get_bounding_client_rect();
         let position = Self {

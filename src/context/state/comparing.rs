@@ -41,6 +41,7 @@ impl RunContext {
 }
 
 impl PageState {
+    /// Starts a comparison with the run of `plan`, or with a copy of this run if it is `None`.
     fn compare(&mut self, plan: Option<Plan>) {
         self.counts.versions += 1;
         if !self.layout.view.is_of_the_run() {
@@ -52,7 +53,11 @@ impl PageState {
         if is_trial && self.playback.is_comparing() {
             self.layout.pane = Pane::Right;
         }
-        (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Settings, is_trial && self.layout.is_panel_folded);
+        self.layout.tab = PanelTab::Settings;
+        // Without a trial, both runs are the same until the user changes a setting.
+        if !is_trial {
+            self.layout.is_panel_folded = false;
+        }
         self.layout.is_text_folded |= is_narrower(WIDE_PX);
     }
 

@@ -83,7 +83,9 @@ impl PageState {
                 _ => None,
             });
             let key = key.filter(|key| key.index() < ProcessedRecords::SUBJECTS);
-            (layout.tab, layout.read_key) = (PanelTab::Read, (key, layout.read_key.1 + 1));
+            let (_, requests) = layout.read_key;
+            layout.tab = PanelTab::Read;
+            layout.read_key = (key, requests + 1);
         } else if pointed.ledger {
             layout.tab = PanelTab::Result;
         } else if !pointed.settings.is_empty() {
@@ -94,12 +96,17 @@ impl PageState {
     /// Fills the key field if the open step has a control for a key. Otherwise clears the key that the previous step
     /// has set.
     fn follow_key(&mut self) {
-        let step = self.playback.step().filter(|_| !self.playback.is_asking());
+        let step = if self.playback.is_asking() {
+            None
+        } else {
+            self.playback.step()
+        };
         let key = match step.and_then(|step| step.control.as_ref()).map(|control| &control.kind) {
             Some(ControlKind::Key(key)) => Some((key.clone(), KeyEncoding::Text)),
             _ => None,
         };
-        if std::mem::replace(&mut self.layout.is_key_from_step, key.is_some()) || key.is_some() {
+        let was_from_step = std::mem::replace(&mut self.layout.is_key_from_step, key.is_some());
+        if was_from_step || key.is_some() {
             self.layout.key = key;
         }
     }
@@ -108,7 +115,8 @@ impl PageState {
     pub(super) fn follow_to_view(&mut self) {
         let names_view = self.playback.step().is_some_and(|step| step.view.is_some());
         if (names_view || self.layout.is_view_led) && !self.playback.has_left_lesson() {
-            (self.layout.view, self.layout.is_view_led) = (self.playback.step_view(), true);
+            self.layout.view = self.playback.step_view();
+            self.layout.is_view_led = true;
         }
     }
 }

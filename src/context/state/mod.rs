@@ -6,7 +6,7 @@ mod opening;
 mod stage;
 mod views;
 
-use super::layout::{PageLayout, PanelTab};
+use super::layout::{PageLayout, Pane, PanelTab};
 use super::proof::ProofState;
 use crate::browser::prefers_reduced_motion;
 use partitura_lesson::practice::PathId;
@@ -61,12 +61,14 @@ impl PageState {
             Intent::NextStep if self.playback.owes_attempt() => Intent::Answer(GivenAnswer::Pass),
             other => other,
         };
+
         self.is_touched = true;
         self.is_dragged = matches!(
             intent,
             Intent::Control(_) | Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack | Intent::StepEvent
         );
         self.counts.intents += 1;
+
         let is_change = matches!(
             intent,
             Intent::Act(_)
@@ -78,7 +80,7 @@ impl PageState {
                 | Intent::Compare(_)
         );
         let is_answer = matches!(intent, Intent::Answer(_));
-        let is_revert = matches!(
+        let switches_version = matches!(
             intent,
             Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..) | Intent::CompareAcks
         );
@@ -102,19 +104,22 @@ impl PageState {
         if is_answer && self.playback.awaits_verdict() && !self.layout.is_at_start && prefers_reduced_motion() {
             self.playback.execute(Intent::FinishClip);
         }
-        if is_revert {
+        if switches_version {
             self.counts.versions += 1;
             // Undo and redo can lead to a changed run, too.
             if self.playback.has_left_lesson() || self.playback.is_comparing() {
                 self.leave_lesson();
             }
         }
+
+        // The layout follows what the intent has changed.
         if topic(&self.playback) != topic_before {
             self.change_subject();
             self.layout.record = None;
         }
         if !self.playback.is_comparing() {
-            (self.layout.side, self.layout.pane) = Default::default();
+            self.layout.side = Side::default();
+            self.layout.pane = Pane::default();
         }
         if step(&self.playback) != step_before {
             self.layout.record = None;
@@ -142,18 +147,17 @@ impl PageState {
     /// Opens the panel at `tab`. This switches to the workbench, because only that has the full panel.
     pub fn open_tab(&mut self, tab: PanelTab) {
         self.playback.enter_workbench();
-        (self.layout.tab, self.layout.is_panel_folded) = (tab, false);
+        self.layout.tab = tab;
+        self.layout.is_panel_folded = false;
     }
 
     /// Shows the content of a record if a real client produced it. Returns whether there is such a record.
     pub fn open_real_record(&mut self, name: &RecordName) -> bool {
         let world = self.playback.run().world();
-        let subject = world
-            .dictionary()
-            .find_key(&name.subject)
-            .filter(|_| world.has_external_clients());
-        self.layout.real_records =
-            subject.map_or_else(Vec::new, |subject| world.find_real_records(subject, name.sequence));
+        self.layout.real_records = match world.dictionary().find_key(&name.subject) {
+            Some(subject) if world.has_external_clients() => world.find_real_records(subject, name.sequence),
+            _ => Vec::new(),
+        };
         !self.layout.real_records.is_empty()
     }
 
@@ -254,7 +258,8 @@ impl PageState {
     fn change_subject(&mut self) {
         self.counts.subjects += 1;
         self.counts.versions += 1;
-        (self.layout.selected, self.layout.replica) = (None, None);
+        self.layout.selected = None;
+        self.layout.replica = None;
         self.layout.read_key = (None, self.layout.read_key.1 + 1);
     }
 }

@@ -4,10 +4,11 @@ use super::{ChangeCounts, PageState};
 use crate::browser::{is_narrower, is_switched_on, prefers_reduced_motion, store_switch};
 use crate::context::address::{self, OpenedLink};
 use crate::context::proof::ProofState;
-use crate::context::{PageLayout, PanelTab, Problems, SitePage};
+use crate::context::{PageLayout, Pane, PanelTab, Problems, SitePage};
 use partitura_exam::ClassPage;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
+use partitura_run::Side;
 use partitura_run::link::{LinkedPage, Origin};
 use partitura_run::playback::Playback;
 use std::rc::Rc;
@@ -65,12 +66,11 @@ impl PageState {
     /// Shows the run of a file or of a draft. This closes the editor.
     pub fn open_own(&mut self, playback: Playback, origin: Rc<Origin>) {
         // Loading a design file for the open challenge keeps the link back to the page that opened the challenge.
-        let path = self
-            .layout
-            .path
-            .filter(|_| self.is_challenge() && origin.scenario == *self.playback.run().scenario());
+        let is_same_challenge = self.is_challenge() && origin.scenario == *self.playback.run().scenario();
+        let path = if is_same_challenge { self.layout.path } else { None };
         self.replace(playback, Some(origin));
-        (self.layout.is_at_start, self.is_touched) = (false, true);
+        self.layout.is_at_start = false;
+        self.is_touched = true;
         self.go_to(LinkedPage {
             path,
             ..LinkedPage::default()
@@ -84,13 +84,15 @@ impl PageState {
             view_id: Some(self.layout.view),
             ..LinkedPage::default()
         });
-        (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Result, is_narrower(TWO_PANELS_PX));
+        self.layout.tab = PanelTab::Result;
+        self.layout.is_panel_folded = is_narrower(TWO_PANELS_PX);
     }
 
     /// Closes the run, and shows the start page.
     pub(in crate::context) fn open_start(&mut self) {
         self.replace(address::live(), None);
-        (self.layout.is_at_start, self.layout.path) = (true, None);
+        self.layout.is_at_start = true;
+        self.layout.path = None;
         self.layout.site_page = address::site_page();
         self.follow_class();
         self.is_touched = false;
@@ -120,7 +122,9 @@ impl PageState {
         store_switch(PRESENTING, is_presenting);
     }
 
+    /// Puts another run on the screen, and clears what referred to the old one.
     fn replace(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
+        // The old run has collapsed the panel for its own sake, which must not carry over.
         if self.closes_panel() {
             self.layout.is_panel_folded = is_narrower(TWO_PANELS_PX);
         }
@@ -130,7 +134,9 @@ impl PageState {
         self.proof.follow_address();
         self.counts.intents += 1;
         self.change_subject();
-        (self.layout.menu, self.layout.side, self.layout.pane) = Default::default();
+        self.layout.menu = None;
+        self.layout.side = Side::default();
+        self.layout.pane = Pane::default();
         self.arrange_for_run();
     }
 
@@ -150,18 +156,24 @@ impl PageState {
         }
     }
 
+    /// Applies the part of a link that is about the page: its view, its selections and its mode.
     fn go_to(&mut self, link_state: LinkedPage) {
         let led_view = match link_state.is_moment {
             true => self.playback.moment_view(),
             false => self.playback.step_view(),
         };
-        let view = (link_state.view_id).unwrap_or(if self.is_challenge() { ViewId::System } else { led_view });
+        let default_view = if self.is_challenge() { ViewId::System } else { led_view };
+        let view = link_state.view_id.unwrap_or(default_view);
+
         let layout = &mut self.layout;
-        (layout.view, layout.is_view_led) = (view, view == led_view);
-        (layout.record, layout.path) = (link_state.record, link_state.path);
+        layout.view = view;
+        layout.is_view_led = view == led_view;
+        layout.record = link_state.record;
+        layout.path = link_state.path;
         if matches!(view, ViewId::Keys | ViewId::Flow) && !link_state.key.is_empty() {
             layout.key = Some((link_state.key, link_state.encoding));
         }
+
         self.choose_mode(link_state.is_moment, link_state.view_id.is_some());
         self.choose_stage();
         self.follow_class();
@@ -172,7 +184,8 @@ impl PageState {
         let layout = &mut self.layout;
         let is_slide = matches!(layout.site_page(), Some(SitePage::Class(ClassPage::Slide(_))));
         let is_class = is_slide || layout.path == Some(PathId::Class);
-        if std::mem::replace(&mut layout.is_class, is_class) || is_class {
+        let was_class = std::mem::replace(&mut layout.is_class, is_class);
+        if was_class || is_class {
             layout.is_presenting = is_class || layout.is_embedded || is_switched_on(PRESENTING);
         }
     }

@@ -48,8 +48,10 @@ impl PageState {
     /// Whether `view` has the topic bar. In a lesson, the system map shows the topics itself, and *Flow* is about one
     /// topic, which its heading names. A close-up in *Brokers* is about one partition.
     pub fn view_has_topic_bar(view: ViewId, playback: &Playback) -> bool {
+        if playback.mode().is_stage() && playback.run().world().setup().topics.len() < 2 {
+            return false;
+        }
         match view.main_view() {
-            _ if playback.mode().is_stage() && playback.run().world().setup().topics.len() < 2 => false,
             ViewId::System | ViewId::Flow => !playback.is_lesson(),
             ViewId::Brokers => !playback.details().is_some_and(|step| step.has(Detail::CloseUp)),
             _ => true,
@@ -65,14 +67,14 @@ impl PageState {
     /// Returns the view that the bar above the open view leads back to: that of the stage or of the lesson, or else the
     /// main view of a detail view.
     pub fn back_view(&self) -> Option<ViewId> {
-        let own = if self.playback.mode().is_stage() {
+        let back = if self.playback.mode().is_stage() {
             self.playback.stage_view()
         } else if self.playback.is_lesson() {
             self.playback.step_view()
         } else {
             self.layout.view.main_view()
         };
-        Some(own).filter(|own| *own != self.layout.view)
+        (back != self.layout.view).then_some(back)
     }
 
     fn open_replica(&mut self, index: u16, broker: Option<BrokerId>) {

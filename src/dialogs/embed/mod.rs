@@ -19,7 +19,8 @@ pub fn copy(context: &RunContext) {
     if is_local_file() {
         return context.say("An iframe needs the page on a web server. This copy is a file.");
     }
-    let (context, code) = (context.clone(), code(&context.read()));
+    let code = code(&context.read());
+    let context = context.clone();
     spawn_local(async move {
         match code {
             Err(problem) => context.say(format!("That did not work: {problem}.")),
@@ -32,7 +33,9 @@ pub fn copy(context: &RunContext) {
 fn code(page: &PageState) -> Result<String, String> {
     let mut link = page.link();
     // Without a time in the link, a step opens at its question.
-    link.at_us = link.at_us.filter(|_| !page.playback.is_lesson());
+    if page.playback.is_lesson() {
+        link.at_us = None;
+    }
     let fragment = link.to_fragment().map_err(|problem| problem.to_string())?;
     iframe(&fragment, &page.playback.run().scenario().title).map_err(|_| "the browser makes no iframe".to_owned())
 }

@@ -42,7 +42,8 @@ impl ExportState {
 
 /// Saves a file for each run on the page.
 pub fn start(context: &RunContext, format: ExportFormat) {
-    let (context, state) = (context.clone(), context.dispatch::<ExportState>());
+    let context = context.clone();
+    let state = context.dispatch::<ExportState>();
     let (abort, registration) = AbortHandle::new_pair();
     state.reduce_mut(|state| {
         state.end();
@@ -61,7 +62,10 @@ async fn write_files(context: &RunContext, format: ExportFormat) -> Result<(), S
     let lesson_file = context.lesson_file().await?;
     let jobs = jobs(&context.read(), &lesson_file, format);
     for (name, job) in jobs {
-        state.reduce_mut(|state| (state.name, state.progress) = (Some(name.clone()), None));
+        state.reduce_mut(|state| {
+            state.name = Some(name.clone());
+            state.progress = None;
+        });
         let mut worker = JobWorker::start().await?;
         let pieces = Array::new();
         let mut job = Job::StartExport(job);

@@ -58,10 +58,14 @@ pub fn ImportDialog() -> Html {
     let is_at_start = use_run(Pace::Still).read().layout.is_at_start;
     let on_paste = dispatch.reduce_mut_callback_with(ImportState::replace_paste);
     use_effect_with(is_at_start, {
-        let (dispatch, on_paste) = (dispatch.clone(), on_paste.clone());
+        let dispatch = dispatch.clone();
+        let on_paste = on_paste.clone();
         move |&is_at_start| {
             if is_at_start && dispatch.get().opens_at_start {
-                dispatch.reduce_mut(|state| (state.is_open, state.opens_at_start) = (true, false));
+                dispatch.reduce_mut(|state| {
+                    state.is_open = true;
+                    state.opens_at_start = false;
+                });
             }
             let answer_request = move || {
                 if let Some(files) = take_import_request() {
@@ -80,8 +84,10 @@ pub fn ImportDialog() -> Html {
     }
 
     let on_close = dispatch.reduce_mut_callback(|state| state.is_open = false);
-    let on_leave =
-        dispatch.reduce_mut_callback(move |state| (state.is_open, state.opens_at_start) = (false, is_at_start));
+    let on_leave = dispatch.reduce_mut_callback(move |state| {
+        state.is_open = false;
+        state.opens_at_start = is_at_start;
+    });
     let result = state.paste.clone();
     let result = result.map(|paste| html! { <ImportResult key={state.pastes} {paste} {on_leave} /> });
     html! {

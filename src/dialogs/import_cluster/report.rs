@@ -20,7 +20,8 @@ pub struct ImportResultProps {
 pub fn ImportResult(ImportResultProps { paste, on_leave }: &ImportResultProps) -> Html {
     let outcome = use_state(|| None);
     use_effect_with((), {
-        let (paste, outcome) = (paste.clone(), outcome.setter());
+        let paste = paste.clone();
+        let outcome = outcome.setter();
         move |()| {
             let task = paste.ok().map(|text| {
                 spawn_until_dropped(async move { outcome.set(Some(worker::import_cluster(text.to_vec()).await)) })
@@ -95,11 +96,14 @@ fn OpenTopic(OpenTopicProps { text, topics, on_leave }: &OpenTopicProps) -> Html
     let status = use_state(String::new);
     let task = use_mut_ref(|| None::<AbortOnDrop>);
     let open = {
-        let (text, topic) = (text.clone(), (*chosen).clone());
-        let (status, on_leave) = (status.setter(), on_leave.clone());
+        let text = text.clone();
+        let topic = (*chosen).clone();
+        let status = status.setter();
+        let on_leave = on_leave.clone();
         Callback::from(move |_| {
             let link = worker::link_to_topic(text.to_vec(), topic.clone());
-            let (status, on_leave) = (status.clone(), on_leave.clone());
+            let status = status.clone();
+            let on_leave = on_leave.clone();
             status.set("Starting the brokers …".to_owned());
             task.replace(Some(spawn_until_dropped(async move {
                 match link.await {

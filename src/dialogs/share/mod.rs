@@ -35,12 +35,12 @@ pub fn open(context: &RunContext, from_start: bool) {
     // The link points to the current moment, so the run is paused while the dialog is open.
     context.change(PageState::pause);
     let run = context.read().open_run();
-    let subject = (run.lesson_id().to_owned(), run.task());
+    let form_key = (run.lesson_id().to_owned(), run.task());
     context.dispatch().reduce_mut(|state: &mut ShareState| {
-        let index = state.forms.iter().position(|(known, _)| *known == subject);
+        let index = state.forms.iter().position(|(known, _)| *known == form_key);
         let index = index.unwrap_or_else(|| {
             let task = run.task();
-            state.forms.push((subject, HandoutForm { task, from_start }));
+            state.forms.push((form_key, HandoutForm { task, from_start }));
             state.forms.len() - 1
         });
         state.forms[index].1.from_start |= from_start;
@@ -183,7 +183,7 @@ async fn copy_link(link: AttrValue, field: NodeRef, status: UseStateSetter<Strin
 /// Saves the run as a lesson whose first step is the task. Returns what to tell the person.
 async fn save_file(context: &RunContext, form: &HandoutForm) -> Result<String, String> {
     let file = context.lesson_file().await?;
-    let (draft, said) = context.read().open_run().handout_file(&file, form)?;
+    let (draft, message) = context.read().open_run().handout_file(&file, form)?;
     files::save_lesson(&draft);
-    Ok(said)
+    Ok(message)
 }

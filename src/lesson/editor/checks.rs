@@ -43,8 +43,10 @@ impl EditorHandle {
 
     fn show_preview(&self, step: usize) {
         self.update(|state| {
-            (state.followed, state.is_preview) = (None, true);
-            (state.message, state.focus) = (Message::None, Some(FocusTarget::MainButton));
+            state.followed = None;
+            state.is_preview = true;
+            state.message = Message::None;
+            state.focus = Some(FocusTarget::MainButton);
         });
         if let Some(file) = self.with_draft(Draft::file) {
             self.show(file, step, None);

@@ -33,10 +33,11 @@ impl Fields<'_> {
         )
     }
 
+    /// Renders the fields of a control. `kind` is its key in the file: `slider`, `choice`, `button` or `key`.
     fn control_fields(&self, control: &FieldPath, kind: &str) -> Html {
-        let own = control.key(kind);
+        let kind_path = control.key(kind);
         let label = if kind == "button" {
-            own.clone()
+            kind_path.clone()
         } else {
             control.key("name")
         };
@@ -45,12 +46,12 @@ impl Fields<'_> {
                 { self.line("Label", &label) }
                 { self.line("What to try (optional)", &control.key("hint")) }
                 if kind == "key" {
-                    { self.line("The first key", &own) }
+                    { self.line("The first key", &kind_path) }
                 } else if kind == "button" {
                     { self.effect_fields(&control.key("do")) }
                     { note("An action, such as redrive:all or consumers:{consumers + 1}.") }
                 } else {
-                    <div class="stack-row editor-values">{ self.value_fields(&own) }</div>
+                    <div class="stack-row editor-values">{ self.value_fields(&kind_path) }</div>
                     { self.effect_fields(&control.key("do")) }
                     { self.line("Words for a value (optional)", &control.key("words")) }
                     { note("{} stands for the value: keys:hot:{} is a setting, and {} % are its words.") }

@@ -31,11 +31,11 @@ pub(super) fn DraftsForm() -> Html {
     let field = use_node_ref();
     // The list is memoized, because reading all drafts on every keystroke is too slow.
     let key = state.open.as_ref().map(|open| open.key().to_owned());
-    let visible = state
-        .open
-        .as_ref()
-        .filter(|_| state.unfolded.contains(PART))
-        .map(option);
+    let visible = if state.unfolded.contains(PART) {
+        state.open.as_ref().map(option)
+    } else {
+        None
+    };
     let options = use_memo((key.clone(), visible), |_| {
         state.drafts.all().iter().map(option).collect::<Vec<_>>()
     });
@@ -50,11 +50,14 @@ pub(super) fn DraftsForm() -> Html {
             .all()
             .into_iter()
             .find(|stored| stored.key() == key);
-        chosen.into_iter().for_each(|stored| editor.open_stored(stored));
+        if let Some(stored) = chosen {
+            editor.open_stored(stored);
+        }
     });
     let on_file = editor.callback(|editor, event: Event| {
-        let file = files::chosen(&event).and_then(|files| files.get(0));
-        file.into_iter().for_each(|file| editor.open_file(file));
+        if let Some(file) = files::chosen(&event).and_then(|files| files.get(0)) {
+            editor.open_file(file);
+        }
     });
     let ask_for_file = Callback::from({
         let field = field.clone();

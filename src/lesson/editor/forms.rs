@@ -114,8 +114,13 @@ impl Fields<'_> {
     /// Renders a selector for the playback speed. `otherwise` labels the option that leaves the speed unset.
     pub(super) fn speed_field(&self, label: &str, otherwise: &str, path: &FieldPath) -> Html {
         let field = self.text_props(label, path);
-        let own = Some(field.value.as_str()).filter(|speed| !speed.is_empty() && !SPEEDS.contains(speed));
-        let speeds = SPEEDS.into_iter().chain(own).map(|speed| (speed, speed));
+        // A file can have a speed that the list lacks.
+        let current = field.value.as_str();
+        let is_unlisted = !current.is_empty() && !SPEEDS.contains(&current);
+        let speeds = SPEEDS
+            .into_iter()
+            .chain(is_unlisted.then_some(current))
+            .map(|speed| (speed, speed));
         let options = speeds
             .chain([("", otherwise)])
             .map(|(value, text)| (value.to_owned(), text.to_owned()));

@@ -76,8 +76,12 @@ impl EditorHandle {
 
     pub(super) fn remove_step(&self, step: usize) {
         self.update(|state| {
-            let others = state.recorded.filter(|recorded| *recorded != step);
-            state.recorded = others.map(|recorded| recorded - usize::from(recorded > step));
+            state.recorded = match state.recorded {
+                Some(recorded) if recorded == step => None,
+                // The steps after the removed one move up.
+                Some(recorded) if recorded > step => Some(recorded - 1),
+                unchanged => unchanged,
+            };
         });
         self.remove("The step", |draft| draft.remove_step(step));
     }
@@ -85,7 +89,8 @@ impl EditorHandle {
     pub(super) fn put_back(&self, before: &Draft) {
         self.update(|state| {
             state.edit(|draft| draft.clone_from(before));
-            (state.recorded, state.focus) = (None, Some(FocusTarget::MainButton));
+            state.recorded = None;
+            state.focus = Some(FocusTarget::MainButton);
         });
         self.replay();
     }
@@ -93,11 +98,14 @@ impl EditorHandle {
     /// Re-sorts the steps after the start time of step `changed` was edited. The focus follows that step.
     pub(super) fn sort_steps(&self, changed: usize) {
         self.update(|state| {
-            let Some(indexes) = state.edit(Draft::sort_steps).filter(|indexes| !indexes.is_sorted()) else {
+            let Some(new_indexes) = state
+                .edit(Draft::sort_steps)
+                .filter(|new_indexes| !new_indexes.is_sorted())
+            else {
                 return;
             };
-            state.recorded = state.recorded.and_then(|step| indexes.get(step).copied());
-            let start = indexes.get(changed).map(|step| FieldPath::step(*step).key("at"));
+            state.recorded = state.recorded.and_then(|step| new_indexes.get(step).copied());
+            let start = new_indexes.get(changed).map(|step| FieldPath::step(*step).key("at"));
             state.focus = start.map(FocusTarget::Field);
         });
     }

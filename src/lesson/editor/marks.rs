@@ -20,10 +20,16 @@ impl EditorHandle {
         self.context.change(PageState::pause);
         let clip = self.with_draft(|draft| draft.step_start(step)..=draft.step_end(step));
         let now_us = self.context.read().playback.run().now();
-        if let Some(clip) = clip.filter(|clip| !clip.contains(&now_us) && self.state().recorded.is_none()) {
+        if let Some(clip) = clip
+            && !clip.contains(&now_us)
+            && self.state().recorded.is_none()
+        {
             self.go_to(*clip.end());
         }
-        self.update(|state| (state.pictured, state.is_marking) = (Some(step), true));
+        self.update(|state| {
+            state.pictured = Some(step);
+            state.is_marking = true;
+        });
     }
 
     fn end_marking(&self) {

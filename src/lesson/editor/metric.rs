@@ -30,13 +30,23 @@ fn part_name(step: usize) -> String {
 /// them, and again when the step's run changes.
 #[hook]
 pub(super) fn use_step_changes(editor: &EditorHandle, state: &EditorState) {
-    let (step, path) = (state.pictured_step(), FieldPath::step(state.pictured_step()));
+    let step = state.pictured_step();
+    let path = FieldPath::step(step);
     let is_open = !state.is_preview && state.recorded.is_none() && state.unfolded.contains(&path.to_string());
-    let draft = state.open.as_ref().filter(|_| is_open).map(|open| &open.draft);
+    let draft = if is_open {
+        state.open.as_ref().map(|open| &open.draft)
+    } else {
+        None
+    };
+    // Only the forms of a question and of a metric suggest metrics.
     let draft = draft.filter(|draft| draft.has(&path.key("ask")) || state.unfolded.contains(&part_name(step)));
     let editor = editor.clone();
     use_effect_with(draft.map(|draft| draft.file_of_clip(step)), move |file| {
-        let changes = file.as_ref().map_or(StepChanges::Unknown, |_| StepChanges::Playing);
+        let changes = if file.is_some() {
+            StepChanges::Playing
+        } else {
+            StepChanges::Unknown
+        };
         editor.update(|state| state.changes = changes);
         let task = file.clone().map(|file| {
             worker::spawn_until_dropped(async move {
@@ -83,7 +93,7 @@ impl Fields<'_> {
     pub(super) fn metric_form(&self, step: usize) -> Html {
         let metric = FieldPath::step(step).key("figure");
         let name = self.text_props("Name of the metric", &metric.key("name"));
-        let aside = Some(name.value.clone()).filter(|name| !name.is_empty());
+        let aside = (!name.value.is_empty()).then(|| name.value.clone());
         let content = if self.draft.has(&metric) {
             html! {
                 <>

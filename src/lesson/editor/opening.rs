@@ -26,7 +26,9 @@ pub fn open_copy(context: &RunContext) {
         match editor.copy().await {
             Ok((draft, warning)) => {
                 editor.open_new(draft);
-                warning.into_iter().for_each(|text| editor.say(Message::Warning(text)));
+                if let Some(text) = warning {
+                    editor.say(Message::Warning(text));
+                }
             }
             Err(problem) => editor.did_not_open(problem),
         }
@@ -34,9 +36,10 @@ pub fn open_copy(context: &RunContext) {
 }
 
 impl EditorHandle {
+    /// Returns a copy of the open draft or lesson with the user's changes, and a warning about those if there is one.
     async fn copy(&self) -> Result<(Draft, Option<String>), String> {
         let is_editing = self.context.read().playback.mode().is_editor();
-        if let Some(mut draft) = self.with_draft(Draft::clone).filter(|_| is_editing) {
+        if is_editing && let Some(mut draft) = self.with_draft(Draft::clone) {
             let run = self.context.read().open_run();
             let warning = if run.is_changed() {
                 run.record_in(&mut draft)?
@@ -60,8 +63,12 @@ impl EditorHandle {
 
     pub(super) fn open_stored(&self, stored: StoredDraft) {
         self.update(|state| {
-            (state.open, state.recorded, state.checks) = (Some(stored), None, state.checks + 1);
+            state.open = Some(stored);
+            state.recorded = None;
+            // A check that is still running is about the previous draft.
+            state.checks += 1;
             state.pictured = None;
+            // An empty edit stores the draft, and updates the message.
             state.edit(|_| {});
         });
         if !self.context.read().playback.mode().is_editor() {
@@ -75,7 +82,9 @@ impl EditorHandle {
     fn open_new(&self, draft: Draft) {
         let mut stored = None;
         self.update(|state| stored = Some(state.drafts.create(draft)));
-        stored.into_iter().for_each(|stored| self.open_stored(stored));
+        if let Some(stored) = stored {
+            self.open_stored(stored);
+        }
     }
 
     /// Starts a lesson with the cluster and the traffic of the free mode.
@@ -139,7 +148,10 @@ impl EditorHandle {
     /// Closes the editor. The page then shows the lesson with its steps, if it is finished.
     pub(super) fn close(&self) {
         self.end_step();
-        self.update(|state| (state.followed, state.focus) = (None, None));
+        self.update(|state| {
+            state.followed = None;
+            state.focus = None;
+        });
         // A file with mistakes is not shown, and the run stays.
         if let Some(file) = self.with_draft(Draft::file) {
             self.show(file, 0, None);

@@ -18,11 +18,11 @@ pub(super) fn use_step_picture(state: &EditorState) {
     let context = use_run(Pace::Still);
     // Most editing actions reopen the draft's run, which resets the picture, so the effects depend on this counter.
     let opened = context.read().counts.subjects;
-    let draft = state
-        .open
-        .as_ref()
-        .filter(|_| !state.is_preview)
-        .map(|open| &open.draft);
+    let draft = if state.is_preview {
+        None
+    } else {
+        state.open.as_ref().map(|open| &open.draft)
+    };
     let step = state.pictured_step();
     let marks = draft.map(|draft| draft.marks(step));
     let highlight = use_memo((marks, step, opened), |_| draft.map(|draft| draft.step_pointers(step)));
@@ -39,7 +39,7 @@ pub(super) fn use_step_picture(state: &EditorState) {
     let is_recording = state.recorded.is_some();
     use_effect_with((view, step, opened), move |(view, ..)| {
         // While a step is being recorded, it takes its view from the screen, not the reverse.
-        if let Some(view) = view.filter(|_| !is_recording) {
+        if !is_recording && let Some(view) = *view {
             context.open_view(view);
         }
     });
@@ -48,7 +48,10 @@ pub(super) fn use_step_picture(state: &EditorState) {
 impl EditorHandle {
     pub(super) fn picture_step(&self, step: usize) {
         if self.state().pictured != Some(step) {
-            self.update(|state| (state.pictured, state.is_marking) = (Some(step), false));
+            self.update(|state| {
+                state.pictured = Some(step);
+                state.is_marking = false;
+            });
         }
     }
 }

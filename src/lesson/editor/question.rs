@@ -137,8 +137,9 @@ fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
     let counted = &props.counted;
     // The result is shown only while the step and the metric are those that it was computed for.
     let result = use_state(|| (step, ObservedMetric::default(), String::new()));
-    let shown = if (result.0, &result.1) == (step, counted) {
-        result.2.as_str()
+    let (result_step, result_metric, result_text) = &*result;
+    let shown = if *result_step == step && result_metric == counted {
+        result_text.as_str()
     } else {
         ""
     };

@@ -68,7 +68,8 @@ impl EditorHandle {
     /// Shows the forms, and moves the run to where the next step would start.
     pub(super) fn show_forms(&self) {
         self.update(|state| {
-            (state.is_preview, state.message) = (false, Message::None);
+            state.is_preview = false;
+            state.message = Message::None;
             state.focus = Some(FocusTarget::MainButton);
         });
         self.go_to(self.with_draft(Draft::end_of_steps).unwrap_or(0).max(READY_US));
@@ -78,7 +79,10 @@ impl EditorHandle {
     pub(super) fn follow_run(&self) {
         let page = self.context.read();
         let state = self.state();
-        let Some(followed) = state.followed.as_ref().filter(|_| page.playback.mode().is_editor()) else {
+        if !page.playback.mode().is_editor() {
+            return;
+        }
+        let Some(followed) = &state.followed else {
             return;
         };
         let plan = page.playback.run().plan();
@@ -106,20 +110,24 @@ impl EditorHandle {
         }
     }
 
+    /// Adds a step at the current moment, and plays the run to record it. If the page does not play the draft's run,
+    /// only tries to open that run.
     pub(super) fn begin_step(&self) {
         if self.state().followed.is_none() {
             return self.replay();
         }
-        let page = recording(&self.context.read());
-        let now_us = page.now_us;
+        let moment = recording(&self.context.read());
+        let now_us = moment.now_us;
         self.update(|state| {
-            (state.message, state.checks) = (Message::None, state.checks + 1);
+            state.message = Message::None;
+            state.checks += 1;
             state.recorded = state.edit(|draft| {
                 let step = draft.add_step(now_us);
-                draft.record_step(step, &page);
+                draft.record_step(step, &moment);
                 step
             });
-            (state.pictured, state.is_marking) = (state.recorded, false);
+            state.pictured = state.recorded;
+            state.is_marking = false;
         });
         self.context.change(PageState::play);
     }
@@ -127,9 +135,9 @@ impl EditorHandle {
     /// Ends the recorded step, if there is one, and puts the cursor into its title.
     pub(super) fn end_step(&self) {
         let Some(step) = self.state().recorded else { return };
-        let page = recording(&self.context.read());
+        let moment = recording(&self.context.read());
         self.update(|state| {
-            state.edit(|draft| draft.record_step(step, &page));
+            state.edit(|draft| draft.record_step(step, &moment));
             state.recorded = None;
             state.focus = Some(FocusTarget::Field(FieldPath::step(step).key("title")));
         });

@@ -81,16 +81,23 @@ impl EditorState {
         let open = self.open.as_mut()?;
         let result = change(&mut open.draft);
         self.is_refused = !self.drafts.keep(open);
-        self.message = match self.message {
-            // The list gets shorter while the author works through it.
-            Message::Mistakes { .. } => Some(open.draft.mistakes()).filter(|mistakes| !mistakes.is_empty()),
-            _ => None,
-        }
-        .map_or(Message::None, |mistakes| Message::Mistakes {
-            mistakes,
-            warning: None,
-            offers_saving: false,
-        });
+
+        // A list of mistakes gets shorter while the author works through it. Any other message ends with the edit.
+        let lists_mistakes = matches!(self.message, Message::Mistakes { .. });
+        let mistakes = if lists_mistakes {
+            open.draft.mistakes()
+        } else {
+            Vec::new()
+        };
+        self.message = if mistakes.is_empty() {
+            Message::None
+        } else {
+            Message::Mistakes {
+                mistakes,
+                warning: None,
+                offers_saving: false,
+            }
+        };
         Some(result)
     }
 

@@ -86,17 +86,18 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
     }
 }
 
+/// Renders one link of the chain. The `first` is the event that the user has asked about.
 fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
-    let at = cause.at_us;
-    let (to_the_milli, micros) = clock_us(at);
-    let remedy = props
-        .explanation
-        .permission
-        .as_ref()
-        .filter(|_| first)
-        .map(PermissionStatus::remedy);
+    let at_us = cause.at_us;
+    let (to_the_milli, micros) = clock_us(at_us);
+    let permission = props.explanation.permission.as_ref();
+    let remedy = if first {
+        permission.map(PermissionStatus::remedy)
+    } else {
+        None
+    };
     let settings = cause.settings.iter().filter_map(|name| {
-        let (_, value) = props.explanation.values.iter().find(|(of, _)| of == name)?;
+        let (_, value) = props.explanation.values.iter().find(|(setting, _)| setting == name)?;
         let name = *name;
         Some(html! {
             <button
@@ -120,7 +121,7 @@ fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
                     type="button"
                     class="go mono"
                     title="Go to this moment"
-                    onclick={props.on_go.reform(move |_| at)}
+                    onclick={props.on_go.reform(move |_| at_us)}
                 >
                     { to_the_milli }<small>{ micros }</small>
                 </button>

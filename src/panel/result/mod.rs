@@ -49,7 +49,7 @@ pub(super) fn ResultPanel() -> Html {
     let palette = context.shown(page.layout.side).palette.clone();
     let kept = state.tried(&page);
     let is_own_design = !page.playback.is_lesson() && !page.playback.intended().has(IntendedSymptom::Lag);
-    let bottleneck = is_own_design.then(|| run.bottleneck()).flatten();
+    let bottleneck = if is_own_design { run.bottleneck() } else { None };
     let is_shown = |found: &Bottleneck| (found.topic, found.group) == (run.focus().topic, run.focus().group);
     let selection = bottleneck.as_ref().map(|found| {
         let focus = run.world().on(found.topic, found.group);
@@ -73,9 +73,12 @@ pub(super) fn ResultPanel() -> Html {
         is_real_group: run.focus().is_real_group(),
         has_only_share_groups: run.focus().has_only_share_groups(),
         has_regions: run.focus().mirrored().is_some(),
-        trials: match kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan) {
-            _ if run.is_live() => Rc::default(),
-            plan => scene::trials(plan, run, bottleneck.as_ref()).into(),
+        trials: if run.is_live() {
+            Rc::default()
+        } else {
+            // A trial changes the first run, and not the trial that is playing.
+            let plan = kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan);
+            scene::trials(plan, run, bottleneck.as_ref()).into()
         },
         kept,
         open: state.column,
@@ -164,9 +167,8 @@ fn view(props: &ResultPanelModel) -> Html {
         .filter(|(_, (line, _))| !(props.has_only_share_groups && line.is_about_group()))
         .filter(|(index, (line, now))| {
             let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.metrics[*index]);
-            (line.is_always_shown(props.has_regions) && !(props.is_real_group && line.needs_application()))
-                || before > 0
-                || *now > 0
+            let is_unknown = props.is_real_group && line.needs_application();
+            (line.is_always_shown(props.has_regions) && !is_unknown) || before > 0 || *now > 0
         })
         .map(|(index, (line, now))| row(props, index, line, now))
         .collect();
@@ -209,6 +211,7 @@ fn head(props: &ResultPanelModel) -> Vec<TableCell> {
     ]
 }
 
+/// Renders the line of `LINES` at `index`, whose value is `now`. During a trial, the first result stands beside it.
 fn row(props: &ResultPanelModel, index: usize, line: &'static ResultLine, now: u64) -> TableRow {
     let id = format!("ledger-{}", line.metric.name);
     let count = match line.column {
@@ -338,6 +341,7 @@ fn Trials(props: &TrialProps) -> Html {
     }
 }
 
+/// Lists the first records of the open column, which has `all` records in total.
 fn list(props: &ResultPanelModel, name: &'static str, all: u64) -> Html {
     let more = all.saturating_sub(props.rows.len() as u64);
     let none = if all == 0 {

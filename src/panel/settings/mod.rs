@@ -137,7 +137,7 @@ struct SettingsListProps {
 /// The panel with all settings.
 #[partitura_component::component]
 fn SettingsList(props: &SettingsListProps) -> Html {
-    let everything = use_state(|| false);
+    let shows_all = use_state(|| false);
     let query = use_state_eq(String::new);
     let on_query = {
         let query = query.setter();
@@ -146,26 +146,26 @@ fn SettingsList(props: &SettingsListProps) -> Html {
     let found = use_memo((*query).clone(), |query| setting_search::search(query));
     let is_searching = !query.trim().is_empty();
     let on_toggle = {
-        let everything = everything.clone();
+        let shows_all = shows_all.clone();
         Callback::from(move |event: Event| {
-            everything.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"));
+            shows_all.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"));
         })
     };
     {
-        let everything = everything.clone();
-        use_effect_with((props.sought, *everything), move |(sought, shown)| {
+        let shows_all = shows_all.clone();
+        use_effect_with((props.sought, *shows_all), move |(sought, shown)| {
             let Some((name, _)) = *sought else { return };
             // Opens the folded settings first. The effect then runs again and finds the setting.
             if !show(name) && !*shown {
-                everything.set(true);
+                shows_all.set(true);
             }
         });
     }
-    use_effect_with((props.pointed.clone(), *everything), {
-        let everything = everything.clone();
+    use_effect_with((props.pointed.clone(), *shows_all), {
+        let shows_all = shows_all.clone();
         move |(pointed, shown)| {
             if !pointed.is_empty() && !scroll_to_pointed() && !*shown {
-                everything.set(true);
+                shows_all.set(true);
             }
         }
     });
@@ -219,11 +219,11 @@ fn SettingsList(props: &SettingsListProps) -> Html {
                     { lesson::section(&props.lesson, &any_row, &props.on_variant, &props.on_intent) }
                     { for sections::of(props.view_id).map(|section| group(props, section, &row)) }
                     <div class="setting-group" key="others">
-                        <details open={*everything} ontoggle={on_toggle}>
+                        <details open={*shows_all} ontoggle={on_toggle}>
                             <summary data-testid="all-settings">
                                 { icon_svg(Icon::Chevron) }{ "All other settings" }
                             </summary>
-                            if *everything {
+                            if *shows_all {
                                 { for others.map(|(title, rest)| html! {
                                     <><h4>{ title }</h4>{ for rest.into_iter().map(&row) }</>
                                 }) }
@@ -284,14 +284,15 @@ fn OpenBoardButton() -> Html {
     html! { if !is_there { <p class="topic-buttons">{ open.text("Add a topic in the map") }</p> } }
 }
 
+/// Renders what a section has below its rows, such as a form or a button.
 fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting) -> Html) -> Html {
     let now = |setting: &Setting| props.values.now.get(setting.name).map_or("", |value| value.as_str());
     match below {
         Below::Nothing => Html::default(),
         Below::OwnKeys => {
             let is_above = |setting| props.lesson.shown.contains(&setting);
-            let weights = Some(Setting::OWN_WEIGHTS)
-                .filter(|_| now(Setting::KEYS) == "weights" && !is_above(Setting::OWN_WEIGHTS));
+            let has_weights = now(Setting::KEYS) == "weights" && !is_above(Setting::OWN_WEIGHTS);
+            let weights = has_weights.then_some(Setting::OWN_WEIGHTS);
             let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
             html! {
                 <>
@@ -349,6 +350,7 @@ fn scroll_to_pointed() -> bool {
     let row = row.get_bounding_client_rect();
     let bounds = panel.get_bounding_client_rect();
     if row.top() < bounds.top() || row.bottom() > bounds.bottom() {
+        // The row ends up a third of the way down the panel.
         let to = row.top() - bounds.top() + f64::from(panel.scroll_top()) - bounds.height() / 3.0;
         panel.set_scroll_top(to.max(0.0) as i32);
     }

@@ -157,6 +157,7 @@ fn name_of(setting: &'static Setting) -> Html {
 }
 
 impl SettingRow {
+    /// Renders the name and the input of the setting. `shown` is the draft or the value, and `wrong` if it is invalid.
     fn control(&self, ctx: &Context<Self>, id: &str, shown: &str, wrong: bool) -> Html {
         let setting = ctx.props().setting;
         let name = name_of(setting);
@@ -205,7 +206,7 @@ impl SettingRow {
         line: &dyn Fn(Html) -> Html,
     ) -> Html {
         let chosen_index = index_of(shown, forms);
-        let filled_in = forms[chosen_index].0.contains([':', ',']);
+        let has_parameters = forms[chosen_index].0.contains([':', ',']);
         let on_change = ctx.link().callback(move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let form = usize::try_from(chosen)
@@ -229,7 +230,7 @@ impl SettingRow {
                         { for forms.iter().enumerate().map(option) }
                     </select>
                 }) }
-                if filled_in {
+                if has_parameters {
                     <div class="setting-form">{ self.number(ctx, &format!("{id}-text"), shown, wrong) }</div>
                 }
             </>
@@ -263,27 +264,25 @@ impl SettingRow {
         }
     }
 
+    /// Renders a slider at `value`. `write` turns a value into the text of the setting.
     fn slider(&self, ctx: &Context<Self>, scale: Scale, value: u64, write: fn(u64) -> String) -> Html {
-        let slider_value = move |event: &HtmlInputElement| {
-            let slider_value = event.value_as_number();
-            write(scale.value(if slider_value.is_finite() && slider_value > 0.0 {
-                slider_value as u32
-            } else {
-                0
-            }))
+        let slider_value = move |slider: &HtmlInputElement| {
+            let position = slider.value_as_number();
+            let is_valid = position.is_finite() && position > 0.0;
+            write(scale.value(if is_valid { position as u32 } else { 0 }))
         };
         let link = ctx.link();
-        let at = scale.position(value);
+        let position = scale.position(value);
         html! {
             <input
                 type="range"
                 min="0"
                 max={MAX_POSITION.to_string()}
                 step={scale.step().to_string()}
-                value={at.to_string()}
+                value={position.to_string()}
                 aria-label={ctx.props().setting.label()}
                 aria-valuetext={write(value)}
-                style={format!("--at: {:.1}%", f64::from(at) * 100.0 / f64::from(MAX_POSITION))}
+                style={format!("--at: {:.1}%", f64::from(position) * 100.0 / f64::from(MAX_POSITION))}
                 oninput={link.callback(move |event: InputEvent| SettingRowMsg::Draft(slider_value(&event.target_unchecked_into())))}
                 onchange={link.callback(move |event: Event| SettingRowMsg::Commit(slider_value(&event.target_unchecked_into())))}
             />
@@ -417,6 +416,7 @@ pub(super) fn sides(differs: Option<&Difference>, on_alike: &Callback<(&'static 
     }
 }
 
+/// Renders the line below a setting: when a change takes effect, its range, its default, and the reset button.
 fn facts(props: &SettingRowProps) -> Html {
     let setting = props.setting;
     let effect = props

@@ -55,7 +55,7 @@ impl Component for SendForm {
             SendMsg::Partition(partition) => self.partition = partition,
             SendMsg::Send => {
                 if self.problem().is_none() {
-                    let key = Some(self.key.clone()).filter(|key| !key.is_empty());
+                    let key = (!self.key.is_empty()).then(|| self.key.clone());
                     ctx.props().on_act.emit(Command::Send {
                         key,
                         value: self.value.clone(),

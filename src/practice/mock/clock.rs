@@ -17,14 +17,16 @@ pub fn MockClock() -> Html {
     let context = use_run(Pace::Still);
     let kept = use_store_value::<Kept<Option<MockInterview>>>();
     use_design_on(PathId::Mock, |context, _, file| {
-        note_on_board(context, |one| one.design = file);
+        note_on_board(context, |interview| interview.design = file);
     });
-    let on_tick = changing(&context, |one, ms| {
-        one.used_ms = one.used_ms.saturating_add(if one.is_paused { 0 } else { ms });
+    let on_tick = changing(&context, |interview, ms| {
+        if !interview.is_paused {
+            interview.used_ms = interview.used_ms.saturating_add(ms);
+        }
     });
-    let pause = button("mock-pause", "").on(changing(&context, |one, _| one.is_paused ^= true));
+    let pause = button("mock-pause", "").on(changing(&context, |interview, _| interview.is_paused ^= true));
     html! {
-        if let Some(interview) = kept.0.as_ref().filter(|one| !one.is_over()) {
+        if let Some(interview) = kept.0.as_ref().filter(|interview| !interview.is_over()) {
             { pause.text(if interview.is_paused { "Continue" } else { "Pause" }) }
             <Countdown seconds={MockInterview::SECONDS} used_seconds={interview.used_ms / 1_000} {on_tick} />
         }

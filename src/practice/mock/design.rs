@@ -11,7 +11,9 @@ use yew::prelude::*;
 
 pub(super) fn view(context: &RunContext, interview: &MockInterview) -> Html {
     let href = board_address(&interview.challenge, &interview.design, PathId::Mock);
-    let done = button("strong", "").on(changing(context, |one, _| one.stage = MockStage::FollowUp(0)));
+    let done = button("strong", "").on(changing(context, |interview, _| {
+        interview.stage = MockStage::FollowUp(0);
+    }));
     html! {
         <>
             { heading(title_of(&interview.challenge)) }

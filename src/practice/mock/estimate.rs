@@ -19,7 +19,9 @@ pub(super) struct EstimateCardProps {
 pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardProps) -> Html {
     let context = use_run(Pace::Still);
     let typed = use_state(String::new);
-    let give = changing(&context, |one, answer: String| _ = one.estimate.get_or_insert(answer));
+    let give = changing(&context, |interview, answer: String| {
+        _ = interview.estimate.get_or_insert(answer);
+    });
     let value = (*typed).clone();
     let onsubmit = give.reform({
         let value = value.clone();
@@ -45,7 +47,7 @@ pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardP
                 (false, false) => ("wrong", format!("{given} {} is out of range.", estimate.unit)),
                 (false, true) => ("wrong", "This is the arithmetic.".to_owned()),
             };
-            let next = button("strong", "").on(changing(&context, |one, _| one.stage = MockStage::Design));
+            let next = button("strong", "").on(changing(&context, |interview, _| interview.stage = MockStage::Design));
             html! {
                 <>
                     <section class={classes!("verdict", class)} role="status" data-testid="verdict">

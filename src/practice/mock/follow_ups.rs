@@ -91,19 +91,22 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
         context.callback(move |context, _| watch_design(context, &own.challenge, &own.design, &replay, PathId::Mock))
     });
     let choice = |(choice, label): (usize, &String)| {
-        let commit = changing(context, move |one, event: MouseEvent| {
+        let commit = changing(context, move |interview, event: MouseEvent| {
             // The second half of a double click on Next must not count as an answer.
             if event.detail() <= 1 {
-                one.choices.resize(index + 1, choice);
+                interview.choices.resize(index + 1, choice);
             }
         });
         html! { <li>{ button("answer", "").on(commit).text(label.clone()) }</li> }
     };
-    let next = match index + 1 < all.len() {
-        true => MockStage::FollowUp(index + 1),
-        false if interview.incident.is_some() => MockStage::Incident,
-        false => MockStage::Questions,
+    let next = if index + 1 < all.len() {
+        MockStage::FollowUp(index + 1)
+    } else if interview.incident.is_some() {
+        MockStage::Incident
+    } else {
+        MockStage::Questions
     };
+    let on_next = changing(context, move |interview, _| interview.stage = next);
     let given = interview.choices.get(index).and_then(|given| choices.get(*given));
     let wrong = given.filter(|given| **given != choices[*right]);
     html! {
@@ -121,7 +124,7 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
                         </p>
                     </section>
                     <p class="practice-buttons">
-                        { button("strong", "").on(changing(context, move |one, _| one.stage = next)).text("Next") }
+                        { button("strong", "").on(on_next).text("Next") }
                         { watch.map(|watch| button("quiet", "").on(watch).text("Watch the run")) }
                     </p>
                 } else {

@@ -32,7 +32,11 @@ impl Keep for Option<MockInterview> {
 /// Returns a callback that applies `change` to the mock interview stored in this browser.
 fn changing<E>(context: &RunContext, change: impl Fn(&mut MockInterview, E) + 'static) -> Callback<E> {
     context.callback(move |context, event| {
-        context.keep(|kept: &mut Option<MockInterview>| _ = kept.as_mut().map(|one| change(one, event)));
+        context.keep(|kept: &mut Option<MockInterview>| {
+            if let Some(interview) = kept {
+                change(interview, event);
+            }
+        });
     })
 }
 
@@ -82,7 +86,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
             <AfterDesign key={shared.clone().unwrap_or_default()} {interview} {progress} is_own={shared.is_none()} />
         },
         _ if interview.is_paused => {
-            let end = button("quiet", "").on(changing(&context, |one, _| one.stage = MockStage::Report));
+            let end = button("quiet", "").on(changing(&context, |interview, _| interview.stage = MockStage::Report));
             html! { <>{ heading("The interview is paused") }{ end.text("End it, and see the report") }</> }
         }
         MockStage::Requirements => requirements::view(&context, &interview, &challenge),
@@ -106,11 +110,11 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
 
 fn incident(context: &RunContext, interview: &MockInterview) -> Html {
     let named = interview.named_cause.as_deref().and_then(LagCause::from_id);
-    let on_name = changing(context, |one, [named, _]: [LagCause; 2]| {
-        one.named_cause = Some(named.row().id.to_owned());
+    let on_name = changing(context, |interview, [named, _]: [LagCause; 2]| {
+        interview.named_cause = Some(named.row().id.to_owned());
     });
-    let on_outcome = changing(context, |one, outcome| one.note_fix(&outcome));
-    let next = button("strong", "").on(changing(context, |one, _| one.stage = MockStage::Questions));
+    let on_outcome = changing(context, |interview, outcome| interview.note_fix(&outcome));
+    let next = button("strong", "").on(changing(context, |interview, _| interview.stage = MockStage::Questions));
     let seed = interview.incident.unwrap_or_default();
     html! { <OnCall {seed} {named} {on_name} {on_outcome} next={next.text("Next")} /> }
 }

@@ -27,7 +27,7 @@ pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &Clo
         .and_then(|id| progress.bank.find(id))
     else {
         // The bank no longer has this question.
-        let skip = changing(&context, |one, _| one.note_points(MadePoints::default()));
+        let skip = changing(&context, |interview, _| interview.note_points(MadePoints::default()));
         return html! { <ShortcutButton shortcut="Enter" class="strong" text="Next" onclick={skip} /> };
     };
     let setter = made.setter();
@@ -38,7 +38,7 @@ pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &Clo
         Some(made) => {
             let progress = progress.dispatcher();
             let id = question.id.clone();
-            let note = changing(&context, move |one, ()| one.note_points(made));
+            let note = changing(&context, move |interview, ()| interview.note_points(made));
             (
                 "Next",
                 Callback::from(move |event: MouseEvent| {

@@ -36,7 +36,7 @@ pub(super) fn view(
         counted(interview.used_ms.div_ceil(60_000), "minute"),
     );
     let link = article::address_of(&PracticePage::Mock(Some(pack(interview))).to_string());
-    let next_level = report.next_level.as_ref().filter(|_| has_level);
+    let next_level = if has_level { report.next_level.as_ref() } else { None };
     let lessons = html! {
         <ul class="practice-list practice-links" data-testid="lessons-to-take">
             for id in &report.lessons { <li><a href={lesson_address(id, None)}>{ title_of(id) }</a></li> }

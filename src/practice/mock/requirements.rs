@@ -16,7 +16,7 @@ pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &
         let ask = button("answer", "")
             .pressed(is_asked)
             .disabled(!is_asked && left == 0)
-            .on(changing(context, move |one, _| one.ask(question)));
+            .on(changing(context, move |interview, _| interview.ask(question)));
         html! {
             <li>
                 { ask.text(question.question(challenge)) }
@@ -26,7 +26,7 @@ pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &
             </li>
         }
     };
-    let next = button("strong", "").on(changing(context, |one, _| one.stage = MockStage::Estimate));
+    let next = button("strong", "").on(changing(context, |interview, _| interview.stage = MockStage::Estimate));
     html! {
         <>
             { heading(title_of(&interview.challenge)) }

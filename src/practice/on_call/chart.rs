@@ -32,14 +32,15 @@ pub(super) fn lag_chart(chart: &LagChart) -> Html {
     // The names stand at the ends of their curves, and are pushed apart where those are close.
     let mut order = Vec::from_iter(0..curves.len());
     sort_by_key(&mut order, |index| last(*index));
-    let mut below = BOTTOM + NAME_PITCH;
+    let mut name_y = BOTTOM + NAME_PITCH;
     let names = order.iter().enumerate().map(|(rank, &index)| {
+        // The names are placed from the bottom up, and each leaves space for those above it.
         let ceiling = NAME_PITCH * (order.len() - rank) as f64;
-        below = y(last(index).unwrap_or(0)).min(below - NAME_PITCH).max(ceiling);
+        name_y = y(last(index).unwrap_or(0)).min(name_y - NAME_PITCH).max(ceiling);
         html! {
             <>
-                <circle cx={px(right + 7.0)} cy={px(below)} r="3" fill={colour(index)} />
-                <text x={px(right + 13.0)} y={px(below + 4.0)}>{ format!("P{index} {}", or_dash(last(index))) }</text>
+                <circle cx={px(right + 7.0)} cy={px(name_y)} r="3" fill={colour(index)} />
+                <text x={px(right + 13.0)} y={px(name_y + 4.0)}>{ format!("P{index} {}", or_dash(last(index))) }</text>
             </>
         }
     });

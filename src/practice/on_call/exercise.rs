@@ -82,7 +82,10 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
     let task = use_mut_ref(|| None::<AbortOnDrop>);
     let chart = use_node_ref();
     let on_fix = {
-        let (run, attempt, is_revealed, chart) = (run.clone(), attempt.setter(), is_revealed.setter(), chart.clone());
+        let run = run.clone();
+        let attempt = attempt.setter();
+        let is_revealed = is_revealed.setter();
+        let chart = chart.clone();
         let on_outcome = exercise.on_outcome.reform(move |outcome| {
             is_revealed.set(true);
             outcome
@@ -112,7 +115,8 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
         },
         Some(_) => fixes("Try another fix", &fix_choices, shown.fix, &on_fix),
     };
-    let reveal = exercise.named.filter(|_| *is_revealed).map(|named| {
+    let revealed_guess = if *is_revealed { exercise.named } else { None };
+    let reveal = revealed_guess.map(|named| {
         html! { <Reveal seed={exercise.seed} run={run.clone()} {named} next={exercise.next.clone()} /> }
     });
     html! {
@@ -131,6 +135,7 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
     }
 }
 
+/// Plays a run with a fix to its end, and hands each second of it to `shown`. With reduced motion, only the last one.
 async fn play_fix(
     run: Result<IncidentRun, String>,
     shown: UseStateSetter<Option<Result<IncidentRun, String>>>,

@@ -60,7 +60,9 @@ fn Console(InspectorProps { run }: &InspectorProps) -> Html {
     let field = use_node_ref();
     let printed = use_state(|| None::<String>);
     let onsubmit = {
-        let (run, field, printed) = (run.clone(), field.clone(), printed.setter());
+        let run = run.clone();
+        let field = field.clone();
+        let printed = printed.setter();
         move |event: SubmitEvent| {
             event.prevent_default();
             let line = field.cast::<HtmlInputElement>().map(|field| field.value());

@@ -70,7 +70,9 @@ impl Canvas {
     }
 
     fn paint(&mut self, at_us: u64) {
-        if let Some(painter) = self.painter.as_mut().filter(|_| !self.is_finished) {
+        if !self.is_finished
+            && let Some(painter) = &mut self.painter
+        {
             painter.paint(&self.animator.frame(at_us), at_us);
             self.is_finished = self.animator.is_at_rest(at_us);
         }
@@ -132,6 +134,7 @@ impl Canvases {
         let mut all = self.all.borrow_mut();
         all.retain(|shared| {
             let mut canvas = shared.borrow_mut();
+            // Any other reference is that of the picture's component.
             if Rc::strong_count(shared) > 1 {
                 canvas.paint(at_us);
                 return true;

@@ -20,14 +20,26 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
     let target = choice.click.target;
     let is_plain = !choice.is_menu && !matches!(target, Some(Target::Record(_)));
     let drawing = context.dispatch::<ShownDrawings>().get().of(side);
-    let drawing = drawing.filter(|_| is_plain && board::is_open(&context.read()));
-    let Some(part) = drawing.and_then(|drawing| Some(drawing.board_bounds.iter().find(is_inside)?.0.clone())) else {
+    let part = if is_plain
+        && let Some(drawing) = drawing
+        && board::is_open(&context.read())
+    {
+        drawing
+            .board_bounds
+            .iter()
+            .find(is_inside)
+            .map(|(part, _)| part.clone())
+    } else {
+        None
+    };
+    let Some(part) = part else {
         return carry_out(context, side, choice);
     };
     let on_faults = target.map(|_| context.callback(move |context, ()| carry_out(context, side, choice.clone())));
     board::choose_part(context, part, on_faults);
 }
 
+/// Handles a click outside the design board. A second click on a key, a record or a replica's files deselects it.
 fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu, .. }: PictureClick) {
     let choices = context.dispatch::<PictureChoices>();
     let palette = context.shown(side).palette.clone();
@@ -41,14 +53,15 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
     match (click.target, click.leads) {
         (Some(Target::Key(key)), _) => context.change(|page| {
             let key = Some((palette.text(key).to_owned(), KeyEncoding::Text));
-            page.layout.key = key.filter(|key| page.layout.key.as_ref() != Some(key));
+            page.layout.key = if page.layout.key == key { None } else { key };
         }),
         (Some(Target::Record((subject, sequence))), _) => {
             let subject = palette.text(subject).to_owned();
             follow(context, RecordName { subject, sequence });
         }
         (Some(Target::Files(partition, broker)), _) => context.change(|page| {
-            page.layout.replica = Some((partition, broker)).filter(|replica| page.layout.replica != Some(*replica));
+            let replica = Some((partition, broker));
+            page.layout.replica = if page.layout.replica == replica { None } else { replica };
         }),
         (Some(Target::Replicas(partition)), _) => choices.reduce_mut(|own| own.choices.replicas = partition),
         (Some(Target::MorePartitions), _) => choices.reduce_mut(|own| own.choices.page += 1),

@@ -69,11 +69,13 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         .iter()
         .find(|hotspot| matches!(hotspot.click.target, Some(Target::Partition(_))))
         .or(hotspots.first());
-    let stop = hotspots
+    // Tab stops at the area that had the focus last, or else at the first partition.
+    let tab_stop = hotspots
         .iter()
         .find(|hotspot| hotspot.id == *focused)
         .or(first)
         .map(|hotspot| &hotspot.id);
+
     let choose = {
         let drawing = props.drawing.clone();
         let on_choice = props.on_choice.clone();
@@ -133,6 +135,7 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
             event.stop_propagation();
         }
     };
+
     let hover = |id_of: fn(&Event) -> Option<String>| {
         let hovered = hovered.clone();
         Callback::from(move |event: Event| hovered.set(id_of(&event)))
@@ -144,6 +147,7 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
             .filter(|(element, _)| element.matches(":focus-visible") == Ok(true))
             .map(|(_, id)| id)
     });
+
     let revision = use_revision(Pace::ScreenReader);
     let label_revision = props.is_playing.then_some(revision);
     let area = |hotspot: &Hotspot| {
@@ -152,7 +156,7 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
             hotspot.metrics.clear();
         }
         let key = Key::from(&*hotspot.id);
-        let is_stop = Some(&hotspot.id) == stop;
+        let is_stop = Some(&hotspot.id) == tab_stop;
         html! { <Area {key} {hotspot} {is_stop} {label_revision} /> }
     };
     html! {
@@ -209,6 +213,7 @@ fn Area(props: &AreaProps) -> Html {
     }
 }
 
+/// Returns the hit area that is the target of `event`, and the id of its hotspot.
 fn thing_of(event: &Event) -> Option<(Element, String)> {
     let element: Element = event.target()?.dyn_into().ok()?;
     let id = element.get_attribute("data-testid")?;
@@ -228,13 +233,17 @@ fn move_focus(host: &NodeRef, index: usize) {
 /// Renders the tooltip below an element, or above it near the lower edge of the picture. Screen readers get the same
 /// text as a label.
 fn tip(hotspot: &Hotspot, (width, height): (f64, f64)) -> Html {
-    const SIZE: (f64, f64) = (248.0, 80.0);
-    let margin = SIZE.0 / 2.0 + 8.0;
+    const WIDTH: f64 = 248.0;
+    const HEIGHT: f64 = 80.0;
+    const GAP: f64 = 8.0;
+    /// On a tall element, the tooltip stays within this distance of its top.
+    const MAX_OFFSET: f64 = 120.0;
+    let margin = WIDTH / 2.0 + GAP;
     let left = hotspot.rect.centre().x.clamp(margin, (width - margin).max(margin));
-    let end = hotspot.rect.bottom().min(hotspot.rect.y + 120.0);
-    let above = end + SIZE.1 > height;
-    let top = if above { hotspot.rect.y - 8.0 } else { end + 8.0 };
-    let style = format!("left:{left:.0}px;top:{top:.0}px;width:{}px", SIZE.0);
+    let end = hotspot.rect.bottom().min(hotspot.rect.y + MAX_OFFSET);
+    let above = end + HEIGHT > height;
+    let top = if above { hotspot.rect.y - GAP } else { end + GAP };
+    let style = format!("left:{left:.0}px;top:{top:.0}px;width:{WIDTH}px");
     let class = classes!("stage-tip", above.then_some("above"));
     html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &hotspot.description }{ &hotspot.metrics }</div> }
 }

@@ -89,9 +89,10 @@ impl CanvasPen {
         self.context.clear_rect(0.0, 0.0, width + 1.0, height + 1.0);
         for shapes in frame.chunk_by(|a, b| a.clip == b.clip) {
             let Some(clip) = shapes[0].clip else {
-                shapes.iter().for_each(|one| self.shape(one, 0.0));
+                shapes.iter().for_each(|shape| self.shape(shape, 0.0));
                 continue;
             };
+            // `restore` resets the canvas's settings, so their cache is reset with them.
             let outside = self.settings.clone();
             self.context.save();
             self.context.begin_path();
@@ -101,38 +102,42 @@ impl CanvasPen {
             self.context.clip();
             shapes
                 .iter()
-                .filter(|one| !is_left_of(&one.shape, left))
-                .for_each(|one| self.shape(one, left));
+                .filter(|FrameShape { shape, .. }| !is_left_of(shape, left))
+                .for_each(|shape| self.shape(shape, left));
             self.context.restore();
             self.settings = outside;
         }
     }
 
     /// Paints a shape, of which nothing is visible before the x `left`.
-    fn shape(&mut self, one: &FrameShape, left: f64) {
+    fn shape(&mut self, frame_shape: &FrameShape, left: f64) {
         let [fill, stroke] = [0, 1].map(|index| {
-            let own = one.shape.inks()[index]?;
-            let other = one
+            let own = frame_shape.shape.inks()[index]?;
+            let other = frame_shape
                 .other_inks
                 .as_ref()
                 .and_then(|(shape, share)| Some((shape.inks()[index]?, (100.0 * share) as u8)));
             Some((own, other.filter(|(ink, _)| *ink != own)))
         });
-        if let Some(mix) = fill.filter(|mix| changes(&mut self.settings.fill, *mix)) {
+        if let Some(mix) = fill
+            && changes(&mut self.settings.fill, mix)
+        {
             let colour = self.colour(mix);
             self.context.set_fill_style_str(&colour);
         }
-        if let Some(mix) = stroke.filter(|mix| changes(&mut self.settings.stroke, *mix)) {
+        if let Some(mix) = stroke
+            && changes(&mut self.settings.stroke, mix)
+        {
             let colour = self.colour(mix);
             self.context.set_stroke_style_str(&colour);
         }
-        match &*one.shape {
+        match &*frame_shape.shape {
             Shape::Painted(outline, paint) => {
-                self.set_alpha(one.opacity * paint.opacity);
+                self.set_alpha(frame_shape.opacity * paint.opacity);
                 self.fill_and_stroke(outline, paint, left);
             }
             Shape::Text(label) => {
-                self.set_alpha(one.opacity);
+                self.set_alpha(frame_shape.opacity);
                 self.write(label);
             }
             Shape::Group(_) => {}
@@ -215,8 +220,12 @@ impl CanvasPen {
             context.set_line_cap(if paint.is_flat { "butt" } else { "round" });
         }
         if changes(&mut self.settings.is_dashed, paint.is_dashed) {
-            let dashes = Paint::DASHES.into_iter().filter(|_| paint.is_dashed);
-            let _ = context.set_line_dash(&dashes.map(JsValue::from_f64).collect::<Array>());
+            let dashes = if paint.is_dashed {
+                Paint::DASHES.into_iter().map(JsValue::from_f64).collect()
+            } else {
+                Array::new()
+            };
+            let _ = context.set_line_dash(&dashes);
         }
         context.stroke();
     }

@@ -41,7 +41,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let choices = use_choices(props.is_preview);
     let canvases = context.dispatch::<Canvases>().get();
     let canvas = use_memo((), |()| canvases.add((!props.is_preview).then_some(side)));
-    let (back, front) = (use_node_ref(), use_node_ref());
+    let back = use_node_ref();
+    let front = use_node_ref();
     let size = use_mut_ref(|| props.size);
     let is_printing = use_store_value::<Printing>().0;
     let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
@@ -50,7 +51,10 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     });
     let at_us = canvases.drawing_time_us();
     use_effect({
-        let (canvas, back, front, size) = (canvas.clone(), back.clone(), front.clone(), size.clone());
+        let canvas = canvas.clone();
+        let back = back.clone();
+        let front = front.clone();
+        let size = size.clone();
         move || {
             if let (Some(back), Some(front)) = (back.cast(), front.cast()) {
                 canvas.borrow_mut().show(&[back, front], *size.borrow(), at_us);
@@ -66,7 +70,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         };
 
         let shown = context.shown_now(side);
-        let mut described = described.borrow_mut();
+        let (described_ms, description) = &mut *described.borrow_mut();
         let is_playing = playback.is_playing();
         let request = DrawingRequest {
             run: page.run(side),
@@ -74,14 +78,15 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             shown: &shown,
             size: props.size,
             choices: &choices,
-            wants_description: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
+            wants_description: !is_playing || now_ms() - *described_ms >= DESCRIBED_EVERY_MS,
         };
         let animator = &mut canvas.borrow_mut().animator;
         animator.is_motion_reduced = prefers_reduced_motion();
         let drawing = Rc::new(animator.draw(at_us, view, playback, request));
         size.replace(drawing.size);
         if request.wants_description {
-            *described = (now_ms(), drawing.sentences.join(" ").into());
+            *described_ms = now_ms();
+            *description = drawing.sentences.join(" ").into();
         }
         context.dispatch::<ShownDrawings>().get().keep(side, &drawing);
         let summary = match side {
@@ -91,7 +96,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         };
         html! {
             <div class="drawing-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
-                <p id={summary} class="visually-hidden" data-testid="stage-summary">{ described.1.clone() }</p>
+                <p id={summary} class="visually-hidden" data-testid="stage-summary">{ description.clone() }</p>
                 <canvas ref={back} class="drawing-backdrop" aria-hidden="true" />
                 <canvas ref={front} class="drawing-canvas" aria-hidden="true" data-testid="canvas" />
                 if is_printing { { svg(&drawing) } }

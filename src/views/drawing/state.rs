@@ -46,7 +46,11 @@ pub fn use_choices(is_preview: bool) -> Choices {
             (_, window) if page.layout.is_presenting => (ChartLanes::Partitions, window),
             chosen => chosen,
         },
-        clients: own_choices.clients.filter(|_| page.has_picture_tools()),
+        clients: if page.has_picture_tools() {
+            own_choices.clients
+        } else {
+            None
+        },
         ..own_choices
     }
 }

@@ -28,7 +28,10 @@ pub(super) fn AttemptList(AttemptListProps { side, name }: &AttemptListProps) ->
     // Both buttons vanish when they are pressed, so each hands the focus back to the picture.
     let close = context.callback(|context, ()| {
         focus_picture();
-        context.change(|page| (page.layout.record, page.is_touched) = (None, true));
+        context.change(|page| {
+            page.layout.record = None;
+            page.is_touched = true;
+        });
     });
     let redrive = record.state.redrive().map(|command| {
         let onclick = context.callback_of(*side, move |context, _| {

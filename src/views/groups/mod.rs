@@ -55,6 +55,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     // A group's history is recorded inside its simulated consumers, so a group of real clients has only the tables.
     let is_real = page.run(side).focus().is_real_group();
     let on = &context.callback_of(side, update);
+    let size = if is_real { None } else { size };
     let picture = size.map(|(width, _)| html! { <DrawnPicture view={ViewId::Groups} {side} size={(width, 120.0)} /> });
     html! {
         <section
@@ -72,7 +73,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
             if !is_real { { rivals(&scene.assignor_options, on) } }
             <section class="groups-chart">
                 if !is_real { { chart_choices(choices.chart, on) } }
-                <div class="gantt" ref={host} data-testid="gantt">{ picture.filter(|_| !is_real) }</div>
+                <div class="gantt" ref={host} data-testid="gantt">{ picture }</div>
             </section>
             { tables(scene, on) }
         </section>

@@ -119,12 +119,12 @@ impl ImportedData {
     /// Returns the partitions recorded in the file, if the bars should show those for `partition_count` partitions;
     /// `None` if the bars are computed. If no partitioner explains the file, a higher `partition_count` only adds empty
     /// partitions, because computed bars would hide the hot one.
-    fn in_file(&self, n: u32) -> Option<&KeyPartitions> {
+    fn in_file(&self, partition_count: u32) -> Option<&KeyPartitions> {
         let partitions = &self.import.key_partitions;
         let is_shown = match self.partitioner.source {
             PartitionerSource::Chosen => false,
-            PartitionerSource::Recognised => self.partitions() == Some(n),
-            PartitionerSource::Assumed => partitions.highest().is_some_and(|highest| highest < n),
+            PartitionerSource::Recognised => self.partitions() == Some(partition_count),
+            PartitionerSource::Assumed => partitions.highest().is_some_and(|highest| highest < partition_count),
         };
         is_shown.then_some(partitions)
     }
@@ -167,6 +167,11 @@ impl Explorer {
         of_file.unwrap_or(props.run.partitions)
     }
 
+    /// Sets the partition count. The default count is stored as no choice, so that it follows the run or the data.
+    fn choose_partition_count(&mut self, count: u32, props: &ExplorerProps) {
+        self.partitions = (count != self.default_partition_count(props)).then_some(count);
+    }
+
     /// Returns the target partition count of the what-if change. The default is twice the current count.
     pub(super) fn target_partition_count(&self, props: &ExplorerProps) -> u32 {
         self.to
@@ -176,7 +181,7 @@ impl Explorer {
 
     /// The person's own data, if they are shown.
     fn shown_own(&self) -> Option<&ImportedData> {
-        self.own.as_ref().filter(|_| self.is_own)
+        if self.is_own { self.own.as_ref() } else { None }
     }
 
     /// Returns a sentence that names the source of the load bars.
@@ -208,37 +213,48 @@ impl Explorer {
         }
     }
 
+    /// Computes the load of each partition again, and the effect of the what-if change.
     fn refresh(&mut self, props: &ExplorerProps) {
         if !props.open {
             return;
         }
-        let n = self.partition_count(props);
-        let m = self.target_partition_count(props);
+        let partitions = self.partition_count(props);
+        let target = self.target_partition_count(props);
         let is_own = self.is_own && self.own.is_some();
-        let tile = |at: KeyIndex, rank: usize| {
-            let of_run = || props.run.tiles.get(at as usize).cloned();
-            if is_own { None } else { of_run() }.unwrap_or_else(|| mark_of_rank(rank))
+        let tile = |key: KeyIndex, rank: usize| {
+            // A key of the run keeps the tile that it has in the pictures.
+            let of_run = if is_own {
+                None
+            } else {
+                props.run.tiles.get(key as usize).cloned()
+            };
+            of_run.unwrap_or_else(|| mark_of_rank(rank))
         };
         let keys = self.keys(props);
-        let in_file = self.shown_own().and_then(|own| own.in_file(n));
-        let metrics = metrics(keys, in_file, n, &tile);
-        let change = change(keys, n, m, &tile);
-        self.apart = partitura_scene::views::keys::clients::disagreement_text(keys, n);
-        (self.metrics, self.change) = (Rc::new(metrics), Rc::new(change));
+        let in_file = self.shown_own().and_then(|own| own.in_file(partitions));
+        let metrics = metrics(keys, in_file, partitions, &tile);
+        let change = change(keys, partitions, target, &tile);
+        self.apart = partitura_scene::views::keys::clients::disagreement_text(keys, partitions);
+        self.metrics = Rc::new(metrics);
+        self.change = Rc::new(change);
     }
 
-    fn read_keys(&mut self, ctx: &Context<Self>, how: LayoutChoice) {
+    fn read_keys(&mut self, ctx: &Context<Self>, choice: LayoutChoice) {
         let Some((origin, _)) = &self.origin else { return };
-        (self.problem, self.progress, self.is_own) = (None, (0, 0, 0), true);
-        let on_fed = ctx.link().callback(ExplorerMsg::FeedUpdate);
-        self.reading = Some(ImportTask::start(origin.clone(), how, on_fed));
+        self.problem = None;
+        self.progress = (0, 0, 0);
+        self.is_own = true;
+        let on_update = ctx.link().callback(ExplorerMsg::FeedUpdate);
+        self.reading = Some(ImportTask::start(origin.clone(), choice, on_update));
     }
 
-    fn fed(&mut self, fed: ImportUpdate) {
-        match fed {
+    fn on_import_update(&mut self, update: ImportUpdate) {
+        match update {
             ImportUpdate::Progress(done, whole, rows) => self.progress = (done, whole, rows),
             ImportUpdate::Failed(problem) => {
-                (self.reading, self.own, self.guess) = (None, None, None);
+                self.reading = None;
+                self.own = None;
+                self.guess = None;
                 self.problem = Some(problem);
             }
             ImportUpdate::Done(done) => {
@@ -250,7 +266,11 @@ impl Explorer {
                 } = *done;
                 self.reading = None;
                 self.guess = guess.or(self.guess.take());
-                self.problem = use_own::problem(&import, &layout).filter(|_| refusal.is_none());
+                self.problem = if refusal.is_none() {
+                    use_own::problem(&import, &layout)
+                } else {
+                    None
+                };
                 self.own = Some(ImportedData::new(import, layout, refusal, self.partitioner));
             }
         }
@@ -308,13 +328,10 @@ impl Component for Explorer {
                 self.wanted_client = text;
                 return true;
             }
-            ExplorerMsg::Partitions(n) => {
-                self.partitions =
-                    Some(n.clamp(1, MAX_PARTITIONS)).filter(|n| *n != self.default_partition_count(props));
+            ExplorerMsg::Partitions(count) => {
+                self.choose_partition_count(count.clamp(1, MAX_PARTITIONS), props);
             }
-            ExplorerMsg::AsInRun => {
-                self.partitions = Some(props.run.partitions).filter(|n| *n != self.default_partition_count(props));
-            }
+            ExplorerMsg::AsInRun => self.choose_partition_count(props.run.partitions, props),
             ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MAX_PARTITIONS)),
             ExplorerMsg::Own(is_own) => self.is_own = is_own,
             ExplorerMsg::Partitioner(chosen) => {
@@ -338,17 +355,21 @@ impl Component for Explorer {
                 self.guess = None;
                 self.read_keys(ctx, LayoutChoice::Guess);
             }
-            ExplorerMsg::Read(how) => self.read_keys(ctx, how),
-            ExplorerMsg::FeedUpdate(fed @ ImportUpdate::Progress(..)) => {
-                self.fed(fed);
+            ExplorerMsg::Read(choice) => self.read_keys(ctx, choice),
+            ExplorerMsg::FeedUpdate(update @ ImportUpdate::Progress(..)) => {
+                self.on_import_update(update);
                 return props.open;
             }
-            ExplorerMsg::FeedUpdate(fed) => self.fed(fed),
+            ExplorerMsg::FeedUpdate(update) => self.on_import_update(update),
             ExplorerMsg::Problem(problem) => self.problem = Some(problem),
             ExplorerMsg::Stop => self.reading = None,
             ExplorerMsg::Clear => {
                 self.partitioner = None;
-                (self.reading, self.own, self.guess, self.origin, self.problem) = (None, None, None, None, None);
+                self.reading = None;
+                self.own = None;
+                self.guess = None;
+                self.origin = None;
+                self.problem = None;
             }
             ExplorerMsg::Use => {
                 if let Some(own) = &self.own {

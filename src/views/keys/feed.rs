@@ -127,60 +127,62 @@ impl RowSource {
 }
 
 impl ImportTask {
-    pub(super) fn start(origin: RowSource, how: LayoutChoice, on_fed: Callback<ImportUpdate>) -> Self {
+    pub(super) fn start(origin: RowSource, choice: LayoutChoice, on_update: Callback<ImportUpdate>) -> Self {
         let wanted = Rc::new(Cell::new(true));
-        let still = wanted.clone();
+        let is_wanted = wanted.clone();
         spawn_local(async move {
-            let fed = import_rows(&origin, how, &still, &on_fed).await;
-            if still.get() {
-                on_fed.emit(fed.unwrap_or_else(ImportUpdate::Failed));
+            let result = import_rows(&origin, choice, &is_wanted, &on_update).await;
+            if is_wanted.get() {
+                on_update.emit(result.unwrap_or_else(ImportUpdate::Failed));
             }
         });
         Self { wanted }
     }
 }
 
+/// Parses all rows of `origin`, and reports the progress to `on_update`. Gives up once `is_wanted` is false.
 async fn import_rows(
     origin: &RowSource,
-    how: LayoutChoice,
-    still: &Cell<bool>,
-    on_fed: &Callback<ImportUpdate>,
+    choice: LayoutChoice,
+    is_wanted: &Cell<bool>,
+    on_update: &Callback<ImportUpdate>,
 ) -> Result<ImportUpdate, String> {
-    let whole = origin.len();
-    if whole > MAX_BYTES {
+    let total_bytes = origin.len();
+    if total_bytes > MAX_BYTES {
         return Err("The file is larger than 1 GB, which is the limit.".to_owned());
     }
     let mut chunk = origin.chunk(0).await?;
     let start = chunk[..chunk.len().min(START_BYTES)].to_vec();
-    let source = how.source();
-    let (layout, guess) = how.layout(&start);
+    let source = choice.source();
+    let (layout, guess) = choice.layout(&start);
 
     let mut importer = Importer::new(layout.clone());
     let mut from = 0;
-    let mut since = now();
-    let mut told = since;
+    let mut slice_start_ms = now();
+    let mut reported_ms = slice_start_ms;
     loop {
         for piece in chunk.chunks(PIECE_BYTES) {
             let progress = importer.push(piece);
-            if now() - since > SLICE_MS {
-                if now() - told > PROGRESS_INTERVAL_MS {
-                    told = now();
-                    on_fed.emit(ImportUpdate::Progress(progress.bytes, whole, progress.rows));
+            if now() - slice_start_ms > SLICE_MS {
+                if now() - reported_ms > PROGRESS_INTERVAL_MS {
+                    reported_ms = now();
+                    on_update.emit(ImportUpdate::Progress(progress.bytes, total_bytes, progress.rows));
                 }
                 // Let the browser render frames and handle input.
                 sleep(Duration::ZERO).await;
-                since = now();
+                slice_start_ms = now();
             }
-            if !still.get() {
+            if !is_wanted.get() {
+                // The result of a cancelled import is dropped, so it needs no message.
                 return Err(String::new());
             }
         }
         from += chunk.len() as u64;
-        if from >= whole || chunk.is_empty() {
+        if from >= total_bytes || chunk.is_empty() {
             break;
         }
         chunk = origin.chunk(from).await?;
-        since = now();
+        slice_start_ms = now();
     }
 
     let import = importer.finish();

@@ -39,6 +39,10 @@ pub fn KeysView() -> Html {
     let Some(load) = kept.clone() else {
         return Html::default();
     };
+    let on_key = context.on_change(|page, key| {
+        page.layout.key = Some(key);
+        page.is_touched = true;
+    });
     let on_play = context.on_change(|page, intent| {
         page.layout.view = ViewId::Flow;
         page.execute(intent);
@@ -49,7 +53,7 @@ pub fn KeysView() -> Html {
             open={is_open}
             typed={page.layout.key.clone().unwrap_or_else(|| (hottest(&load), KeyEncoding::Text))}
             run={load}
-            on_key={context.on_change(|page, key| (page.layout.key, page.is_touched) = (Some(key), true))}
+            {on_key}
             {on_play}
             on_use={context.on_change(|page, settings: Vec<_>| play_load(page, &settings))}
         />

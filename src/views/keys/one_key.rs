@@ -102,7 +102,7 @@ impl Explorer {
         };
         // Numbers and UUIDs have no schema.
         let is_raw = matches!(self.encoding, KeyEncoding::Hex | KeyEncoding::Base64);
-        let schema = schema_id(key).filter(|_| is_raw);
+        let schema = if is_raw { schema_id(key) } else { None };
         html! {
             <ol class="keys-way" aria-label="From the key to its partition">
                 <li>
@@ -152,10 +152,9 @@ impl Explorer {
 fn table_of_steps(key: &[u8], n: u32) -> Html {
     let mut rows = Vec::new();
     for step in steps::lines(key, n) {
-        rows.extend(
-            step.title
-                .map(|title| TableRow::new([TableCell::heading(title).span(2)])),
-        );
+        if let Some(title) = step.title {
+            rows.push(TableRow::new([TableCell::heading(title).span(2)]));
+        }
         rows.push(TableRow::new([
             TableCell::new(step.operation),
             TableCell::new(step.value).class("mono"),

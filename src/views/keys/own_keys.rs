@@ -93,6 +93,7 @@ impl Explorer {
         }
     }
 
+    /// Renders the controls that say how the file is read: its format, its fields, and the type of its keys.
     fn layout(&self, ctx: &Context<Self>, own: &ImportedData) -> Html {
         let layout = &own.layout;
         let fields: &[FieldGuess] = self.guess.as_ref().map_or(&[], |guess| &guess.fields);
@@ -117,25 +118,25 @@ impl Explorer {
             layout.key_form.encoding = encoding;
             ExplorerMsg::Read(LayoutChoice::By(Box::new(layout)))
         });
-        let with = |to: fn(&mut Layout, Option<Field>)| {
+        let on_field = |set: fn(&mut Layout, Option<Field>)| {
             let layout = layout.clone();
             let fields = fields.to_vec();
             ctx.link().callback(move |event: Event| {
                 let value = event.target_unchecked_into::<HtmlSelectElement>().value();
                 let field = value.parse::<usize>().ok().and_then(|index| fields.get(index));
                 let mut layout = layout.clone();
-                to(&mut layout, field.map(|field| field.field.clone()));
+                set(&mut layout, field.map(|field| field.field.clone()));
                 layout.value.take_if(|value| *value == layout.key);
                 ExplorerMsg::Read(LayoutChoice::Fields(Box::new(layout)))
             })
         };
-        let of = layout.format.clone();
+        let current_format = layout.format.clone();
         let has_header = layout.has_header;
         let header = ctx
             .link()
-            .callback(move |_: Event| ExplorerMsg::Read(LayoutChoice::Header(of.clone(), !has_header)));
-        let picker = |label: &'static str, id: &'static str, now: Option<&Field>, none: bool, to| {
-            html! { <label>{ label }{ select(id, fields, now, none, with(to)) }</label> }
+            .callback(move |_: Event| ExplorerMsg::Read(LayoutChoice::Header(current_format.clone(), !has_header)));
+        let picker = |label: &'static str, id: &'static str, chosen: Option<&Field>, is_optional: bool, set| {
+            html! { <label>{ label }{ select(id, fields, chosen, is_optional, on_field(set)) }</label> }
         };
         html! {
             <div class="keys-layout" data-testid="keys-layout">
@@ -286,10 +287,12 @@ fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
     let pasted = ctx.link().batch_callback(|event: Event| {
         let event = event.dyn_into::<ClipboardEvent>().ok()?;
         let text = event.clipboard_data()?.get_data("text/plain").ok()?;
-        (text.len() > LONG).then(|| {
-            event.prevent_default();
-            ExplorerMsg::Text(text)
-        })
+        // The browser inserts a short text, which then arrives as input.
+        if text.len() <= LONG {
+            return None;
+        }
+        event.prevent_default();
+        Some(ExplorerMsg::Text(text))
     });
     html! {
         <label class="keys-label">
@@ -386,23 +389,30 @@ pub(super) fn encoding_names(encoding: KeyEncoding) -> [&'static str; 2] {
     }
 }
 
-fn select(id: &'static str, fields: &[FieldGuess], now: Option<&Field>, none: bool, on: yew::Callback<Event>) -> Html {
-    let is_known = fields.iter().any(|field| Some(&field.field) == now);
+/// Renders a drop-down list of the detected `fields`. If `chosen` is not among them, it gets an entry of its own.
+fn select(
+    id: &'static str,
+    fields: &[FieldGuess],
+    chosen: Option<&Field>,
+    is_optional: bool,
+    on: yew::Callback<Event>,
+) -> Html {
+    let is_known = fields.iter().any(|field| Some(&field.field) == chosen);
     let option = |(index, field): (usize, &FieldGuess)| {
         let mut text = shortened(&field.name, 24);
         if let Some(sample) = field.samples.first() {
             text.push_str(": ");
             text.push_str(&shortened(sample, 20));
         }
-        html! { <option value={index.to_string()} selected={Some(&field.field) == now}>{ text }</option> }
+        html! { <option value={index.to_string()} selected={Some(&field.field) == chosen}>{ text }</option> }
     };
     html! {
         <select class="field" data-testid={id} onchange={on}>
-            if none { <option value="" selected={now.is_none()}>{ "none" }</option> }
-            if let Some(Field::Column(column)) = now.filter(|_| !is_known) {
+            if is_optional { <option value="" selected={chosen.is_none()}>{ "none" }</option> }
+            if !is_known && let Some(Field::Column(column)) = chosen {
                 <option value="" selected=true>{ format!("column {}", column + 1) }</option>
             }
-            if let Some(Field::Path(path)) = now.filter(|_| !is_known) {
+            if !is_known && let Some(Field::Path(path)) = chosen {
                 <option value="" selected=true>{ path.clone() }</option>
             }
             { for fields.iter().enumerate().map(option) }

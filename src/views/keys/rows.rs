@@ -27,9 +27,13 @@ impl Explorer {
         let props = ctx.props();
         let n = self.partition_count(ctx.props());
         let run = props.run.partitions;
-        let way = self.key_move(props, n, run.max(1));
-        let (here, before) = way.unzip();
-        let before = before.filter(|_| n != run).map(|before| (before, run));
+        // The partition of the typed key with `n` partitions, and with as many as the run has.
+        let (here, in_run) = self.key_move(props, n, run.max(1)).unzip();
+        let before = if n == run {
+            None
+        } else {
+            in_run.map(|partition| (partition, run))
+        };
         let set = ctx.link().callback(ExplorerMsg::Partitions);
         html! {
             <main class="keys-middle">
@@ -71,18 +75,18 @@ fn typed(event: &Event) -> u32 {
 /// Renders a number field with a slider and minus and plus buttons.
 pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, max: u32, set: &Callback<u32>) -> Html {
     let by = |to: u32| set.reform(move |_| to);
-    let slider = max.min(64);
-    let at = n.min(slider).saturating_sub(1) * 100 / (slider - 1);
+    let slider_max = max.min(64);
+    let percent = n.min(slider_max).saturating_sub(1) * 100 / (slider_max - 1);
     html! {
         <div class="keys-stepper" role="group" aria-label={label}>
             <span>{ label }</span>
             <input
                 type="range"
                 min="1"
-                max={slider.to_string()}
+                max={slider_max.to_string()}
                 aria-label={label}
-                style={format!("--at: {at}%")}
-                value={n.min(slider).to_string()}
+                style={format!("--at: {percent}%")}
+                value={n.min(slider_max).to_string()}
                 oninput={set.reform(|event: InputEvent| typed(&event))}
             />
             { button("quiet square", "").label("One fewer").disabled(n <= 1).on(by(n.saturating_sub(1))).text("−") }
@@ -126,6 +130,8 @@ fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32
     }
 }
 
+/// Renders the row of one partition. `here` says whether the typed key is in it. `was` has the run's partition count if
+/// the key is in it only with that count. With `many` rows, each is compact.
 fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, symptom: Html) -> Html {
     let word = match row.heat {
         Heat::Cool => "",
@@ -248,12 +254,13 @@ fn of_run(ctx: &Context<Explorer>) -> Html {
 }
 
 impl Explorer {
+    /// Renders which keys move if the topic goes from `n` partitions to `m`.
     pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let n = self.partition_count(props);
         let m = self.target_partition_count(props);
         let change = &self.change;
-        let way = match self.key_move(ctx.props(), n, m) {
+        let typed_key_move = match self.key_move(ctx.props(), n, m) {
             None => "–".to_owned(),
             Some((from, to)) if from == to => format!("stays in P{from}"),
             Some((from, to)) => format!("P{from} → P{to}"),
@@ -273,7 +280,7 @@ impl Explorer {
                         value_id="keys-moved"
                     />
                     <MetricDisplay name="Load that moves" value={change.load_part.clone()} />
-                    <MetricDisplay name="Your key" value={way} value_id="keys-yours" />
+                    <MetricDisplay name="Your key" value={typed_key_move} value_id="keys-yours" />
                 </dl>
                 <p>{ &change.breaks }</p>
                 if let Some(why) = &change.why { <p class="keys-why">{ why }</p> }

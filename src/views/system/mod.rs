@@ -36,12 +36,12 @@ pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
 /// calculator.
 fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
     let page = context.read();
-    let focus = page.run(side).focus().world();
-    let scenes = DRAWN_VIEWS
+    let world = page.run(side).focus().world();
+    let detail_views = DRAWN_VIEWS
         .iter()
         .filter(|view| view.id != ViewId::System && view.id.main_view() == ViewId::System);
-    let scenes = scenes.filter(|view| view.id == open || (view.applies)(focus));
-    let way = |&DrawnView { id: view, about, .. }: &DrawnView| {
+    let detail_views = detail_views.filter(|view| view.id == open || (view.applies)(world));
+    let view_button = |&DrawnView { id: view, about, .. }: &DrawnView| {
         button("quiet", format!("open-{}", view.name()))
             .title(about)
             .pressed(view == open)
@@ -56,5 +56,11 @@ fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
             .on(context.callback(|context, _| context.execute(Intent::FollowRecord)))
             .text("Follow a record")
     });
-    html! { <>{ follow }{ for scenes.map(way) }if !page.run(side).is_live() { { sizing.text("How big?") } }</> }
+    html! {
+        <>
+            { follow }
+            { for detail_views.map(view_button) }
+            if !page.run(side).is_live() { { sizing.text("How big?") } }
+        </>
+    }
 }
