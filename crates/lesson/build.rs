@@ -34,6 +34,7 @@ fn generate(source: &str, generator: Generator, target: &str) -> Outcome<()> {
     Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join(target), code)?)
 }
 
+/// Generates the constants of `src/built_in.rs`, and checks the ids that the index refers to.
 fn built_in(index: &DeValue) -> Outcome<String> {
     let mut entries = Vec::new();
     for subject in list(index, "subject")? {

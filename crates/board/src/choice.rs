@@ -70,6 +70,7 @@ impl Chooser<'_> {
         self.run.value_of(&ScopedSetting { setting, of })
     }
 
+    /// Builds a choice of a number from 1 to `max`.
     pub(super) fn number(&self, label: &'static str, setting: &'static Setting, max: u64) -> Choice {
         let mut value = self.value(setting).parse().unwrap_or(0);
         // The run may have added partitions.
@@ -85,20 +86,20 @@ impl Chooser<'_> {
         }
     }
 
+    /// Builds a choice among durations, which are given in milliseconds.
     pub(super) fn times(&self, label: &'static str, setting: &'static Setting, millis: &[u64]) -> Choice {
         let entry = |ms: &u64| {
-            (
-                if *ms == 0 {
-                    "0 s".to_owned()
-                } else {
-                    time_exact(ms * 1_000)
-                },
-                ms.to_string(),
-            )
+            let text = if *ms == 0 {
+                "0 s".to_owned()
+            } else {
+                time_exact(ms * 1_000)
+            };
+            (text, ms.to_string())
         };
         self.list(label, setting, &millis.iter().map(entry).collect::<Vec<_>>())
     }
 
+    /// Builds a choice among values of one setting. Each entry is a label and a value.
     pub(super) fn list(
         &self,
         label: &'static str,
@@ -110,6 +111,7 @@ impl Chooser<'_> {
         self.one_of(label, options.collect())
     }
 
+    /// Builds a choice among `options`. If none matches the current settings, the current value is added to them.
     pub(super) fn one_of(&self, label: &'static str, mut options: Vec<ChoiceOption>) -> Choice {
         let setting = options[0].values[0].0;
         let is_current = |option: &ChoiceOption| {

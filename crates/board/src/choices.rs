@@ -45,6 +45,7 @@ impl Chooser<'_> {
         ]
     }
 
+    /// Returns the choice of the record key, worded for the subject of the challenge.
     fn key(&self) -> Choice {
         let subject = self.challenge.map_or("subject", |challenge| &challenge.subject);
         let hottest = self.setup.topics[self.home].workload.keys.first();
@@ -52,12 +53,12 @@ impl Chooser<'_> {
             (format!("the {subject}"), "subject".to_owned()),
             (format!("the {subject}, with a salt of 16"), "salt:16".to_owned()),
         ];
-        keys.extend(hottest.map(|key| {
-            (
+        if let Some(key) = hottest {
+            keys.push((
                 format!("the {subject}; a salt only for {key}"),
                 format!("salt:16:{key}"),
-            )
-        }));
+            ));
+        }
         let part = if subject == "user" { "device" } else { "user" };
         keys.push((format!("the {subject} and the {part}"), format!("compound:{part}:1000")));
         keys.push(("none".to_owned(), "none".to_owned()));
@@ -122,7 +123,7 @@ impl Chooser<'_> {
                 &[(Setting::RETENTION_MS, retention), (Setting::CLEANUP_POLICY, policy)],
             )
         };
-        let keep = vec![
+        let retentions = vec![
             keep("for 7 days", "delete", "604800000"),
             keep("for an hour", "delete", "3600000"),
             keep("for ever", "delete", "-1"),
@@ -141,13 +142,15 @@ impl Chooser<'_> {
                 Setting::MIN_INSYNC_REPLICAS,
                 replication_factor.into(),
             ),
-            self.one_of("Keep records", keep),
+            self.one_of("Keep records", retentions),
         ];
         // The key is a setting of the producers, but people look for it on the topic.
         let key = (self.setup.topics[self.home].producers > 0).then(|| self.key());
         key.into_iter().chain(choices).collect()
     }
 
+    /// Returns the choices of a consumer group. Only the first [`Choice::MAIN`] show at once, so a choice moves up when
+    /// the configuration makes it matter.
     fn of_consumers(&self) -> Vec<Choice> {
         let application = &self.setup.groups[self.home].application;
         let policy = |label: &str, policy: &str| option(label, &[(Setting::FAILURE_POLICY, policy)]);
@@ -178,22 +181,33 @@ impl Chooser<'_> {
             self.number("Consumers", Setting::CONSUMERS, Limits::MAX_CONSUMERS.into()),
             self.one_of("If a record fails", policies),
         ];
-        let waits = self.list("Backoff between attempts", Setting::RETRY_DELAYS_MS, &waits);
-        let broken = [("is retried like any other", "on"), ("goes to the DLQ at once", "off")];
-        let is_endless = application.policy == FailurePolicy::Stop;
-        choices.extend(
-            (is_endless || application.forwards_records())
-                .then(|| self.list("A poison pill", Setting::RETRY_POISON, &broken)),
-        );
-        choices.extend((!is_endless && application.forwards_records()).then(|| waits.clone()));
+
+        let backoff = self.list("Backoff between attempts", Setting::RETRY_DELAYS_MS, &waits);
+        let poison_policies = [("is retried like any other", "on"), ("goes to the DLQ at once", "off")];
+        let retries_for_ever = application.policy == FailurePolicy::Stop;
+        if retries_for_ever || application.forwards_records() {
+            choices.push(self.list("A poison pill", Setting::RETRY_POISON, &poison_policies));
+        }
+        if !retries_for_ever && application.forwards_records() {
+            choices.push(backoff.clone());
+        }
         choices.extend(self.isolation());
+
+        // With slow processing, a large poll can outlast `max.poll.interval.ms`.
         let is_slow = application.processing_us >= 100_000;
         let poll = self.list("Records in one poll", Setting::MAX_POLL_RECORDS, &polls);
-        choices.extend(is_slow.then(|| poll.clone()));
+        if is_slow {
+            choices.push(poll.clone());
+        }
         choices.push(self.session());
         choices.push(self.guarantee().unwrap_or_else(|| self.commit()));
-        choices.extend((!is_slow).then_some(poll));
-        choices.extend(is_endless.then_some(waits));
+        if !is_slow {
+            choices.push(poll);
+        }
+        if retries_for_ever {
+            choices.push(backoff);
+        }
+
         choices.extend(self.workers());
         if self.challenge.is_some() && application.workers == 1 && !application.has_output() {
             let sizes = [
@@ -203,10 +217,9 @@ impl Chooser<'_> {
             ];
             choices.push(self.list("Records in one write", Setting::PROCESSING_BATCH_SIZE, &sizes));
         }
-        choices.extend(
-            (application.tiers() > 0)
-                .then(|| self.number("Consumers of each retry topic", Setting::RETRY_CONSUMERS, 3)),
-        );
+        if application.tiers() > 0 {
+            choices.push(self.number("Consumers of each retry topic", Setting::RETRY_CONSUMERS, 3));
+        }
         choices
     }
 
@@ -216,11 +229,14 @@ impl Chooser<'_> {
         let application = &self.setup.groups[self.home].application;
         let counts = [("none", "1"), ("4", "4"), ("16", "16"), ("64", "64")];
         let orders = [("key", "key"), ("partition", "partition"), ("nothing", "none")];
-        let count =
-            (!application.has_output()).then(|| self.list("Workers behind each consumer", Setting::WORKERS, &counts));
-        let order =
-            (application.workers > 1).then(|| self.list("They keep ordering per", Setting::WORKER_ORDER, &orders));
-        count.into_iter().chain(order).collect()
+        let mut choices = Vec::new();
+        if !application.has_output() {
+            choices.push(self.list("Workers behind each consumer", Setting::WORKERS, &counts));
+        }
+        if application.workers > 1 {
+            choices.push(self.list("They keep ordering per", Setting::WORKER_ORDER, &orders));
+        }
+        choices
     }
 
     fn of_stream_step(&self) -> Vec<Choice> {
@@ -235,7 +251,7 @@ impl Chooser<'_> {
             self.list("What it does", Setting::STREAM_OPERATION, &operations),
             self.number("Instances", Setting::CONSUMERS, Limits::MAX_CONSUMERS.into()),
         ];
-        let counts = stream.has_counts();
+
         let is_count = stream.operation == StreamOperation::Count;
         if is_count && stream.window_us > 0 {
             let emits = [
@@ -250,7 +266,7 @@ impl Chooser<'_> {
             choices.push(self.list("Write a count", Setting::WINDOW_EMIT, &emits));
         }
         if stream.is_kafka_streams() {
-            let label = if counts {
+            let label = if stream.has_counts() {
                 "Write its counts every"
             } else {
                 "Commit every"
@@ -260,20 +276,25 @@ impl Chooser<'_> {
         choices.push(self.failure_of_step());
         choices.extend(self.guarantee());
         choices.push(self.session());
-        choices.extend(
-            self.isolation()
-                .filter(|_| self.value(Setting::PROCESSING_GUARANTEE) != "exactly_once_v2"),
-        );
-        choices.extend(is_count.then(|| self.times("Windows of", Setting::WINDOW_SIZE_MS, &[0, 5_000, 60_000])));
+        if let Some(isolation) = self.isolation()
+            && self.value(Setting::PROCESSING_GUARANTEE) != "exactly_once_v2"
+        {
+            choices.push(isolation);
+        }
+        if is_count {
+            choices.push(self.times("Windows of", Setting::WINDOW_SIZE_MS, &[0, 5_000, 60_000]));
+        }
         choices
     }
 
     fn failure_of_step(&self) -> Choice {
         let group = &self.setup.groups[self.home];
-        let letters = Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME;
-        let topic = Some(self.value(letters)).filter(|topic| !topic.is_empty());
-        let topic = topic.unwrap_or_else(|| format!("{}-dlq", group.name()));
-        let policy = |label, policy, topic| option(label, &[(Setting::FAILURE_POLICY, policy), (letters, topic)]);
+        let dlq_setting = Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME;
+        let mut topic = self.value(dlq_setting);
+        if topic.is_empty() {
+            topic = format!("{}-dlq", group.name());
+        }
+        let policy = |label, policy, topic| option(label, &[(Setting::FAILURE_POLICY, policy), (dlq_setting, topic)]);
         let mut policies = vec![policy("end the step", "stop", ""), policy("skip it", "skip", "")];
         if group.application.has_output() && group.application.stream.is_kafka_streams() {
             policies.insert(1, policy("send it to the DLQ", "skip", &topic));
@@ -314,8 +335,12 @@ impl Chooser<'_> {
             ("may be written twice", "at_least_once"),
             ("are in a transaction", "exactly_once_v2"),
         ];
-        let mut outputs = self.setup.groups[self.home].application.output_topics();
-        (outputs.next()).map(|_| self.list("Its results", Setting::PROCESSING_GUARANTEE, &guarantees))
+        let has_output = self.setup.groups[self.home]
+            .application
+            .output_topics()
+            .next()
+            .is_some();
+        has_output.then(|| self.list("Its results", Setting::PROCESSING_GUARANTEE, &guarantees))
     }
 
     /// Returns the choice of `isolation.level`. `None` unless the group reads a topic that is written in transactions.
@@ -331,6 +356,8 @@ impl Chooser<'_> {
             .then(|| self.list("Aborted records", Setting::ISOLATION_LEVEL, &levels))
     }
 
+    /// Returns the choice of the session timeout. It is a setting of the consumer in the classic protocol, and of the
+    /// brokers in the new one.
     fn session(&self) -> Choice {
         let label = "A crash is noticed after";
         if self.value(Setting::GROUP_PROTOCOL) != "classic" {

@@ -87,22 +87,27 @@ impl ConnectionCandidate {
         if board.connections.contains(wanted) {
             return Err("They are connected already.".to_owned());
         }
-        let tried = |replaced: Vec<Connection>| {
-            let names = |Connection { from, to }: &Connection| format!("{} → {}", from.name, to.name);
-            let note = match replaced.iter().map(names).collect::<Vec<_>>().join(" and ") {
-                names if names.is_empty() => names,
-                names => format!("In place of {names}."),
+
+        let connect_replacing = |replaced: Vec<Connection>| {
+            let arrow = |Connection { from, to }: &Connection| format!("{} → {}", from.name, to.name);
+            let note = if replaced.is_empty() {
+                String::new()
+            } else {
+                let arrows: Vec<String> = replaced.iter().map(arrow).collect();
+                format!("In place of {}.", arrows.join(" and "))
             };
             let edit = Edit::Connect(wanted.clone(), replaced);
             edit.applied_to(plan).map(|_| (edit, note))
         };
-        let all = || board.connections.iter().cloned();
-        tried(all().filter(|other| wanted.excludes(other)).collect()).or_else(|why| {
-            let inputs: Vec<Connection> = all().filter(|other| other.to == wanted.to).collect();
+
+        let existing = || board.connections.iter().cloned();
+        let conflicts = existing().filter(|other| wanted.excludes(other)).collect();
+        connect_replacing(conflicts).or_else(|error| {
+            let inputs: Vec<Connection> = existing().filter(|other| other.to == wanted.to).collect();
             if wanted.to.is_group() && inputs.len() == 1 {
-                tried(inputs).map_err(|_| why)
+                connect_replacing(inputs).map_err(|_| error)
             } else {
-                Err(why)
+                Err(error)
             }
         })
     }
@@ -119,6 +124,7 @@ impl Connection {
 }
 
 impl Board {
+    /// Checks that `connection` can be added. The error is a sentence for the user.
     pub(super) fn check_connection(&self, connection: &Connection) -> Result<(), String> {
         use PartKind::{Consumers, Database, Producers, Service, StreamStep, Topic};
         let Connection { from, to } = connection;

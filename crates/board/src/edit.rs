@@ -60,6 +60,7 @@ impl Edit {
         let mut board = Board::new(&setup, plan.scenario.challenge.as_deref());
         let changes = board.apply(self, &setup)?;
         let mut plan = plan.clone();
+        // A choice holds for the whole run, so it replaces earlier changes of the partition count.
         if let Self::Choose(Some(part), values) = self
             && values.iter().any(|(setting, _)| *setting == Setting::PARTITIONS)
             && let Some(topic) = setup.find_topic(&part.name)
@@ -76,9 +77,13 @@ impl Edit {
     /// # Errors
     /// A sentence that says why the running system refuses the values.
     pub fn to_commands(&self, run: &Run, selection: &Selection) -> Result<Option<Vec<Command>>, String> {
-        let (Self::Choose(Some(_), values), None) = (self, &run.scenario().challenge) else {
+        let Self::Choose(Some(_), values) = self else {
             return Ok(None);
         };
+        if run.scenario().challenge.is_some() {
+            return Ok(None);
+        }
+
         let values: Vec<_> = values
             .iter()
             .map(|(setting, value)| (*setting, value.as_str()))
@@ -141,6 +146,8 @@ impl Board {
         Ok(())
     }
 
+    /// Applies `edit` to the parts and connections, and returns its other effects. `setup` is the setup that the board
+    /// was built from.
     fn apply(&mut self, edit: &Edit, setup: &Setup) -> Result<Changes, String> {
         let mut changes = Changes::default();
         match edit {
@@ -155,10 +162,11 @@ impl Board {
                 let new = PartId::new(id.kind, name);
                 let parts = self.parts.iter_mut().map(|part| &mut part.id);
                 let ends = self.connections.iter_mut().flat_map(|one| [&mut one.from, &mut one.to]);
-                parts
-                    .chain(ends)
-                    .filter(|own| *own == id)
-                    .for_each(|own| own.clone_from(&new));
+                for mention in parts.chain(ends) {
+                    if *mention == *id {
+                        mention.clone_from(&new);
+                    }
+                }
                 changes.renamed = Some((id.clone(), new));
             }
             Edit::Remove(id) => {
@@ -177,11 +185,14 @@ impl Board {
                 self.connections.retain(|one| one != connection);
             }
             Edit::Choose(id, values) => {
-                if let Some(id) = id.as_ref().filter(|id| self.part(id).is_none() || !self.is_in_run(id)) {
+                if let Some(id) = id
+                    && (self.part(id).is_none() || !self.is_in_run(id))
+                {
                     return Err(format!("Connect “{}” first.", id.name));
                 }
                 for (setting, value) in values {
                     changes.chosen.push((setting, setting.canonical(value)?));
+                    // Choosing a DLQ that does not exist yet creates its topic.
                     let names_topic = *setting == Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME && !value.is_empty();
                     if names_topic && setup.find_topic(value).is_none() {
                         self.apply(&Edit::Add(PartId::new(PartKind::Topic, value)), setup)?;

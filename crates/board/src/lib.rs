@@ -155,10 +155,15 @@ impl Board {
         let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
         let is_derived = written.any(|name| name == topic.name) || setup.systems.regions.is_remote_topic(&topic.name);
         let has_records = topic.workload.rate.per_second > 0 || !topic.producer.client_id.is_empty();
-        (topic.producers > 0 && (has_records || !is_derived))
-            .then(|| PartId::new(PartKind::Producers, name("producers")))
+        if topic.producers > 0 && (has_records || !is_derived) {
+            Some(PartId::new(PartKind::Producers, name("producers")))
+        } else {
+            None
+        }
     }
 
+    /// Adds the parts that are not in the run, with their outputs: the databases of the challenge, and the unconnected
+    /// parts of the setup.
     fn add_loose(&mut self, setup: &Setup, challenge: Option<&Challenge>) {
         let given = challenge.iter().flat_map(|challenge| &challenge.databases);
         for id in given.map(|database| PartId::new(PartKind::Database, &database.name)) {
@@ -175,6 +180,7 @@ impl Board {
         }
         for part in loose {
             for name in &part.writes {
+                // A database has only one writer, but a topic can have several.
                 let is_free = |id: &PartId| id.kind == PartKind::Topic || self.inputs(id).next().is_none();
                 let targets = [PartKind::Database, PartKind::Topic].map(|kind| PartId::new(kind, name));
                 if let Some(target) = targets.into_iter().find(|id| self.part(id).is_some() && is_free(id)) {

@@ -9,15 +9,19 @@ use partitura_format::{counted, grouped, time_exact};
 impl Chooser<'_> {
     /// Returns a note on the consequences of the current value of `setting`. Empty for most settings.
     pub(super) fn note(&self, setting: &Setting) -> String {
-        let note = match setting {
-            _ if setting == Setting::KEY => Some(self.on_key()),
-            _ if setting == Setting::CONSUMERS => Some(self.on_consumers()),
-            _ if setting == Setting::WORKERS => self.on_workers(),
-            _ if setting == Setting::SINK_DEDUP => self.on_dedup(),
-            _ if setting == Setting::RETRY_DELAYS_MS => self.on_waits(),
-            _ => None,
-        };
-        note.unwrap_or_default()
+        if setting == Setting::KEY {
+            self.on_key()
+        } else if setting == Setting::CONSUMERS {
+            self.on_consumers()
+        } else if setting == Setting::WORKERS {
+            self.on_workers().unwrap_or_default()
+        } else if setting == Setting::SINK_DEDUP {
+            self.on_dedup().unwrap_or_default()
+        } else if setting == Setting::RETRY_DELAYS_MS {
+            self.on_waits().unwrap_or_default()
+        } else {
+            String::new()
+        }
     }
 
     fn on_key(&self) -> String {
@@ -54,11 +58,13 @@ impl Chooser<'_> {
     }
 
     fn on_workers(&self) -> Option<String> {
+        if self.setup.groups[self.home].application.workers <= 1 {
+            return None;
+        }
         let price = self.challenge.map_or(String::new(), |challenge| {
             format!(" Each extra thread costs ${} a month.", challenge.prices.worker)
         });
-        (self.setup.groups[self.home].application.workers > 1)
-            .then(|| format!("They need no partition of their own.{price}"))
+        Some(format!("They need no partition of their own.{price}"))
     }
 
     fn on_dedup(&self) -> Option<String> {
@@ -66,22 +72,24 @@ impl Chooser<'_> {
             .challenge?
             .database(&self.setup.groups[self.home].downstream.name)?;
         let plain = pace(database.write_us)?;
-        let careful = pace(database.write_us + database.dedup_us)?;
-        (plain != careful)
-            .then(|| format!("To recognise it takes time: a consumer then handles {careful}, not {plain}."))
+        let with_dedup = pace(database.write_us + database.dedup_us)?;
+        (plain != with_dedup)
+            .then(|| format!("To recognise it takes time: a consumer then handles {with_dedup}, not {plain}."))
     }
 
     fn on_waits(&self) -> Option<String> {
         let application = &self.setup.groups[self.home].application;
+        if !application.forwards_records() || application.policy == FailurePolicy::Stop {
+            return None;
+        }
         let waits = (1..=application.delays.count()).filter_map(|attempt| application.delay_after(attempt.into()));
-        let all = time_exact(waits.sum());
-        let others = if application.policy.blocks_consumer() {
+        let total = time_exact(waits.sum());
+        let blocking = if application.policy.blocks_consumer() {
             " Its consumer does nothing else meanwhile."
         } else {
             ""
         };
-        (application.forwards_records() && application.policy != FailurePolicy::Stop)
-            .then(|| format!("A record is given up after {all}.{others}"))
+        Some(format!("A record is given up after {total}.{blocking}"))
     }
 }
 

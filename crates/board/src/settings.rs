@@ -38,6 +38,7 @@ struct Slot<'b> {
 }
 
 impl Slot<'_> {
+    /// Whether `id` is this topic or group, or the part that is attached to it.
     fn has(&self, id: Option<&PartId>) -> bool {
         [self.part, self.attached]
             .into_iter()
@@ -48,26 +49,32 @@ impl Slot<'_> {
     /// Returns the value of `setting` for this topic or group in the new setup. `old` is the setup that the board was
     /// read from.
     fn value(&self, setting: &'static Setting, old: &Setup, changes: &Changes) -> String {
-        let chosen = changes
-            .value_of(setting)
-            .filter(|_| self.has(changes.chosen_for.as_ref()));
-        let drawn = self.drawn.iter().find(|(own, _)| *own == setting);
-        if let Some(value) = chosen.or(drawn.map(|(_, value)| value)) {
-            return value.clone();
+        if let Some(chosen) = changes.value_of(setting)
+            && self.has(changes.chosen_for.as_ref())
+        {
+            return chosen.clone();
         }
-        let is_attached = match setting.scope() {
+        if let Some((_, drawn)) = self.drawn.iter().find(|(own, _)| *own == setting) {
+            return drawn.clone();
+        }
+
+        // Any other value follows the part that it describes: producers take their settings along to another topic, and
+        // so does a database to another group.
+        let is_of_attached = match setting.scope() {
             Scope::Topic => matches!(setting.area, Area::Producers | Area::Workload | Area::Transactions),
             _ => setting == Setting::SINK_DEDUP,
         };
-        let owner = self.attached.filter(|_| is_attached).or(self.part);
-        changes.with_new_name(
-            setting,
-            match owner.and_then(|owner| owner.home) {
-                Some(home) => setting.read_of(Some(home), old),
-                None if setting.is_inherited() => setting.read(old),
-                None => setting.default(),
-            },
-        )
+        let owner = if is_of_attached {
+            self.attached.or(self.part)
+        } else {
+            self.part
+        };
+        let value = match owner.and_then(|owner| owner.home) {
+            Some(home) => setting.read_of(Some(home), old),
+            None if setting.is_inherited() => setting.read(old),
+            None => setting.default(),
+        };
+        changes.with_new_name(setting, value)
     }
 }
 
@@ -77,6 +84,7 @@ impl Changes {
         chosen.map(|(_, value)| value)
     }
 
+    /// Returns `value`, or the new name of the renamed topic if `value` refers to that topic.
     fn with_new_name(&self, setting: &Setting, value: String) -> String {
         match &self.renamed {
             Some((old, new)) if old.kind == PartKind::Topic && old.name == value && OF_TOPICS.contains(&setting) => {
@@ -95,25 +103,28 @@ impl Board {
         } else {
             before.clone()
         };
-        let is_free = |setting: &&Setting| !self.is_challenge || Challenge::lets_choose(setting);
+        let may_choose = |setting: &&Setting| !self.is_challenge || Challenge::lets_choose(setting);
         if self.is_challenge {
             (changes.chosen.iter()).try_for_each(|(setting, _)| Challenge::check_choice(setting))?;
         }
+
         let topics = self.topic_slots(changes);
         let groups = self.group_slots(&topics[0].name);
         let is_shared = |ScopedSetting { setting, of }: &ScopedSetting| of.is_none() && setting.is_inherited();
         plan.settings.retain(|(scoped, _)| is_shared(scoped));
 
+        // The settings of the whole run come first, because they name the topics and groups that the others refer to.
         let lists = self.lists(&topics, &groups, old, changes);
         let shared = configured(&plan.scenario, &plan.settings, plan.seed)?;
         for setting in Setting::all().filter(|setting| setting.scope() == Scope::Run || setting.is_name()) {
             let listed = lists.iter().find(|(own, _)| *own == setting);
             let value = listed.map(|(_, value)| value).or(changes.value_of(setting)).cloned();
             let value = value.unwrap_or_else(|| changes.with_new_name(setting, setting.read(old)));
-            if is_free(&setting) && (listed.is_some() || value != setting.read(&shared)) {
+            if may_choose(&setting) && (listed.is_some() || value != setting.read(&shared)) {
                 plan.settings.retain(|(other, _)| other.setting != setting);
-                let is_other = value != setting.read(&plan.scenario.setup);
-                plan.settings.extend(is_other.then(|| (setting.into(), value)));
+                if value != setting.read(&plan.scenario.setup) {
+                    plan.settings.push((setting.into(), value));
+                }
             }
         }
 
@@ -123,7 +134,7 @@ impl Board {
         for (scope, slots) in [(Scope::Topic, &topics), (Scope::Group, &groups)] {
             let own = || Setting::all().filter(|setting| setting.scope() == scope && !setting.is_name());
             for (index, slot) in slots.iter().enumerate() {
-                for setting in own().filter(is_free) {
+                for setting in own().filter(may_choose) {
                     let value = slot.value(setting, old, changes);
                     let of = Some(slot.name.clone());
                     if value != setting.read_of(Some(index), &setup) {
@@ -134,14 +145,17 @@ impl Board {
                 }
             }
         }
+
         sort_by_key(&mut plan.settings, |(scoped, _)| scoped.sort_key());
         let setup = plan.configured()?;
         plan.settings.retain(|(scoped, _)| scoped.check_effect(&setup).is_ok());
-        plan.actions = carried(&plan.actions, [&topics, &groups], [old, &setup], changes);
+        plan.actions = carry_over_actions(&plan.actions, &topics, &groups, old, &setup, changes);
+        // This only checks that the plan can be played.
         plan.setup()?;
         Ok(plan)
     }
 
+    /// Returns the topics of the new setup, each with its source.
     fn topic_slots(&self, changes: &Changes) -> Vec<Slot<'_>> {
         let slot = |topic: &'_ BoardPart| {
             let source = self
@@ -155,6 +169,7 @@ impl Board {
                     if source.home != topic.home || source.home.is_none() || is_renamed {
                         drawn.push((Setting::CLIENT_ID, source.id.name.clone()));
                     }
+                    // New producers start with some traffic.
                     if source.home.is_none() {
                         drawn.extend([(Setting::PRODUCERS, "1".to_owned()), (Setting::RATE, "20".to_owned())]);
                     }
@@ -176,6 +191,8 @@ impl Board {
         slots.collect()
     }
 
+    /// Returns the groups of the new setup, each with its database. A setup needs a group, so a board without one gets
+    /// a placeholder.
     fn group_slots(&self, first_topic: &str) -> Vec<Slot<'_>> {
         let groups = self
             .parts
@@ -184,17 +201,25 @@ impl Board {
         let slots = groups.map(|group| {
             let written = |kind| self.outputs(&group.id).filter(move |id| id.kind == kind);
             let database = written(PartKind::Database).next().and_then(|id| self.part(id));
-            let inputs = Some(joined(self.inputs(&group.id))).filter(|inputs| inputs != first_topic);
+            // A group that names no topics reads the first one.
+            let mut inputs = joined(self.inputs(&group.id));
+            if inputs == first_topic {
+                inputs.clear();
+            }
             let mut drawn = vec![
-                (Setting::GROUP_TOPICS, inputs.unwrap_or_default()),
+                (Setting::GROUP_TOPICS, inputs),
                 (Setting::OUTPUT_TOPIC, joined(written(PartKind::Topic))),
                 (Setting::SINK_NAME, joined(written(PartKind::Database))),
             ];
-            drawn.extend(database.is_none().then(|| (Setting::SINK_DEDUP, "off".to_owned())));
+            if database.is_none() {
+                drawn.push((Setting::SINK_DEDUP, "off".to_owned()));
+            }
             if group.home.is_none() {
-                let is_step = group.id.kind == PartKind::StreamStep;
+                // The group is new to the run.
                 drawn.push((Setting::CONSUMERS, "1".to_owned()));
-                drawn.extend(is_step.then(|| (Setting::STREAM_OPERATION, "count".to_owned())));
+                if group.id.kind == PartKind::StreamStep {
+                    drawn.push((Setting::STREAM_OPERATION, "count".to_owned()));
+                }
             }
             Slot {
                 name: group.id.name.clone(),
@@ -261,7 +286,14 @@ fn joined<'b>(ids: impl Iterator<Item = &'b PartId>) -> String {
 
 /// Returns the actions that are still possible after an edit, readdressed to the new index of their topic or group. A
 /// choice holds for the whole run, so actions that change a chosen setting are dropped.
-fn carried(actions: &[Action], slots: [&[Slot]; 2], [old, new]: [&Setup; 2], changes: &Changes) -> Vec<Action> {
+fn carry_over_actions(
+    actions: &[Action],
+    topics: &[Slot],
+    groups: &[Slot],
+    old: &Setup,
+    new: &Setup,
+    changes: &Changes,
+) -> Vec<Action> {
     let known = with_script(new, actions);
     let moved = |action: &Action| {
         let (name, command) = action.command.split();
@@ -271,18 +303,25 @@ fn carried(actions: &[Action], slots: [&[Slot]; 2], [old, new]: [&Setup; 2], cha
             _ => setting.value_of(command).is_some(),
         };
         let is_chosen = changes.chosen.iter().any(|(setting, _)| sets(setting));
+        if scope == Scope::Run {
+            return (!is_chosen).then(|| action.clone());
+        }
         // A topic or a group that the run has created is not on the board.
-        let Some(home) = old.addressee(scope, name).filter(|_| scope != Scope::Run) else {
-            return (!is_chosen || scope != Scope::Run).then(|| action.clone());
+        let Some(home) = old.addressee(scope, name) else {
+            return Some(action.clone());
         };
-        let mut slots = slots[usize::from(scope == Scope::Group)].iter().enumerate();
+
+        let slots = if scope == Scope::Group { groups } else { topics };
         // Most commands for a topic are for its producers.
         let is_of_source = Setting::of_command(command).is_some_and(|(setting, _)| setting.area == Area::Workload);
-        let (index, slot) = slots.find(|(_, slot)| {
+        let (index, slot) = slots.iter().enumerate().find(|(_, slot)| {
             let owner = if is_of_source { slot.attached } else { slot.part };
             owner.is_some_and(|owner| owner.home == Some(home))
         })?;
-        (!is_chosen || !slot.has(changes.chosen_for.as_ref())).then(|| Action {
+        if is_chosen && slot.has(changes.chosen_for.as_ref()) {
+            return None;
+        }
+        Some(Action {
             command: new.addressed(command.clone(), index),
             ..*action
         })

@@ -27,7 +27,9 @@ impl Assignment {
 
     /// Appends a lesson or challenge, unless the assignment already has it.
     pub fn add(&mut self, id: &'static str) {
-        self.0.extend((!self.0.contains(&id)).then_some(id));
+        if !self.0.contains(&id) {
+            self.0.push(id);
+        }
     }
 
     /// The ids of its lessons.

@@ -62,7 +62,12 @@ impl DesignMarks {
 /// # Errors
 /// Returns the mistakes in the file with their locations, or a message that there is no such challenge.
 pub fn plan_of(challenge: &str, file: &str) -> Result<Plan, String> {
-    let scenario = Scenario::built_in(challenge).filter(|_| is_challenge(challenge));
+    // `Scenario::built_in` would find a lesson, too.
+    let scenario = if is_challenge(challenge) {
+        Scenario::built_in(challenge)
+    } else {
+        None
+    };
     let scenario = Rc::new(scenario.ok_or("there is no such challenge")?);
     if file.is_empty() {
         return Ok(Plan::new(scenario));

@@ -65,10 +65,12 @@ impl Homework {
     /// Forgets the work on the latest assignment, for the next student at this browser.
     pub fn begin_again(&mut self) {
         if let Some(work) = self.0.first_mut() {
-            (work.guesses, work.designs) = Default::default();
+            work.guesses.clear();
+            work.designs.clear();
         }
     }
 
+    /// Returns the work on each assignment that includes the lesson or challenge `id`, the latest first.
     fn with_part(&mut self, id: &str) -> impl Iterator<Item = &mut AssignmentWork> {
         self.0
             .iter_mut()

@@ -62,15 +62,17 @@ impl Marking {
     fn take(&mut self, hand_in: StudentSubmission) {
         for id in Assignment::parse(&hand_in.work.assignment).unwrap_or_default().0 {
             self.parts.add(id);
-            let file = hand_in
-                .work
-                .design(id)
-                .filter(|file| is_challenge(id) && self.find(id, file).is_none());
-            self.designs.extend(file.map(|file| SubmittedDesign {
-                challenge: id,
-                file: file.to_owned(),
-                marks: None,
-            }));
+            // Students who hand in the same file share one simulation.
+            if let Some(file) = hand_in.work.design(id)
+                && is_challenge(id)
+                && self.find(id, file).is_none()
+            {
+                self.designs.push(SubmittedDesign {
+                    challenge: id,
+                    file: file.to_owned(),
+                    marks: None,
+                });
+            }
         }
         self.submissions.push(Rc::new(hand_in));
     }

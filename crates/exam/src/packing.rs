@@ -28,6 +28,7 @@ fn json_in(text: &str) -> Option<String> {
         .take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte))
         .take(MAX_BYTES)
         .collect();
+    // Fill the last group of four with zero bits, so that any length decodes. zlib ignores what follows its end.
     letters.resize(letters.len().next_multiple_of(4), b'A');
     let bytes = BASE64_URL_SAFE_NO_PAD.decode(letters).ok()?;
     String::from_utf8(miniz_oxide::inflate::decompress_to_vec_zlib_with_limit(&bytes, MAX_BYTES).ok()?).ok()

@@ -102,7 +102,7 @@ impl MarkColumn {
     /// same hint count as the same mistake.
     #[must_use]
     pub fn summary(&self) -> String {
-        let like = |one: &Mark| {
+        let count_alike = |one: &Mark| {
             let is_like = |other: &&Mark| match (one, other) {
                 (Mark::Failed(one), Mark::Failed(other)) => {
                     one.verdicts[self.index].hint == other.verdicts[self.index].hint
@@ -115,18 +115,19 @@ impl MarkColumn {
             .marks
             .iter()
             .filter(|mark| matches!(mark, Mark::Guess(Some(_)) | Mark::Wrong(_) | Mark::Failed(_)));
-        let common = match wrong.rev().max_by_key(|mark| like(mark)) {
+        // `max_by_key` takes the last of equals, so `rev` lets the first student win a tie.
+        let common = match wrong.rev().max_by_key(|mark| count_alike(mark)) {
             Some(mark @ (Mark::Guess(Some(given)) | Mark::Wrong(given))) => {
-                format!(" The most common mistake ({}): {given}.", like(mark))
+                format!(" The most common mistake ({}): {given}.", count_alike(mark))
             }
             Some(mark @ Mark::Failed(marks)) => format!(
                 " The most common mistake ({}), for example: {}",
-                like(mark),
+                count_alike(mark),
                 marks.verdicts[self.index].sentence()
             ),
             _ => String::new(),
         };
-        let right = like(&Mark::Right) + like(&Mark::Guess(None));
+        let right = count_alike(&Mark::Right) + count_alike(&Mark::Guess(None));
         format!("{right} of {} right.{common}", self.marks.len())
     }
 }
@@ -135,14 +136,13 @@ impl MarkSheet {
     /// Builds the table from the grading so far.
     #[must_use]
     pub fn new(marking: &Marking) -> Self {
-        let rows = marking.submissions.iter().enumerate().map(|(row, one)| MarkRow {
-            name: one.name.clone(),
-            notes: Vec::from_iter(
-                (marking.submissions[..row]
-                    .iter()
-                    .position(|other| other.name == one.name))
-                .map(|first| format!("The same name as no. {}.", first + 1)),
-            ),
+        let rows = marking.submissions.iter().enumerate().map(|(row, submission)| {
+            let earlier = &marking.submissions[..row];
+            let namesake = earlier.iter().position(|other| other.name == submission.name);
+            MarkRow {
+                name: submission.name.clone(),
+                notes: Vec::from_iter(namesake.map(|first| format!("The same name as no. {}.", first + 1))),
+            }
         });
         let mut sheet = Self {
             rows: rows.collect(),
@@ -160,6 +160,7 @@ impl MarkSheet {
         sheet
     }
 
+    /// Adds a column for each question of a lesson.
     fn add_lesson(&mut self, marking: &Marking, part: &'static str, (lesson, solutions): &(Scenario, Vec<Solution>)) {
         for (index, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
             // A question whose actions all fail cannot be marked.
@@ -174,10 +175,13 @@ impl MarkSheet {
                     Mark::Guess(Some(verdict.given?))
                 })
             };
-            let marks = marking
-                .submissions
-                .iter()
-                .map(|one| one.work.guess(part, index).and_then(mark).unwrap_or(Mark::Missing));
+            let marks = marking.submissions.iter().map(|submission| {
+                submission
+                    .work
+                    .guess(part, index)
+                    .and_then(mark)
+                    .unwrap_or(Mark::Missing)
+            });
             self.columns.push(MarkColumn {
                 part,
                 index,
@@ -188,11 +192,13 @@ impl MarkSheet {
         }
     }
 
+    /// Adds a column for each requirement of a challenge, and one for the objections. Notes identical designs, and
+    /// those that cannot be played.
     fn add_challenge(&mut self, marking: &Marking, part: &'static str, challenge: &Challenge) {
         let played: Vec<_> = marking
             .submissions
             .iter()
-            .map(|one| marking.marks_of(one, part))
+            .map(|submission| marking.marks_of(submission, part))
             .collect();
         let titles = challenge
             .requirements
@@ -203,14 +209,14 @@ impl MarkSheet {
                 .submissions
                 .iter()
                 .zip(&played)
-                .map(|(one, played)| match played {
+                .map(|(submission, played)| match played {
                     Some(Ok(marks)) if index == marks.verdicts.len() => match listed(&marks.objections) {
                         objections if objections.is_empty() => Mark::Right,
                         objections => Mark::Wrong(objections),
                     },
                     Some(Ok(marks)) if marks.verdicts[index].state == RequirementState::Met => Mark::Right,
                     Some(Ok(marks)) => Mark::Failed(marks.clone()),
-                    None if one.work.design(part).is_some() => Mark::Waiting,
+                    None if submission.work.design(part).is_some() => Mark::Waiting,
                     None | Some(Err(_)) => Mark::Missing,
                 });
             self.columns.push(MarkColumn {
@@ -225,6 +231,7 @@ impl MarkSheet {
                 marks: marks.collect(),
             });
         }
+
         for (row, MarkRow { name, notes }) in self.rows.iter_mut().enumerate() {
             match played[row] {
                 Some(Ok(own)) => {
@@ -233,7 +240,9 @@ impl MarkSheet {
                             && matches!(played[*other], Some(Ok(marks)) if marks.outline == own.outline)
                     };
                     let equal = listed_up_to(5, (0..played.len()).filter(is_equal).map(|other| other + 1));
-                    notes.extend((!equal.is_empty()).then(|| format!("The same design for {part} as no. {equal}.")));
+                    if !equal.is_empty() {
+                        notes.push(format!("The same design for {part} as no. {equal}."));
+                    }
                 }
                 Some(Err(problem)) => notes.push(format!("The design for {part} cannot be played: {problem}")),
                 None => {}

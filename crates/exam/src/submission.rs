@@ -23,11 +23,11 @@ impl StudentSubmission {
     /// Creates a submission with a sanitised name. Returns `None` if the name is blank.
     #[must_use]
     pub fn new(name: &str, work: AssignmentWork) -> Option<Self> {
-        Some(Self {
-            name: plain_name(name),
-            work,
-        })
-        .filter(|one| !one.name.is_empty())
+        let name = plain_name(name);
+        if name.is_empty() {
+            return None;
+        }
+        Some(Self { name, work })
     }
 
     /// Returns the URL fragment that holds the submission, with the `#`. A browser never sends a fragment to a server.
@@ -43,6 +43,7 @@ impl StudentSubmission {
         let text = unescaped(text);
         let mut found = Vec::new();
         let mut line = 1;
+        // Each piece but the first follows a `#`, and so may be the fragment of a link.
         for (index, piece) in text.split('#').enumerate() {
             if let Some(rest) = piece.strip_prefix(&START[1..]) {
                 let name = rest.split([';', '\n']).next().unwrap_or_default();

@@ -26,6 +26,7 @@ struct Row {
     sent_us: Vec<Micros>,
     /// The last count that was written.
     count: usize,
+    /// The highest count that was written. That many records have arrived.
     reached: usize,
     written_us: Option<Micros>,
 }
@@ -44,15 +45,16 @@ impl Arrivals {
         let writes = &deliveries.writes[database];
         let has_counts = writes.iter().any(|write| write.count_time.is_some());
         match needs {
-            DatabaseNeed::Counts if has_counts => arrivals.follow_counts(deliveries, writes, (0, Micros::MAX), dedup),
+            DatabaseNeed::Counts if has_counts => arrivals.follow_counts(deliveries, writes, 0, Micros::MAX, dedup),
             DatabaseNeed::Records | DatabaseNeed::Counts => arrivals.follow_records(deliveries, writes, dedup),
-            DatabaseNeed::FinalCounts(size_us) => {
-                arrivals.follow_counts(deliveries, writes, (size_us, until_us), dedup);
+            DatabaseNeed::FinalCounts(window_us) => {
+                arrivals.follow_counts(deliveries, writes, window_us, until_us, dedup);
             }
         }
         arrivals
     }
 
+    /// Records `times` violations of a kind at `at_us`.
     pub(super) fn note(&mut self, flaw: ViolationKind, at_us: Micros, times: usize) {
         self.cases
             .entry(flaw)
@@ -63,8 +65,8 @@ impl Arrivals {
     /// Matches each write to a sent record by subject and sequence number, and notes invented, duplicate, out-of-order
     /// and lost records.
     fn follow_records(&mut self, deliveries: &Deliveries, writes: &[DatabaseWrite], dedup: bool) {
-        let mut is_there: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
-        let mut latest = vec![0; deliveries.sent.len()];
+        let mut has_arrived: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
+        let mut highest_sequence = vec![0; deliveries.sent.len()];
         for write in writes.iter().filter(|write| write.count_time.is_none()) {
             let subject = write.subject.index();
             let index = write.sequence.saturating_sub(1) as usize;
@@ -72,39 +74,42 @@ impl Arrivals {
                 self.note(ViolationKind::Invented, write.at_us, 1);
                 continue;
             };
-            if std::mem::replace(&mut is_there[subject][index], true) {
-                self.note(ViolationKind::Twice, write.at_us, usize::from(!dedup));
+            if std::mem::replace(&mut has_arrived[subject][index], true) {
+                // An idempotent consumer ignores the duplicate.
+                if !dedup {
+                    self.note(ViolationKind::Twice, write.at_us, 1);
+                }
                 continue;
             }
             self.waits.push((sent.at_us, write.at_us));
-            self.note(
-                ViolationKind::OutOfOrder,
-                write.at_us,
-                usize::from(write.sequence < latest[subject]),
-            );
-            latest[subject] = latest[subject].max(write.sequence);
+            if write.sequence < highest_sequence[subject] {
+                self.note(ViolationKind::OutOfOrder, write.at_us, 1);
+            }
+            highest_sequence[subject] = highest_sequence[subject].max(write.sequence);
         }
-        for (sent, is_there) in deliveries.sent.iter().flatten().zip(is_there.into_iter().flatten()) {
-            if let Some(sent) = sent.filter(|_| !is_there) {
+
+        for (sent, has_arrived) in deliveries.sent.iter().flatten().zip(has_arrived.into_iter().flatten()) {
+            if !has_arrived && let Some(sent) = sent {
                 self.note(ViolationKind::Lost, sent.at_us, 1);
             }
         }
     }
 
     /// Matches the written counts to the sent records. The n-th record of a row has arrived when the row's count
-    /// reaches n. Without windows, a plain record adds 1.
+    /// reaches n. Without windows (`window_us` is 0), a plain record adds 1.
     fn follow_counts(
         &mut self,
         deliveries: &Deliveries,
         writes: &[DatabaseWrite],
-        (size_us, until_us): (Micros, Micros),
+        window_us: Micros,
+        until_us: Micros,
         dedup: bool,
     ) {
         let windows = Windows::new(&StreamConfig {
-            window_us: size_us,
+            window_us,
             ..StreamConfig::default()
         });
-        let is_judged = |start: Timestamp| size_us == 0 || windows.closes_at(start) <= until_us.cast_signed();
+        let is_judged = |start: Timestamp| window_us == 0 || windows.closes_at(start) <= until_us.cast_signed();
         let mut rows: BTreeMap<(usize, Timestamp), Row> = BTreeMap::new();
         for (subject, own) in deliveries.sent.iter().enumerate() {
             for SentRecord { at_us, timestamp } in own.iter().flatten() {
@@ -114,23 +119,41 @@ impl Arrivals {
                 }
             }
         }
-        for write in writes.iter().filter(|write| write.count_time.is_some() || size_us == 0) {
+
+        for write in writes
+            .iter()
+            .filter(|write| write.count_time.is_some() || window_us == 0)
+        {
             let start = windows.start_of(write.count_time.unwrap_or_default());
             let Some(row) = rows.get_mut(&(write.subject.index(), start)) else {
                 self.has_other_rows |= is_judged(start);
                 continue;
             };
-            let count = write.count_time.map_or(row.count + 1, |_| write.sequence as usize);
-            let is_again = size_us > 0 && row.written_us.is_some() && !(dedup && count == row.count);
-            self.note(ViolationKind::Twice, write.at_us, usize::from(is_again));
-            let new = row.sent_us.iter().take(count).skip(row.reached);
-            self.waits.extend(new.map(|sent_us| (*sent_us, write.at_us)));
-            (row.count, row.reached, row.written_us) = (count, row.reached.max(count), Some(write.at_us));
+            let count = if write.count_time.is_some() {
+                write.sequence as usize
+            } else {
+                row.count + 1
+            };
+            // The count of a window must be written only once, but an idempotent consumer ignores the same count again.
+            let is_rewritten = window_us > 0 && row.written_us.is_some();
+            let is_ignored = dedup && count == row.count;
+            if is_rewritten && !is_ignored {
+                self.note(ViolationKind::Twice, write.at_us, 1);
+            }
+            let newly_counted = row.sent_us.iter().take(count).skip(row.reached);
+            self.waits.extend(newly_counted.map(|sent_us| (*sent_us, write.at_us)));
+            row.count = count;
+            row.reached = row.reached.max(count);
+            row.written_us = Some(write.at_us);
         }
+
+        // A last count that is too high has duplicates, and one that is too low has lost records.
         for row in rows.into_values() {
             let surplus = row.count.saturating_sub(row.sent_us.len());
             self.note(ViolationKind::Twice, row.written_us.unwrap_or_default(), surplus);
-            (row.sent_us.iter().skip(row.count)).for_each(|sent_us| self.note(ViolationKind::Lost, *sent_us, 1));
+            for sent_us in row.sent_us.iter().skip(row.count) {
+                self.note(ViolationKind::Lost, *sent_us, 1);
+            }
         }
     }
 

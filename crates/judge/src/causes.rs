@@ -16,20 +16,20 @@ use partitura_lesson::challenge::{DatabaseNeed, ViolationKind};
 
 /// Determines the cause of a violation from the state at the end of the run. Returns `None` if the records are only
 /// delayed.
-pub(super) fn of(flaw: ViolationKind, way: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) -> Option<Cause> {
-    let setup = &way.design.setup;
+pub(super) fn of(flaw: ViolationKind, path: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) -> Option<Cause> {
+    let setup = &path.design.setup;
     match flaw {
-        ViolationKind::Lost => losses::cause(way, end, arrivals),
+        ViolationKind::Lost => losses::cause(path, end, arrivals),
         ViolationKind::Invented => Some(match setup.systems.service_writes {
             ServiceWrites::KafkaOnly => Hint::Outbox.because("the service writes only events, and stores nothing"),
             _ => Hint::Outbox.because("the service has written the event, and has died before it wrote the row"),
         }),
-        ViolationKind::Twice => Some(of_updates(way).unwrap_or_else(|| of_repeats(way))),
-        ViolationKind::OutOfOrder => Some(of_disorder(way)),
+        ViolationKind::Twice => Some(of_updates(path).unwrap_or_else(|| of_repeats(path))),
+        ViolationKind::OutOfOrder => Some(of_disorder(path)),
         ViolationKind::Discarded => {
             let has_discarded =
                 |focus: &&Focus| end.deliveries.discarded.iter().any(|(_, group)| *group == focus.group);
-            let own = way.groups.iter().find(has_discarded)?.group();
+            let own = path.groups.iter().find(has_discarded)?.group();
             let group = own.name();
             let is_step = own.application.stream.is_kafka_streams();
             let hint = if is_step {
@@ -44,60 +44,67 @@ pub(super) fn of(flaw: ViolationKind, way: &DeliveryPath, end: &RunningTest, arr
 }
 
 /// Returns the cause of duplicates if a stream step emits window counts before they are final.
-fn of_updates(way: &DeliveryPath) -> Option<Cause> {
-    let is_final = matches!(way.database.needs, DatabaseNeed::FinalCounts(_));
-    let mut steps = way.groups.iter();
-    let step = steps.rfind(|step| is_final && step.group().application.stream.has_counts())?;
-    let stream = way.design.setup.stream_of(step.group);
-    (stream.emit == Emit::Updates || !stream.is_kafka_streams()).then(|| {
-        Hint::FinalCounts.because(format!(
-            "{} writes the count of a window whenever it changes",
-            the_group(*step)
-        ))
-    })
+fn of_updates(path: &DeliveryPath) -> Option<Cause> {
+    if !matches!(path.database.needs, DatabaseNeed::FinalCounts(_)) {
+        return None;
+    }
+    let step = path
+        .groups
+        .iter()
+        .rfind(|step| step.group().application.stream.has_counts())?;
+    let stream = path.design.setup.stream_of(step.group);
+    if stream.emit != Emit::Updates && stream.is_kafka_streams() {
+        return None;
+    }
+    Some(Hint::FinalCounts.because(format!(
+        "{} writes the count of a window whenever it changes",
+        the_group(*step)
+    )))
 }
 
-fn of_repeats(way: &DeliveryPath) -> Cause {
-    let setup = &way.design.setup;
+/// Returns the cause of duplicates: what has repeated the records, and why that does harm.
+fn of_repeats(path: &DeliveryPath) -> Cause {
+    let setup = &path.design.setup;
     let is_count = |step: &Focus| step.group().application.stream.operation == StreamOperation::Count;
-    let count = way.groups.iter().position(is_count);
-    if let Some(step) = count.map(|count| way.groups[count]).filter(counts_again) {
+    let counting_step = path.groups.iter().position(is_count);
+    if let Some(step) = counting_step.map(|index| path.groups[index]).filter(counts_again) {
         return Hint::ExactCount.because(format!(
             "{} has crashed between its changelog and its commit, and counts the same {} again",
             the_group(step),
-            way.records()
+            path.records()
         ));
     }
+
     // A repeated total only overwrites its row. So a total that is too high comes from a duplicate before the counting
     // step.
-    let count = count.filter(|_| way.database.needs == DatabaseNeed::Counts);
-    let (groups, mut hint, harm) = match count {
-        Some(count) => (
-            &way.groups[..count],
+    let (suspects, mut hint, harm) = match counting_step {
+        Some(index) if path.database.needs == DatabaseNeed::Counts => (
+            &path.groups[..index],
             Hint::Transactions,
             "the count cannot tell".to_owned(),
         ),
-        None => (
-            &way.groups[..],
+        _ => (
+            &path.groups[..],
             Hint::Dedup,
-            format!("{} does not recognise a duplicate", way.database.name),
+            format!("{} does not recognise a duplicate", path.database.name),
         ),
     };
     let reads_aborted = |group: &&Focus| {
-        let is_blind = group.group().consumer.isolation == IsolationLevel::ReadUncommitted;
+        let reads_uncommitted = group.group().consumer.isolation == IsolationLevel::ReadUncommitted;
         let mut writers = setup.writers_of(group.topic);
         let has_transactions = writers.any(|writer| setup.groups[writer].application.has_transactions());
-        is_blind && has_transactions && read(**group, Metric::TRANSACTIONS_ABORTED) > 0
+        reads_uncommitted && has_transactions && read(**group, Metric::TRANSACTIONS_ABORTED) > 0
     };
     // Work that a stream step repeats after an abort is visible only to readers of aborted records. But no transaction
     // covers a database.
     let repeats_work = |focus: &&Focus| {
         let is_undone =
-            focus.group().application.has_transactions() && focus.group().downstream.name != way.database.name;
+            focus.group().application.has_transactions() && focus.group().downstream.name != path.database.name;
         !is_undone && read(**focus, Metric::REDELIVERED) > 0
     };
-    let at_source = |metric| way.topics.first().map_or(0, |source| read(*source, metric));
-    let has_two_ways = way.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
+    let at_source = |metric| path.topics.first().map_or(0, |source| read(*source, metric));
+    // A group is listed once for each topic that it reads on the path.
+    let has_two_ways = path.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
     let repeat = if has_two_ways {
         hint = Hint::OneWay;
         "they come on several ways".to_owned()
@@ -106,14 +113,15 @@ fn of_repeats(way: &DeliveryPath) -> Cause {
     } else if at_source(Metric::DUPLICATED) > 0 {
         hint = Hint::Idempotence;
         "producers without idempotence have sent them again".to_owned()
-    } else if let Some(group) = groups.iter().rfind(repeats_work) {
+    } else if let Some(group) = suspects.iter().rfind(repeats_work) {
         format!("{} reads again what it had not committed", the_group(*group))
-    } else if let Some(group) = way.groups.iter().rfind(reads_aborted) {
+    } else if let Some(group) = path.groups.iter().rfind(reads_aborted) {
         format!("{} reads the records of an aborted transaction", the_group(*group))
     } else {
         "they come again".to_owned()
     };
-    let writer = way.design.writer_of(way.database);
+
+    let writer = path.design.writer_of(path.database);
     let has_transactions = writer.is_some_and(|writer| setup.groups[writer].application.has_transactions());
     let remark = match has_transactions && hint == Hint::Dedup {
         true => "; a Kafka transaction does not cover a database",
@@ -129,9 +137,10 @@ fn counts_again(step: &Focus) -> bool {
     has_changelog && !application.has_transactions() && read(*step, Metric::MISCOUNTED) > 0
 }
 
-fn of_disorder(way: &DeliveryPath) -> Cause {
-    let subject = &way.design.challenge.subject;
-    let records = way.records();
+/// Returns the cause of records that arrive out of order.
+fn of_disorder(path: &DeliveryPath) -> Cause {
+    let subject = &path.design.challenge.subject;
+    let records = path.records();
     let overtakes = |group: &&Focus| {
         let application = &group.group().application;
         let moves_aside = application.policy == FailurePolicy::RetryTopics && !application.keep_order;
@@ -142,8 +151,8 @@ fn of_disorder(way: &DeliveryPath) -> Cause {
         application.workers > 1 && application.worker_order == WorkerOrder::None
     };
     let resends = |topic: &Focus| !topic.topic().producer.is_idempotent() && read(*topic, Metric::RETRIED) > 0;
-    if let Some(topic) = way.topics.iter().find(|topic| read(**topic, Metric::KEYS_SPREAD) > 0) {
-        let why = match way.design.setup.topics[way.design.source()].workload.key {
+    if let Some(topic) = path.topics.iter().find(|topic| read(**topic, Metric::KEYS_SPREAD) > 0) {
+        let why = match path.design.setup.topics[path.design.source()].workload.key {
             KeyRule::None => "without a key".to_owned(),
             KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => "with a salt".to_owned(),
             KeyRule::Compound { .. } => format!("with more than the {subject} in the key"),
@@ -153,17 +162,17 @@ fn of_disorder(way: &DeliveryPath) -> Cause {
         Hint::OneKey.because(format!(
             "{why}, the {records} of one {subject} are in several partitions of {topic}"
         ))
-    } else if let Some(group) = way.groups.iter().find(overtakes) {
+    } else if let Some(group) = path.groups.iter().find(overtakes) {
         let group = the_group(*group);
         Hint::KeepOrder.because(format!(
             "later {records} overtake one that waits in a retry topic of {group}"
         ))
-    } else if let Some(group) = way.groups.iter().find(has_unordered_workers) {
+    } else if let Some(group) = path.groups.iter().find(has_unordered_workers) {
         let group = the_group(*group);
         Hint::OrderedWorkers.because(format!(
             "the workers of {group} keep no order, so the {records} of one {subject} overtake each other"
         ))
-    } else if way.topics.first().is_some_and(resends) {
+    } else if path.topics.first().is_some_and(resends) {
         Hint::Idempotence.because("without idempotence, a batch that is sent again comes after the next one")
     } else {
         Hint::OneWay.because(format!("the {records} of one {subject} take different ways"))

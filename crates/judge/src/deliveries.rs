@@ -45,6 +45,7 @@ pub(super) struct Deliveries {
     /// The subject and sequence number of the last record that failed as a poison pill.
     broken: Option<(KeyId, u32)>,
     has_windows: bool,
+    /// The last event of the trace that was processed.
     absorbed: EventId,
 }
 
@@ -52,9 +53,10 @@ impl Deliveries {
     pub(super) fn new(design: &Design) -> Self {
         let setup = &design.setup;
         let databases = &design.challenge.databases;
-        let written = |name: &str| databases.iter().position(|database| database.name == name);
+        let database_named = |name: &str| databases.iter().position(|database| database.name == name);
         let counted = setup.topic_indexes().filter(|topic| design.has_counts(*topic));
         let mut count_topics: Vec<String> = counted.map(|topic| setup.topics[topic].name.clone()).collect();
+        // The retry topics and the DLQ of a group that reads counts hold counts, too.
         for (index, group) in setup.indexed_groups() {
             if design.has_counts(setup.topics_of(index)[0]) {
                 count_topics.extend(group.side_roles().into_iter().map(|role| setup.topic_for(index, role)));
@@ -65,7 +67,7 @@ impl Deliveries {
             databases: setup
                 .groups
                 .iter()
-                .map(|group| written(&group.downstream.name))
+                .map(|group| database_named(&group.downstream.name))
                 .collect(),
             count_topics,
             has_windows: design.challenge.window_us() > 0,
@@ -76,7 +78,8 @@ impl Deliveries {
     /// Processes the trace events since the last call.
     pub(super) fn absorb(&mut self, world: &World) {
         let source = world.on_topic(partitura_lesson::challenge::Challenge::source_topic(world.setup()));
-        let stamped = source.topic_id().filter(|_| self.has_windows);
+        // Only windows need the timestamps of the records.
+        let windowed_topic = if self.has_windows { source.topic_id() } else { None };
         for event in world.trace().since(self.absorbed) {
             match (event.fact, event.node) {
                 (Fact::RecordSent { subject, sequence, .. }, NodeId::Producer(_))
@@ -94,7 +97,9 @@ impl Deliveries {
                         ..
                     },
                     NodeId::Broker(number),
-                ) if Some(partition.topic) == stamped => self.stamp(world, BrokerId(number), partition, base_offset),
+                ) if Some(partition.topic) == windowed_topic => {
+                    self.stamp(world, BrokerId(number), partition, base_offset);
+                }
                 (Fact::RecordProcessed { .. }, NodeId::Consumer(number)) => {
                     *grown(&mut self.processed, number.into()) += 1;
                     self.note_write(event, world);
@@ -115,8 +120,9 @@ impl Deliveries {
                 (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
                     let has_no_dlq =
                         |group: &GroupIndex| world.setup().groups[*group].application.stream_dlq().is_none();
-                    let group = world.application_of(node).filter(has_no_dlq);
-                    self.discarded.extend(group.map(|group| (event.at, group)));
+                    if let Some(group) = world.application_of(node).filter(has_no_dlq) {
+                        self.discarded.push((event.at, group));
+                    }
                 }
                 _ => {}
             }
@@ -145,6 +151,7 @@ impl Deliveries {
         }
     }
 
+    /// Records a processed record as a write, if its group has a database.
     fn note_write(&mut self, event: &Event, world: &World) {
         let Fact::RecordProcessed {
             partition,

@@ -15,7 +15,7 @@ pub struct Examination {
     pub(super) seeds: Vec<u64>,
     /// The runs that have not been given to an examiner yet.
     waiting: Vec<TestRun>,
-    has_asked_more: bool,
+    has_scheduled_follow_ups: bool,
 }
 
 impl Examination {
@@ -44,7 +44,7 @@ impl Examination {
             objections: None,
             outcomes: Vec::new(),
             seeds,
-            has_asked_more: false,
+            has_scheduled_follow_ups: false,
         }
     }
 
@@ -54,26 +54,33 @@ impl Examination {
     /// examiner has started, and finally helps the others. Once the design has passed, the runs for the follow-up
     /// questions are scheduled.
     pub fn next_run(&mut self, last_seed: Option<u64>) -> Option<TestRun> {
-        if !self.has_asked_more && self.has_passed() {
-            self.has_asked_more = true;
+        if !self.has_scheduled_follow_ups && self.has_passed() {
+            self.has_scheduled_follow_ups = true;
             let seed = *self.seeds.last()?;
             let follow_ups = fault_scenarios(&self.design, false).into_iter();
             self.waiting = follow_ups
                 .map(|fault_scenario| TestRun { seed, fault_scenario })
                 .collect();
         }
-        let left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
-        let own = self.waiting.iter().position(|run| Some(run.seed) == last_seed);
-        // The second examiner of a seed begins at the other end of the fault scenarios, so each of them is tried early.
-        let fullest = || (0..self.waiting.len()).max_by_key(|index| left(self.waiting[*index].seed));
-        let is_first = self.waiting.len() == self.runs() && !self.has_asked_more;
-        let index = own.or(is_first.then_some(0)).or_else(fullest)?;
-        let run = self.waiting.remove(index);
-        if own.is_none() && !is_first {
-            sort_by_key(&mut self.waiting, |other| {
-                (other.seed == run.seed).then_some(std::cmp::Reverse(other.fault_scenario))
-            });
+
+        if let Some(index) = self.waiting.iter().position(|run| Some(run.seed) == last_seed) {
+            return Some(self.waiting.remove(index));
         }
+        if self.waiting.is_empty() {
+            return None;
+        }
+        let is_first_run = self.waiting.len() == self.runs() && !self.has_scheduled_follow_ups;
+        if is_first_run {
+            return Some(self.waiting.remove(0));
+        }
+
+        let runs_left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
+        let index = (0..self.waiting.len()).max_by_key(|index| runs_left(self.waiting[*index].seed))?;
+        let run = self.waiting.remove(index);
+        // The second examiner of a seed begins at the other end of the fault scenarios, so each of them is tried early.
+        sort_by_key(&mut self.waiting, |other| {
+            (other.seed == run.seed).then_some(std::cmp::Reverse(other.fault_scenario))
+        });
         Some(run)
     }
 

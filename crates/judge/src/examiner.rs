@@ -93,6 +93,8 @@ impl Examiner {
             .fault_scenarios
             .get(run.fault_scenario)
             .ok_or("the challenge has no such fault scenario")?;
+
+        // The cached beginning fits only the seed that it was played with.
         self.healthy.take_if(|healthy| healthy.world.setup().seed != run.seed);
         let healthy = self
             .healthy
@@ -101,6 +103,7 @@ impl Examiner {
         let arrivals = playing.play_fault_scenario(design, fault_scenario);
         let arrivals = arrivals
             .map_err(|problem| format!("the fault scenario {} cannot be played: {problem}", fault_scenario.id))?;
+
         let played = FinishedRun {
             design,
             healthy,
@@ -109,12 +112,14 @@ impl Examiner {
             until_us: challenge.healthy_until_us + fault_scenario.lasts_us,
         };
         let requirements = challenge.requirements_on(run.fault_scenario);
-        let findings = requirements
-            .map(|(index, requirement)| played.finding(Some(index), |one| requirement.limits_for(one).cloned()));
+        let findings = requirements.map(|(index, requirement)| {
+            played.finding(Some(index), |database| requirement.limits_for(database).cloned())
+        });
         let mut findings: Vec<Finding> = findings.collect();
+        // A fault scenario that no requirement names is a follow-up question.
         if findings.is_empty() {
-            findings.push(played.finding(None, |one| {
-                Some(challenge.laxest_limits(one, fault_scenario.takes_down(one)))
+            findings.push(played.finding(None, |database| {
+                Some(challenge.laxest_limits(database, fault_scenario.takes_down(database)))
             }));
         }
         let written = |action: &Action| (action.at_us, write_action(&action.command, &design.setup.broker_ids));
@@ -143,16 +148,20 @@ impl FinishedRun<'_> {
     fn finding(&self, requirement: Option<usize>, limits_for: impl Fn(usize) -> Option<ViolationLimits>) -> Finding {
         let mut amounts = ViolationLimits::new();
         let mut excesses = Vec::new();
-        let can_be =
+        let is_possible =
             |(flaw, _): &(ViolationKind, u64)| *flaw != ViolationKind::Discarded || has_broken_record(&self.end.world);
         for (database, arrivals) in self.arrivals.iter().enumerate() {
-            for (flaw, limit) in limits_for(database).into_iter().flatten().filter(can_be) {
+            for (flaw, limit) in limits_for(database).into_iter().flatten().filter(is_possible) {
                 let amount = arrivals.amount(flaw);
                 let max = amounts.entry(flaw).or_default();
                 *max = amount.max(*max);
-                excesses.extend((amount > limit).then_some((flaw, Reverse(amount), database, limit)));
+                if amount > limit {
+                    excesses.push((flaw, Reverse(amount), database, limit));
+                }
             }
         }
+
+        // The worst kind of violation sorts first, and within a kind the largest amount.
         let worst = excesses.into_iter().min();
         Finding {
             demand: requirement,
@@ -161,21 +170,23 @@ impl FinishedRun<'_> {
         }
     }
 
+    /// Describes a violation of `limit` at the database with that index, and finds its cause.
     fn report(&self, database: usize, flaw: ViolationKind, limit: u64) -> FlawReport {
         let arrivals = &self.arrivals[database];
         let now = self.end.world.now();
-        let way = DeliveryPath::new(self.design, &self.design.challenge.databases[database], &self.end.world);
-        let cause = causes::of(flaw, &way, self.end, arrivals);
+        let path = DeliveryPath::new(self.design, &self.design.challenge.databases[database], &self.end.world);
+        let cause = causes::of(flaw, &path, self.end, arrivals);
+        // If the end of the run shows no cause, the records are only delayed, and a replay must find out why.
         let waited = || match flaw {
-            ViolationKind::Late => self.cause_of_wait(&way, arrivals.longest_wait()?, limit),
-            _ => self.cause_of_wait(&way, (arrivals.first(flaw)?, now), ARRIVAL_TIMEOUT_US),
+            ViolationKind::Late => self.cause_of_wait(&path, arrivals.longest_wait()?, limit),
+            _ => self.cause_of_wait(&path, (arrivals.first(flaw)?, now), ARRIVAL_TIMEOUT_US),
         };
-        let unknown = || Cause::without_hint(format!("they are held up on the way to {}", way.database.name));
+        let unknown = || Cause::without_hint(format!("they are held up on the way to {}", path.database.name));
         FlawReport {
             flaw,
             amount: arrivals.amount(flaw),
             limit,
-            outcomes: way.outcomes(),
+            outcomes: path.outcomes(),
             still_waits: flaw == ViolationKind::Lost && cause.is_none(),
             cause: cause.or_else(waited).unwrap_or_else(unknown),
             course: arrivals.time_series(flaw, (0..=now).step_by(TICK_US as usize)),
@@ -185,7 +196,7 @@ impl FinishedRun<'_> {
     /// Replays the run to find why a record was delayed between `sent_us` and `at_us`.
     fn cause_of_wait(
         &self,
-        way: &DeliveryPath,
+        path: &DeliveryPath,
         (sent_us, at_us): (Micros, Micros),
         allowed_us: Micros,
     ) -> Option<Cause> {
@@ -194,15 +205,19 @@ impl FinishedRun<'_> {
         let step_us = (self.until_us - start_us)
             .div_ceil(MAX_SAMPLES)
             .next_multiple_of(2 * TICK_US);
-        let moments = (0..=MAX_SAMPLES).map(|look| start_us + look * step_us);
+        let moments = (0..=MAX_SAMPLES).map(|sample| start_us + sample * step_us);
         let last_us = self.until_us.min(at_us);
         let moments: Vec<Micros> = moments.take_while(|moment| *moment <= last_us).collect();
         let mut overload = OverloadTracker::default();
-        (self.healthy).replay(self.end, &moments, |world| overload.sample(design, way.database, world));
+        (self.healthy).replay(self.end, &moments, |world| {
+            overload.sample(design, path.database, world);
+        });
+
+        // What holds the record up shows best halfway through its wait.
         let middle = (self.healthy).replay(self.end, &[sent_us.midpoint(at_us).max(start_us)], |_| ());
-        let has_crashed = way.groups.iter().any(|focus| self.end.has_restarted(focus.group));
+        let has_crashed = path.groups.iter().any(|focus| self.end.has_restarted(focus.group));
         waits::cause(
-            &DeliveryPath::new(design, way.database, &middle),
+            &DeliveryPath::new(design, path.database, &middle),
             overload,
             allowed_us,
             has_crashed,

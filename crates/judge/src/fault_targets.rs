@@ -45,16 +45,18 @@ impl FaultTargets {
         let databases = &design.challenge.databases;
         let brokers = &self.brokers;
         let chosen = step.database.map_or(&databases[..], |index| &databases[index..=index]);
-        let writers = chosen.iter().filter_map(|database| design.writer_of(database));
+        let database_writers = chosen.iter().filter_map(|database| design.writer_of(database));
         let groups: Vec<GroupIndex> = match step.database {
-            Some(_) => writers.clone().collect(),
+            Some(_) => database_writers.clone().collect(),
             None => setup.group_indexes().collect(),
         };
         match &step.action {
             FaultAction::Set(setting, value) => {
                 let command = setting.command(value)?;
                 Ok(match setting.scope() {
-                    Scope::Group => writers.map(|group| setup.addressed(command.clone(), group.0)).collect(),
+                    Scope::Group => database_writers
+                        .map(|group| setup.addressed(command.clone(), group.0))
+                        .collect(),
                     Scope::Topic => vec![setup.addressed(command, design.source().0)],
                     Scope::Run => vec![command],
                 })
@@ -70,6 +72,7 @@ impl FaultTargets {
                 Ok(readers.map(|group| setup.addressed(poison.clone(), group.0)).collect())
             }
             FaultAction::Do(action) => {
+                // An action on a consumer is done once for each group. Any other is done once.
                 let consumers: Vec<Option<NodeId>> = match FaultRole::Consumer.is_in(action) {
                     true => groups.iter().map(|group| self.consumers[group.0]).collect(),
                     false => vec![None],
@@ -90,7 +93,7 @@ impl FaultTargets {
 
     /// How much longer the fault of a step lasts, so that it outlasts a timer of the design.
     pub(super) fn extension_us(step: &FaultStep, fault_scenario: &FaultScenario, design: &Design) -> Micros {
-        let writer = (step.database).map(|place| design.writer_of(&design.challenge.databases[place]));
+        let writer = (step.database).map(|index| design.writer_of(&design.challenge.databases[index]));
         let groups = design.setup.indexed_groups();
         let groups = groups.filter(|(index, _)| writer.is_none_or(|writer| writer == Some(*index)));
         let groups = groups.map(|(_, group)| group);
@@ -98,14 +101,16 @@ impl FaultTargets {
             FaultAction::Do(action) if action.starts_with("stall:") => groups.filter_map(longer_stall_us).max(),
             FaultAction::Set(setting, value) if *setting == Setting::DOWNSTREAM && value == "down" => {
                 let is_required = |index: &usize| design.challenge.fault_scenarios[*index].id == fault_scenario.id;
+                // Extend only the outages of requirements: a follow-up question is about an outage of an exact length.
+                if !fault_scenarios(design, true).iter().any(is_required) {
+                    return 0;
+                }
                 let is_end = |end: &&FaultStep| end.at_us > step.at_us && end.database == step.database;
                 let end_us = fault_scenario
                     .steps
                     .iter()
                     .find(is_end)
                     .map_or(fault_scenario.lasts_us, |end| end.at_us);
-                // Extend only the outages of requirements: a follow-up question is about an outage of an exact length.
-                let groups = groups.filter(|_| fault_scenarios(design, true).iter().any(is_required));
                 groups
                     .filter_map(|group| longer_outage_us(group, end_us - step.at_us))
                     .max()
@@ -165,14 +170,15 @@ fn next_record(world: &World, topic: TopicIndex) -> (u16, Offset) {
         let end = |index| topic.leader_of(index).map_or(0, |leader| leader.log().end());
         Vec::from_iter((0..topic.partition_count()).map(end))
     };
-    let now = ends(world);
+    let current_ends = ends(world);
     let mut ahead = world.clone();
-    while ends(&ahead) == now && ahead.now() < world.now() + MAX_LOOK_AHEAD_US {
+    while ends(&ahead) == current_ends && ahead.now() < world.now() + MAX_LOOK_AHEAD_US {
         ahead.run_until(ahead.now() + LOOK_AHEAD_US);
     }
-    let partitions = (0..).zip(now).zip(ends(&ahead));
-    let busiest = partitions.max_by_key(|((_, end), later)| later.saturating_sub(*end));
-    busiest.map_or((0, 0), |(next, _)| next)
+
+    let partitions = (0..).zip(current_ends).zip(ends(&ahead));
+    let busiest = partitions.max_by_key(|((_, end), later_end)| later_end.saturating_sub(*end));
+    busiest.map_or((0, 0), |((partition, end), _)| (partition, end))
 }
 
 /// The partition of a topic with the most records.

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// The number of follow-up questions in an interview.
 const FOLLOW_UPS: usize = 4;
+/// The maximum number of follow-up questions that a run answers. The others are about trade-offs.
 const MAX_PLAYED: usize = 2;
 
 /// A multiple-choice follow-up question about a design.
@@ -64,5 +65,8 @@ impl Design {
 
 /// Takes one element out at random. `None` if there is none.
 pub(super) fn draw<T>(all: &mut Vec<T>, random: &mut Random) -> Option<T> {
-    (!all.is_empty()).then(|| all.remove(random.below(all.len() as u32) as usize))
+    if all.is_empty() {
+        return None;
+    }
+    Some(all.remove(random.below(all.len() as u32) as usize))
 }

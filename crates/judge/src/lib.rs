@@ -156,7 +156,9 @@ impl Design {
     fn on_all_paths<T: PartialEq>(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<T>) -> Vec<T> {
         let mut all = Vec::new();
         for part in (self.challenge.databases.iter()).flat_map(|database| parts_to(self, database)) {
-            all.extend((!all.contains(&part)).then_some(part));
+            if !all.contains(&part) {
+                all.push(part);
+            }
         }
         all
     }
@@ -167,6 +169,7 @@ impl Design {
         topic == self.source() && (systems.service_topic.is_empty() || systems.service_writes != ServiceWrites::Outbox)
     }
 
+    /// Returns the `acks` with which a topic is written.
     fn acks(&self, topic: TopicIndex) -> Acks {
         match self.has_own_producers(topic) {
             true => self.setup.topics[topic].producer.acks,
@@ -183,6 +186,7 @@ impl Design {
 
     /// Returns the index of the least durable topic on the path to any database. The first one wins a tie.
     fn weakest_topic(&self) -> TopicIndex {
+        // The criteria are compared in this order, the most important first.
         let strength = |index: &TopicIndex| {
             let replication_factor = self.setup.topics[*index].replication_factor;
             let waits_for_all = self.acks(*index) == Acks::All;

@@ -16,35 +16,36 @@ use partitura_format::{counted, time_exact};
 use partitura_lesson::challenge::DatabaseNeed;
 
 /// Returns why records did not reach the database, or `None` if they are only delayed.
-pub(super) fn cause(way: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) -> Option<Cause> {
-    (of_shape(way, arrivals))
-        .or_else(|| of_service(*way.topics.first()?))
-        .or_else(|| way.topics.iter().find_map(|topic| of_replication(way, *topic)))
-        .or_else(|| way.topics.iter().find_map(|topic| of_refusals(*topic)))
-        .or_else(|| way.groups.iter().find_map(|group| of_failures(*group)))
-        .or_else(|| way.groups.iter().find_map(|group| of_reading(way, *group, end)))
-        .or_else(|| way.groups.iter().find_map(|group| of_counts(way, *group)))
+pub(super) fn cause(path: &DeliveryPath, end: &RunningTest, arrivals: &Arrivals) -> Option<Cause> {
+    (of_shape(path, arrivals))
+        .or_else(|| of_service(*path.topics.first()?))
+        .or_else(|| path.topics.iter().find_map(|topic| of_replication(path, *topic)))
+        .or_else(|| path.topics.iter().find_map(|topic| of_refusals(*topic)))
+        .or_else(|| path.groups.iter().find_map(|group| of_failures(*group)))
+        .or_else(|| path.groups.iter().find_map(|group| of_reading(path, *group, end)))
+        .or_else(|| path.groups.iter().find_map(|group| of_counts(path, *group)))
 }
 
 /// Returns the cause of the loss if the design's topology cannot give the database what it needs.
-fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
-    let design = way.design;
-    let database = way.database;
+fn of_shape(path: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
+    let design = path.design;
+    let database = path.database;
     let name = &database.name;
     let needs = database.needs.description(&design.challenge);
     let record = &design.challenge.record;
     let subject = &design.challenge.subject;
     let operation = |group: &Focus| group.group().application.stream.operation;
-    let counts = || {
-        way.groups
+    let counting_steps = || {
+        path.groups
             .iter()
             .filter(|group| operation(group) == StreamOperation::Count)
     };
     // A merge that writes the database itself writes what it reads.
     let merges =
         |group: &Focus| operation(group) == StreamOperation::Merge && Some(group.group) != design.writer_of(database);
-    let is_merged = way.groups.iter().any(merges);
+    let is_merged = path.groups.iter().any(merges);
     let is_salted = design.setup.topics[design.source()].workload.key.spreads();
+
     if design.writer_of(database).is_none() {
         let id = PartId::new(PartKind::Database, name);
         return Some(Hint::Connect.because(match design.board.inputs(&id).next() {
@@ -52,10 +53,10 @@ fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
             None => format!("no consumers write “{name}”"),
         }));
     }
-    if way.groups.is_empty() {
+    if path.groups.is_empty() {
         return Some(Hint::Connect.because(format!("no {record} reaches the topic that “{name}” is written from")));
     }
-    if let Some(group) = way.groups.iter().find(|group| group.group().consumers == 0) {
+    if let Some(group) = path.groups.iter().find(|group| group.group().consumers == 0) {
         return Some(Hint::Connect.because(format!("{} has no consumers", the_group(*group))));
     }
     match (database.needs, design.gets_counts(database)) {
@@ -67,12 +68,13 @@ fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
         }
         _ => {}
     }
-    if let Some(step) = way.groups.iter().find(|group| group.stream().incomplete > 0) {
+
+    if let Some(step) = path.groups.iter().find(|group| group.stream().incomplete > 0) {
         let step = the_group(*step);
         Some(Hint::CountByKey.because(format!(
             "they have no key, and Kafka Streams drops such records in {step}"
         )))
-    } else if let Some(step) = counts().find(|step| design.has_counts(step.topic)) {
+    } else if let Some(step) = counting_steps().find(|step| design.has_counts(step.topic)) {
         Some(Hint::Merge.because(format!("{} counts counts, and no {record}s", the_group(*step))))
     } else if is_merged {
         None
@@ -81,13 +83,14 @@ fn of_shape(way: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
             "each {subject} has several keys, and no step merges their counts"
         )))
     } else {
-        let step = the_group(*counts().find(|step| read(**step, Metric::KEYS_SPREAD) > 0)?);
+        let step = the_group(*counting_steps().find(|step| read(**step, Metric::KEYS_SPREAD) > 0)?);
         Some(Hint::Merge.because(format!(
             "{step} counts one {subject} in several partitions, and no step merges these counts"
         )))
     }
 }
 
+/// Returns the cause of the loss if a service without an outbox has stored rows whose events never reached Kafka.
 fn of_service(source: Focus) -> Option<Cause> {
     let is_direct = source.service().is_some() && source.connect().is_none();
     let is_available = read(source, Metric::OFFLINE) + read(source, Metric::UNDER_MIN_ISR) == 0;
@@ -96,13 +99,13 @@ fn of_service(source: Focus) -> Option<Cause> {
 }
 
 /// Returns the cause if a broker failure has made the topic lose records or stop accepting writes.
-fn of_replication(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
+fn of_replication(path: &DeliveryPath, focus: Focus) -> Option<Cause> {
     let topic = the_topic(focus);
     let setup = focus.topic();
     let view = focus.view();
     let offline = view.partitions.iter().find(|row| row.offline);
-    let min_insync = way.design.min_replicas(focus.topic);
-    let acks = way.design.acks(focus.topic);
+    let min_insync = path.design.min_replicas(focus.topic);
+    let acks = path.design.acks(focus.topic);
     let has_lost = read(focus, Metric::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
         Some(Hint::MoreReplicas.because(format!("{topic} has one replica, and its broker is gone")))
@@ -127,25 +130,28 @@ fn of_replication(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
     }
 }
 
+/// Returns the cause of the loss if writes to the topic were refused.
 fn of_refusals(focus: Focus) -> Option<Cause> {
     let refused = read(focus, Metric::REFUSED);
+    if refused == 0 {
+        return None;
+    }
     let setup = focus.topic();
-    let is_keyless = setup.log.cleanup.compact && setup.workload.key == KeyRule::None;
-    (refused > 0).then(|| match is_keyless {
-        true => Hint::NoCompaction.because(format!(
+    Some(if setup.log.cleanup.compact && setup.workload.key == KeyRule::None {
+        Hint::NoCompaction.because(format!(
             "{} is compacted, and refuses records without a key",
             the_topic(focus)
-        )),
-        false => {
-            Hint::PatientProducers.because(format!("the producers have given up on {}", counted(refused, "write")))
-        }
+        ))
+    } else {
+        Hint::PatientProducers.because(format!("the producers have given up on {}", counted(refused, "write")))
     })
 }
 
 /// Returns the cause of the loss if the group has given up on records that failed.
 fn of_failures(focus: Focus) -> Option<Cause> {
     let group = the_group(focus);
-    let broken = u64::from(has_broken_record(focus.world()));
+    // Giving up on the poison pill is no loss.
+    let poison_pills = u64::from(has_broken_record(focus.world()));
     let application = &focus.group().application;
     let waits_us: u64 = retry_waits(application).iter().sum();
     let gives_up = format!("{group} gives up after {} of retries", time_exact(waits_us));
@@ -154,20 +160,20 @@ fn of_failures(focus: Focus) -> Option<Cause> {
     } else {
         Hint::WaitOut
     };
-    let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
-    if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
-        Some(
-            match read(focus, Metric::PROCESSED) + read(focus, Metric::FAILED_ATTEMPTS) {
-                0 => Hint::FromEarliest.because(format!("{group} ends with an error before it has read anything")),
-                _ if broken > 0 => {
-                    Hint::StepDeadLetters.because(format!("{group} ends at a record that it cannot process"))
-                }
-                _ => Hint::PlainWriter.because(format!("{group} ends with an error")),
-            },
-        )
-    } else if read(focus, Metric::DEAD_LETTERS) > broken {
+
+    let mut ended_nodes = focus.fatal_errors().iter().map(|errors| errors.node);
+    if ended_nodes.any(|node| focus.application_of(node) == Some(focus.group)) {
+        let attempts = read(focus, Metric::PROCESSED) + read(focus, Metric::FAILED_ATTEMPTS);
+        Some(if attempts == 0 {
+            Hint::FromEarliest.because(format!("{group} ends with an error before it has read anything"))
+        } else if poison_pills > 0 {
+            Hint::StepDeadLetters.because(format!("{group} ends at a record that it cannot process"))
+        } else {
+            Hint::PlainWriter.because(format!("{group} ends with an error"))
+        })
+    } else if read(focus, Metric::DEAD_LETTERS) > poison_pills {
         Some(hint.because(format!("{gives_up}, and they end in the DLQ")))
-    } else if read(focus, Metric::SKIPPED) <= broken {
+    } else if read(focus, Metric::SKIPPED) <= poison_pills {
         None
     } else if waits_us > 0 {
         Some(hint.because(format!("{gives_up}, and skips them")))
@@ -177,11 +183,12 @@ fn of_failures(focus: Focus) -> Option<Cause> {
 }
 
 /// Returns the cause of the loss if the group never received the records, or never finished processing them.
-fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cause> {
+fn of_reading(path: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cause> {
     let group = the_group(focus);
     let topic = the_topic(focus);
     let setup = focus.group();
-    let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
+    // Compaction does not harm a topic of counts, because only the last count of a key matters.
+    let is_compacted = focus.topic().log.cleanup.compact && !path.design.has_counts(focus.topic);
     if read(focus, Metric::DELETED_UNREAD) + read(focus, Metric::SKIPPED_BY_RESET) > 0 {
         let has_deleted = (0..focus.topic().partitions).any(|index| {
             let leader = focus.leader_of(index);
@@ -191,7 +198,7 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
         Some(match has_deleted {
             true if never_gives_up && has_broken_record(focus.world()) => Hint::TellPoison.because(format!(
                 "{group} tries the broken {} again until the retention of {topic} deletes it, and them",
-                way.design.challenge.record
+                path.design.challenge.record
             )),
             true => Hint::LongerRetention.because(format!(
                 "the retention of {topic} has deleted them before {group} read them"
@@ -203,7 +210,7 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
     } else if is_compacted
         && read(focus, Metric::STORED) < read(focus, Metric::SENT) + read(focus, Metric::WRITTEN_BY_APPLICATIONS)
     {
-        let challenge = &way.design.challenge;
+        let challenge = &path.design.challenge;
         let record = &challenge.record;
         let subject = &challenge.subject;
         Some(Hint::NoCompaction.because(format!(
@@ -222,18 +229,18 @@ fn of_reading(way: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Cau
 }
 
 /// Returns the cause of the loss if a stream step received the records but left them out of its counts.
-fn of_counts(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
+fn of_counts(path: &DeliveryPath, focus: Focus) -> Option<Cause> {
     let group = the_group(focus);
     let stream = &focus.group().application.stream;
-    let workload = &way.design.setup.topics[way.design.source()].workload;
+    let workload = &path.design.setup.topics[path.design.source()].workload;
     let late = time_exact(workload.late_us);
     let grace = time_exact(stream.grace_us);
-    let has_no_late = read(focus, Metric::LATE_RECORDS) == 0;
-    if has_no_late && stream.emit == Emit::OnWindowClose && stream.cache_bytes == 0 {
+    let has_no_late_records = read(focus, Metric::LATE_RECORDS) == 0;
+    if has_no_late_records && stream.emit == Emit::OnWindowClose && stream.cache_bytes == 0 {
         Some(Hint::Suppress.because(format!(
             "without a cache, {group} forgets some windows before it sees them closed"
         )))
-    } else if has_no_late {
+    } else if has_no_late_records {
         // If a step restores its state, its counts are only late, not wrong.
         let is_wrong = stream.has_counts() && stream.restore == Restore::None && read(focus, Metric::MISCOUNTED) > 0;
         is_wrong.then(|| Hint::Restore.because(format!("{group} has not got its counts back after a rebalance")))
@@ -244,7 +251,7 @@ fn of_counts(way: &DeliveryPath, focus: Focus) -> Option<Cause> {
     } else {
         Some(Hint::LongerGrace.because(format!(
             "newer {} have overtaken them on the way, and the windows of {group} wait only {grace}",
-            way.records()
+            path.records()
         )))
     }
 }

@@ -17,6 +17,9 @@ use tiny_sort::stable::sort;
 /// The label under which the records of Kafka's internal topics count towards a broker's load.
 const COMMITS: &str = "commits";
 
+/// The processing time from which the unprocessed records of a partition count as a backlog.
+const MIN_BACKLOG_US: Micros = 500_000;
+
 /// Samples a run at several times, and keeps the worst overload of a group and of a broker.
 #[derive(Default)]
 pub(super) struct OverloadTracker {
@@ -39,12 +42,12 @@ type StoredRecords = BTreeMap<(BrokerId, String), u64>;
 impl OverloadTracker {
     /// Takes a sample of `world`, which must be later than the previous one.
     pub(super) fn sample(&mut self, design: &Design, database: &ChallengeDatabase, world: &World) {
-        let way = DeliveryPath::new(design, database, world);
-        for &focus in &way.groups {
+        let path = DeliveryPath::new(design, database, world);
+        for &focus in &path.groups {
             let rates = self.rates_of(focus);
             let backlogs = focus.view().partitions.into_iter().map(|row| row.unprocessed);
             let work_us = backlogs.max().unwrap_or(0) * focus.group().record_us().max(1);
-            match of_group(&way, focus, &rates) {
+            match of_group(&path, focus, &rates) {
                 Some((true, cause)) => keep_worst(&mut self.of_group, work_us, cause),
                 Some((false, cause)) => keep_worst(&mut self.of_backlog, work_us, cause),
                 None => {}
@@ -56,13 +59,13 @@ impl OverloadTracker {
     /// Returns the cause of the overload, or `None` if no group or broker was overloaded. `allowed_us` is the latency
     /// allowed for a record.
     pub(super) fn cause(&self, design: &Design, allowed_us: Micros) -> Option<Cause> {
-        // Consumers commit less often when commits are slow, so a broker that is saturated by commits delays few
-        // records.
-        let is_full = |(records, _): &&(u64, Cause)| 5 * records >= 4 * design.challenge.broker_records_per_s;
         let group = self.of_group.as_ref();
         let broker = self.of_broker.as_ref();
-        let worst = group.filter(|(work_us, _)| *work_us >= 2 * allowed_us);
-        let worst = worst.or(broker.filter(is_full)).or(group).or(broker);
+        let far_behind_group = group.filter(|(work_us, _)| *work_us >= 2 * allowed_us);
+        // Consumers commit less often when commits are slow, so a broker that is saturated by commits delays few
+        // records. It counts as full only if other records take four fifths of its capacity.
+        let full_broker = broker.filter(|(records, _)| 5 * records >= 4 * design.challenge.broker_records_per_s);
+        let worst = far_behind_group.or(full_broker).or(group).or(broker);
         worst.map(|(_, cause)| cause.clone())
     }
 
@@ -83,27 +86,34 @@ impl OverloadTracker {
         self.of_backlog.map(|(_, cause)| cause)
     }
 
+    /// Measures what each broker has stored since the last sample, and keeps the worst that is at its limit.
     fn look_at_brokers(&mut self, design: &Design, world: &World) {
         let limit = design.challenge.broker_records_per_s;
         let stored = stored_records(world);
         let last = self.stored.replace((world.now(), stored.clone()));
-        let Some((last_us, before)) = last.filter(|(last_us, _)| limit > 0 && *last_us < world.now()) else {
+        let Some((last_us, before)) = last else { return };
+        // A limit of 0 means that there is none.
+        if limit == 0 || last_us >= world.now() {
             return;
-        };
+        }
+
         let mut loads: BTreeMap<BrokerId, Vec<(u64, &str)>> = BTreeMap::new();
         for (key, records) in &stored {
+            let (broker, topic) = key;
             let added = records.saturating_sub(before.get(key).copied().unwrap_or(0));
             let per_s = added * 1_000_000 / (world.now() - last_us);
-            loads.entry(key.0).or_default().push((per_s, &key.1));
+            loads.entry(*broker).or_default().push((per_s, topic.as_str()));
         }
+
         for (broker, load) in loads {
-            let all: u64 = load.iter().map(|(per_s, _)| per_s).sum();
-            if 1_000 * all < u64::from(BROKER_LIMIT_PERMILLE) * limit {
+            let total_per_s: u64 = load.iter().map(|(per_s, _)| per_s).sum();
+            if 1_000 * total_per_s < u64::from(BROKER_LIMIT_PERMILLE) * limit {
                 continue;
             }
-            let own = load.iter().filter(|(_, topic)| *topic != COMMITS);
-            let parts = load.iter().filter(|(per_s, _)| 10 * per_s >= all);
-            let parts = parts.map(|(per_s, topic)| format!("{} % for {topic}", 100 * per_s / all));
+            let without_commits = load.iter().filter(|(_, topic)| *topic != COMMITS);
+            // The sentence names only the topics with at least a tenth of the load.
+            let parts = load.iter().filter(|(per_s, _)| 10 * per_s >= total_per_s);
+            let parts = parts.map(|(per_s, topic)| format!("{} % for {topic}", 100 * per_s / total_per_s));
             let parts = match parts.collect::<Vec<_>>() {
                 parts if parts.len() > 1 => format!(", with {}", listed(parts)),
                 _ => String::new(),
@@ -113,7 +123,11 @@ impl OverloadTracker {
             let cause = Hint::MoreBrokers.because(format!(
                 "broker {id} is at its limit of {limit} records a second{parts}"
             ));
-            keep_worst(&mut self.of_broker, own.map(|(per_s, _)| per_s).sum(), cause);
+            keep_worst(
+                &mut self.of_broker,
+                without_commits.map(|(per_s, _)| per_s).sum(),
+                cause,
+            );
         }
     }
 }
@@ -138,30 +152,36 @@ fn stored_records(world: &World) -> StoredRecords {
 }
 
 /// Returns whether a group is overloaded, and why its lag grows. `None` if it has no significant backlog.
-fn of_group(way: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
+fn of_group(path: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let setup = focus.group();
-    let rows = focus.view().partitions;
-    let each_us = setup.record_us().max(1);
-    let row = rows.iter().max_by_key(|row| row.unprocessed)?;
+    let partitions = focus.view().partitions;
+    let record_us = setup.record_us().max(1);
+    let fullest = partitions.iter().max_by_key(|partition| partition.unprocessed)?;
     let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != BottleneckCause::Brokers);
     // A few records are a backlog, too, if each takes long.
-    if bottleneck.is_none() && row.unprocessed * each_us < 500_000 {
+    if bottleneck.is_none() && fullest.unprocessed * record_us < MIN_BACKLOG_US {
         return None;
     }
-    let excess = excess(way, focus, row.index, rates);
+
+    let excess = excess(path, focus, fullest.index, rates);
     let is_overloaded = excess.is_some();
     let (hint, cause) = excess.unwrap_or_else(|| {
-        let records = counted(row.unprocessed, &way.design.challenge.record);
-        let each = time_exact(each_us);
+        let records = counted(fullest.unprocessed, &path.design.challenge.record);
+        let each = time_exact(record_us);
         (
             Hint::MorePartitions,
-            format!("P{} has {records} for one consumer, and each takes {each}", row.index),
+            format!(
+                "P{} has {records} for one consumer, and each takes {each}",
+                fullest.index
+            ),
         )
     });
-    let is_uneven = rates.iter().sum::<f64>() * each_us as f64
+
+    // If all threads together could do the work, it is only spread unevenly.
+    let is_uneven = rates.iter().sum::<f64>() * record_us as f64
         <= 1e6 * f64::from(setup.consumers) * f64::from(setup.application.workers);
-    let (hint, remark) = remark(way.design, focus, is_uneven).unwrap_or((hint, String::new()));
-    let hint = if way.writes_other_database(focus) {
+    let (hint, remark) = remark(path.design, focus, is_uneven).unwrap_or((hint, String::new()));
+    let hint = if path.writes_other_database(focus) {
         Hint::OwnGroup
     } else {
         hint
@@ -176,7 +196,7 @@ fn of_group(way: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Ca
 ///
 /// `rates` are the records per second of each partition since the fault scenario began. A [`Bottleneck`] has only the
 /// rates of the last seconds, which chance can double.
-fn excess(way: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
+fn excess(path: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
     let view = focus.view();
     let setup = focus.group();
     let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
@@ -198,23 +218,23 @@ fn excess(way: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> Op
     Some(match (load.shortage(), narrowest.cause) {
         (Some(clause), _) if has_free_partitions => (Hint::MoreConsumers, clause),
         (Some(clause), _) => (Hint::MorePartitions, clause),
-        (None, BottleneckCause::HotKey) if way.needs_order() => (Hint::LessWork, clause),
+        (None, BottleneckCause::HotKey) if path.needs_order() => (Hint::LessWork, clause),
         (None, BottleneckCause::HotKey) => (Hint::SplitKey, clause),
         (None, BottleneckCause::TooFewConsumers) => (Hint::MoreConsumers, clause),
-        (None, _) => (Hint::MorePartitions, clause + &shared_by(way, focus, partition)),
+        (None, _) => (Hint::MorePartitions, clause + &shared_by(path, focus, partition)),
     })
 }
 
 /// Names the subjects that the hash has put into one partition: `; concert-1 and concert-7 share that partition`. It is empty for
 /// one subject, and for more than a sentence can list.
-fn shared_by(way: &DeliveryPath, focus: Focus, partition: u16) -> String {
+fn shared_by(path: &DeliveryPath, focus: Focus, partition: u16) -> String {
     const SAMPLE: u64 = 200;
     let end = focus.leader_of(partition).map_or(0, |leader| leader.log().end());
     let records = (end.saturating_sub(SAMPLE)..end).filter_map(|offset| focus.record_at(partition, offset));
     let mut keys: Vec<KeyId> = records.filter_map(|record| record.key).collect();
     sort(&mut keys);
     keys.dedup();
-    let is_by_subject = way.design.setup.topics[way.design.source()].workload.key == KeyRule::Subject;
+    let is_by_subject = path.design.setup.topics[path.design.source()].workload.key == KeyRule::Subject;
     if !is_by_subject || !(2..=6).contains(&keys.len()) {
         return String::new();
     }
@@ -228,7 +248,7 @@ fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, Strin
     let application = &focus.group().application;
     let topic = focus.topic();
     let is_keyless = focus.topic == design.source() && topic.workload.key == KeyRule::None && topic.partitions > 1;
-    if let Some(writer) = narrow_writer(design, focus.topic).filter(|_| is_uneven) {
+    if is_uneven && let Some(writer) = narrow_writer(design, focus.topic) {
         Some((
             Hint::WiderInput,
             format!("; the group “{writer}” writes only as many partitions as it reads"),
@@ -238,14 +258,13 @@ fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, Strin
             Hint::Unstick,
             "; without a key, a producer stays with one partition until it has sent a full batch".to_owned(),
         ))
+    } else if application.commit == CommitStrategy::EachRecord && !application.stream.is_kafka_streams() {
+        Some((
+            Hint::CommitPerPoll,
+            "; it also waits for a commit after each record".to_owned(),
+        ))
     } else {
-        let waits = application.commit == CommitStrategy::EachRecord && !application.stream.is_kafka_streams();
-        waits.then(|| {
-            (
-                Hint::CommitPerPoll,
-                "; it also waits for a commit after each record".to_owned(),
-            )
-        })
+        None
     }
 }
 

@@ -86,20 +86,19 @@ impl RunningTest {
         fault_scenario: &FaultScenario,
     ) -> Result<Vec<Arrivals>, String> {
         let start_us = self.world.now();
-        let cast = FaultTargets::new(design, &self.world, &self.deliveries);
-        // An extended fault delays all later steps by its extension.
+        let targets = FaultTargets::new(design, &self.world, &self.deliveries);
+
+        // An extended fault delays all later steps by its extension. Of steps at the same time, the longest counts.
         let mut delay_us = 0;
         let mut extension = None;
         for step in fault_scenario.steps.iter().chain(&ending(design, fault_scenario)) {
             if let Some((_, longer_us)) = extension.take_if(|(at_us, _)| *at_us < step.at_us) {
                 delay_us += longer_us;
             }
-            extension = extension.max(Some((
-                step.at_us,
-                FaultTargets::extension_us(step, fault_scenario, design),
-            )));
+            let extension_us = FaultTargets::extension_us(step, fault_scenario, design);
+            extension = extension.max(Some((step.at_us, extension_us)));
             self.advance(start_us + delay_us + step.at_us);
-            for command in cast.commands_of(step, design, &self.world)? {
+            for command in targets.commands_of(step, design, &self.world)? {
                 match (check_nodes(&command, &design.setup), &command) {
                     (Ok(()), _) => self.act(command),
                     // A design without Kafka Connect skips the crash of Connect.
@@ -114,6 +113,7 @@ impl RunningTest {
                 }
             }
         }
+
         let end_us = start_us + delay_us + fault_scenario.lasts_us;
         self.advance(end_us);
         let workload = &design.setup.topics[design.source()].workload;
@@ -129,6 +129,7 @@ impl RunningTest {
         Ok(self.arrivals(design, end_us))
     }
 
+    /// Simulates until all records have arrived and the groups have recovered, or until [`ARRIVAL_TIMEOUT_US`] is over.
     fn wait_for_records(&mut self, design: &Design, end_us: Micros) {
         let mut pause_us = 2 * TICK_US;
         let give_up_us = self.world.now() + ARRIVAL_TIMEOUT_US;
@@ -138,6 +139,7 @@ impl RunningTest {
                 break;
             }
             self.advance(give_up_us.min(self.world.now() + pause_us));
+            // Each check goes through all records, so check less and less often.
             pause_us += pause_us / 2;
         }
         let writes = design.challenge.databases.iter().map(|one| one.write_us + one.dedup_us);
@@ -162,11 +164,9 @@ impl RunningTest {
             let dedup = (design.writer_of(database)).is_some_and(|group| design.setup.groups[group].downstream.dedup);
             let mut arrivals = Arrivals::new(&self.deliveries, index, database.needs, dedup, end_us);
             for (at_us, group) in &self.deliveries.discarded {
-                arrivals.note(
-                    ViolationKind::Discarded,
-                    *at_us,
-                    design.groups_to(database).contains(group).into(),
-                );
+                if design.groups_to(database).contains(group) {
+                    arrivals.note(ViolationKind::Discarded, *at_us, 1);
+                }
             }
             arrivals
         });
@@ -183,14 +183,15 @@ impl RunningTest {
     /// Simulates up to `until_us`, restarting the consumers that crash on the way.
     fn advance(&mut self, until_us: Micros) {
         while self.world.now() < until_us {
-            let now = until_us.min((self.world.now() / TICK_US + 1) * TICK_US);
+            let next_tick_us = (self.world.now() / TICK_US + 1) * TICK_US;
+            let now = until_us.min(next_tick_us);
             self.run_until(now);
             for number in (1..=u8::MAX).take(self.world.consumer_count()) {
                 let node = NodeId::Consumer(number);
                 // A link can hold only a limited number of actions.
                 let has_capacity = self.actions.len() < Plan::MAX_ACTIONS / 2;
-                let is_known = self.restarts.iter().any(|(other, _)| *other == number);
-                if self.world.process_of(node) == Some(ProcessState::Crashed) && has_capacity && !is_known {
+                let is_scheduled = self.restarts.iter().any(|(other, _)| *other == number);
+                if self.world.process_of(node) == Some(ProcessState::Crashed) && has_capacity && !is_scheduled {
                     self.restarts.push((number, now + RESTART_US));
                 }
             }
@@ -206,9 +207,9 @@ impl RunningTest {
 
     fn run_until(&mut self, moment: Micros) {
         loop {
-            let is_there = self.world.run_some(moment, SLICE);
+            let has_arrived = self.world.run_some(moment, SLICE);
             self.deliveries.absorb(&self.world);
-            if is_there {
+            if has_arrived {
                 return;
             }
         }
@@ -229,13 +230,16 @@ fn ending(design: &Design, fault_scenario: &FaultScenario) -> Vec<FaultStep> {
             Scope::Group | Scope::Run => setting.read(&design.setup),
         };
         let is_changed = *value != usual;
-        let back = FaultStep {
+        let restore = FaultStep {
             at_us: fault_scenario.lasts_us,
             database: step.database,
             action: FaultAction::Set(setting, usual),
         };
-        ending.retain(|other| *other != back);
-        ending.extend(is_changed.then_some(back));
+        // Only the last change of a setting decides whether it must be restored.
+        ending.retain(|other| *other != restore);
+        if is_changed {
+            ending.push(restore);
+        }
     }
     ending
 }

@@ -11,6 +11,7 @@ use std::ops::Range;
 
 /// The time that a replay shows before each event.
 const LEAD_US: Micros = 1_000_000;
+/// The time that a replay shows after each event.
 const TRAIL_US: Micros = 2_000_000;
 /// The shortest idle period that a replay skips.
 const MIN_SKIP_US: Micros = 3_000_000;

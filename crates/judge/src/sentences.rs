@@ -93,11 +93,13 @@ impl Design {
         }
     }
 
+    /// Describes the work of one group, and how it is sized for that.
     fn work_of(&self, group: &GroupSetup) -> String {
         let Some(database) = self.challenge.database(&group.downstream.name) else {
             return stream_step(group);
         };
-        let write_us = database.write_us + u64::from(group.downstream.dedup) * database.dedup_us;
+        let dedup_us = if group.downstream.dedup { database.dedup_us } else { 0 };
+        let write_us = database.write_us + dedup_us;
         let consumers = counted(group.consumers.into(), "consumer");
         let workers = match group.application.workers {
             0 | 1 => String::new(),
@@ -141,6 +143,7 @@ impl Design {
         }
     }
 
+    /// Describes the partition key and its trade-off.
     pub(super) fn key(&self) -> String {
         let topic = &self.setup.topics[self.source()];
         let record = &self.challenge.record;
@@ -239,6 +242,7 @@ impl Design {
         let groups = self.on_all_paths(Self::groups_to).into_iter();
         let groups = groups.map(|group| &self.setup.groups[group]);
         let steps = groups.filter(|group| group.downstream.name.is_empty());
+        // `false` is the smaller value, so one step without transactions decides.
         let guarantee = match steps.map(|step| step.application.has_transactions()).min()? {
             true => "exactly-once, with transactions",
             false => "at-least-once: exactly-once would need transactions",
@@ -251,16 +255,16 @@ impl Design {
     fn semantics_of(&self, database: &ChallengeDatabase) -> Option<String> {
         let group = &self.setup.groups[self.writer_of(database)?];
         let gets_counts = self.gets_counts(database);
-        let thing = if gets_counts { "count" } else { &self.challenge.record };
+        let noun = if gets_counts { "count" } else { &self.challenge.record };
         let is_early = group.application.commit == CommitStrategy::BeforeProcessing && !group.consumer.auto_commit;
         Some(if is_early && !group.application.has_output() {
-            format!("at-most-once: I commit offsets before processing, so a crash can lose {thing}s.")
+            format!("at-most-once: I commit offsets before processing, so a crash can lose {noun}s.")
         } else if gets_counts && database.needs == DatabaseNeed::Counts {
             "at-least-once. Each count is an upsert, so the write is idempotent.".to_owned()
         } else if group.downstream.dedup {
             format!(
-                "at-least-once, so I make the consumer idempotent: it ignores duplicates, with the {thing}'s id as \
-                 the idempotency key. That costs a lookup per {thing}."
+                "at-least-once, so I make the consumer idempotent: it ignores duplicates, with the {noun}'s id as \
+                 the idempotency key. That costs a lookup per {noun}."
             )
         } else {
             "at-least-once: I commit offsets after processing, and accept duplicates after a crash.".to_owned()
@@ -278,14 +282,14 @@ impl Design {
                 .topics_of(index)
                 .into_iter()
                 .any(|topic| self.has_counts(topic));
-            let thing = if gets_counts { "count" } else { &self.challenge.record };
+            let noun = if gets_counts { "count" } else { &self.challenge.record };
             let name = match (group.downstream.name.as_str(), group.application.stream.operation) {
                 ("", StreamOperation::Count) => "the counting stage".to_owned(),
                 ("", StreamOperation::Merge) => "the merge stage".to_owned(),
                 ("", _) => "the stream processor".to_owned(),
                 (database, _) => sink(database),
             };
-            (on_failure(&group.application, thing, is_ordered), name)
+            (on_failure(&group.application, noun, is_ordered), name)
         };
         let all: Vec<_> = together(groups.map(handling)).collect();
         match all.as_slice() {

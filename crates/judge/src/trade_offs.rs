@@ -63,13 +63,13 @@ impl Design {
         asked.into_iter().map(|one| one.into_follow_up(random)).collect()
     }
 
-    /// Returns the first group on the path to any database for which `has` is true.
-    fn group_with(&self, has: impl Fn(&GroupSetup, &ApplicationConfig) -> bool) -> Option<&GroupSetup> {
+    /// Returns the first group on the path to any database for which `is_wanted` is true.
+    fn group_with(&self, is_wanted: impl Fn(&GroupSetup, &ApplicationConfig) -> bool) -> Option<&GroupSetup> {
         let mut groups = self
             .on_all_paths(Self::groups_to)
             .into_iter()
             .map(|index| &self.setup.groups[index]);
-        groups.find(|group| has(group, &group.application))
+        groups.find(|group| is_wanted(group, &group.application))
     }
 
     fn partitions(&self) -> u64 {
@@ -104,14 +104,14 @@ impl Design {
         const OVERTAKEN: &str = "Later records of its key overtake it";
         const FOLLOWED: &str = "Later records of its key follow it there, in order";
         let group = self.group_with(|_, application| application.tiers() > 0)?;
-        let (later, right, wrong) = match group.application.keep_order {
+        let (ordering, right, wrong) = match group.application.keep_order {
             true if *self.effective_key() != KeyRule::Subject => return None,
             true => ("with ordered retries", FOLLOWED, OVERTAKEN),
             false => ("without ordered retries", OVERTAKEN, FOLLOWED),
         };
         Some(TradeOff {
             question: format!(
-                "The group “{}” moves a failed record to a retry topic, {later}. What about ordering?",
+                "The group “{}” moves a failed record to a retry topic, {ordering}. What about ordering?",
                 group.name()
             ),
             right: right.to_owned(),
@@ -237,7 +237,10 @@ impl Design {
 
     fn on_outbox(&self) -> Option<TradeOff> {
         let has_outbox = self.has_service() && self.setup.systems.service_writes == ServiceWrites::Outbox;
-        has_outbox.then(|| TradeOff {
+        if !has_outbox {
+            return None;
+        }
+        Some(TradeOff {
             question: "You use the outbox pattern. Its connector crashes, and starts again. What can happen?"
                 .to_owned(),
             right: "Some events are published twice".to_owned(),
@@ -293,8 +296,10 @@ impl Design {
     }
 
     fn on_more_partitions(&self) -> Option<TradeOff> {
-        let is_keyed = *self.effective_key() == KeyRule::Subject;
-        is_keyed.then(|| TradeOff {
+        if *self.effective_key() != KeyRule::Subject {
+            return None;
+        }
+        Some(TradeOff {
             question: format!(
                 "Your key is the {}. Traffic grows, and you add partitions to the running topic. What is the risk?",
                 self.challenge.subject

@@ -125,9 +125,9 @@ impl Examination {
     pub fn follow_ups(&self) -> Vec<(&str, RequirementVerdict)> {
         let challenge = &self.design.challenge;
         let findings = self.findings().filter(|(_, finding)| finding.demand.is_none());
-        let verdicts = findings.map(|own| {
-            let title = challenge.fault_scenarios[own.0.run.fault_scenario].title.as_str();
-            (title, on_runs(challenge, &[own], 1))
+        let verdicts = findings.map(|(outcome, finding)| {
+            let title = challenge.fault_scenarios[outcome.run.fault_scenario].title.as_str();
+            (title, on_runs(challenge, &[(outcome, finding)], 1))
         });
         verdicts.collect()
     }
@@ -166,6 +166,8 @@ impl Examination {
     }
 }
 
+/// Builds the verdict from the findings of the runs so far. Without a failure, it stays open until `wanted` runs are
+/// played.
 pub(super) fn on_runs(
     challenge: &Challenge,
     findings: &[(&TestOutcome, &Finding)],
@@ -176,12 +178,14 @@ pub(super) fn on_runs(
         let max = amounts.entry(*flaw).or_default();
         *max = (*max).max(*amount);
     }
+
     let failures = findings
         .iter()
         .filter_map(|(outcome, finding)| Some(((*outcome, *finding), finding.failure.as_ref()?)));
     let worst = (failures.clone()).min_by_key(|(_, report)| (report.flaw, Reverse(report.amount)));
     let runs = findings.len();
     let failed_runs = failures.count();
+
     let (state, metric, rest) = match worst {
         Some((_, report)) => {
             let share = match runs {
@@ -211,6 +215,7 @@ pub(super) fn on_runs(
     }
 }
 
+/// Returns the start of the sentence about a failure, such as `14 s late`.
 fn metric(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {

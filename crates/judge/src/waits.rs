@@ -25,25 +25,28 @@ pub(super) fn cause(
     allowed_us: Micros,
     has_crashed: bool,
 ) -> Option<Cause> {
-    let holds = path.groups.iter().flat_map(|group| {
-        let holds = [of_retries(path, *group), of_counts(*group), of_fetches(*group)];
-        holds.into_iter().flatten()
+    let delays = path.groups.iter().flat_map(|group| {
+        let delays = [of_retries(path, *group), of_counts(*group), of_fetches(*group)];
+        delays.into_iter().flatten()
     });
-    let holds = holds.chain(path.topics.first().and_then(|source| of_linger(*source)));
-    let (long, short) = match holds.max_by_key(|(hold_us, _)| *hold_us) {
-        Some((hold_us, cause)) if hold_us >= allowed_us => (Some(cause), None),
-        Some((hold_us, cause)) if hold_us >= allowed_us / 4 => (None, Some(cause)),
+    let delays = delays.chain(path.topics.first().and_then(|source| of_linger(*source)));
+    let (long_delay, short_delay) = match delays.max_by_key(|(delay_us, _)| *delay_us) {
+        Some((delay_us, cause)) if delay_us >= allowed_us => (Some(cause), None),
+        Some((delay_us, cause)) if delay_us >= allowed_us / 4 => (None, Some(cause)),
         _ => (None, None),
     };
+
     // Lingering batches arrive in a burst, which saturates a broker only for a moment.
-    let is_lingering = short.as_ref().is_some_and(|cause| cause.hint == Some(Hint::SendAtOnce));
+    let is_lingering = short_delay
+        .as_ref()
+        .is_some_and(|cause| cause.hint == Some(Hint::SendAtOnce));
     let is_burst = |cause: &Cause| is_lingering && cause.hint == Some(Hint::MoreBrokers);
     (path.topics.iter().copied().chain(path.outputs()).find_map(of_writes))
         .or_else(|| path.groups.iter().find_map(|group| of_commits(*group)))
         .or_else(|| path.groups.iter().find_map(|group| of_members(*group, has_crashed)))
-        .or(long)
+        .or(long_delay)
         .or_else(|| overload.cause(path.design, allowed_us).filter(|cause| !is_burst(cause)))
-        .or(short)
+        .or(short_delay)
         .or_else(|| path.groups.iter().find_map(|group| of_transactions(*group)))
         .or_else(|| overload.backlog())
 }
@@ -81,12 +84,17 @@ fn of_writes(focus: Focus) -> Option<Cause> {
     }
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
     let is_lingering = of_linger(focus).is_some();
-    (has_dead_broker && !is_lingering && read(focus, Metric::WAITING) > u64::from(focus.rate()) / 2 + 1).then(|| {
-        let timeout = time_exact(focus.topic().producer.request_timeout_us);
-        Hint::SilentBroker.because(format!(
-            "the producers wait {timeout} for a broker that is silent (request.timeout.ms)"
-        ))
-    })
+    if !has_dead_broker || is_lingering {
+        return None;
+    }
+    // The producers count as stuck once more than half a second of their traffic waits.
+    if read(focus, Metric::WAITING) <= u64::from(focus.rate()) / 2 + 1 {
+        return None;
+    }
+    let timeout = time_exact(focus.topic().producer.request_timeout_us);
+    Some(Hint::SilentBroker.because(format!(
+        "the producers wait {timeout} for a broker that is silent (request.timeout.ms)"
+    )))
 }
 
 /// Returns a cause if the group cannot commit, because too few brokers are left for Kafka's internal topics to accept
@@ -94,19 +102,20 @@ fn of_writes(focus: Focus) -> Option<Cause> {
 fn of_commits(focus: Focus) -> Option<Cause> {
     let group = the_group(focus);
     let broker = &focus.setup().broker;
-    let left = read(focus, Metric::LIVE_BROKERS);
-    let transactions = broker.groups.transactions.min_insync_replicas;
-    let offsets = broker.min_insync_replicas.min(focus.setup().brokers);
+    let live_brokers = read(focus, Metric::LIVE_BROKERS);
+    let transactions_min_isr = broker.groups.transactions.min_insync_replicas;
+    let offsets_min_isr = broker.min_insync_replicas.min(focus.setup().brokers);
     let (what, min_brokers) = match focus.group().application.has_transactions() {
-        true => ("transactions", transactions.max(offsets)),
-        false => ("offsets", offsets),
+        true => ("transactions", transactions_min_isr.max(offsets_min_isr)),
+        false => ("offsets", offsets_min_isr),
     };
-    let brokers = counted(left, "broker");
-    (left < u64::from(min_brokers)).then(|| {
-        Hint::SpareReplica.because(format!(
-            "{group} cannot commit its {what} with {brokers}: their log needs {min_brokers}"
-        ))
-    })
+    if live_brokers >= u64::from(min_brokers) {
+        return None;
+    }
+    let brokers = counted(live_brokers, "broker");
+    Some(Hint::SpareReplica.because(format!(
+        "{group} cannot commit its {what} with {brokers}: their log needs {min_brokers}"
+    )))
 }
 
 /// Returns a cause if the group lags because a consumer was evicted, has crashed or has not joined.
@@ -117,16 +126,19 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     let poll_us = focus.group().record_us() * u64::from(consumer.max_poll_records);
     let is_stable = read(focus, Metric::GROUP_STABLE) > 0;
     if read(focus, Metric::UNPROCESSED) == 0 {
-        None
-    } else if poll_us > consumer.max_poll_interval_us
-        && focus.group().application.workers == 1
-        && (members < consumers || !has_crashed && read(focus, Metric::REDELIVERED) > 0)
-    {
+        return None;
+    }
+
+    // With workers, a consumer goes on polling while its records are processed.
+    let is_poll_too_long = poll_us > consumer.max_poll_interval_us && focus.group().application.workers == 1;
+    let was_evicted = || members < consumers || !has_crashed && read(focus, Metric::REDELIVERED) > 0;
+    let waits_for_session = has_crashed && (members > consumers || members > 0 && !is_stable);
+    if is_poll_too_long && was_evicted() {
         let interval = time_exact(consumer.max_poll_interval_us);
         Some(Hint::SmallerPolls.because(format!(
             "one poll takes longer than {interval} (max.poll.interval.ms), so {group} throws its consumers out"
         )))
-    } else if has_crashed && (members > consumers || members > 0 && !is_stable) {
+    } else if waits_for_session {
         let (hint, setting, timeout_us) = match consumer.protocol {
             Protocol::Classic => (
                 Hint::ShorterSession,
@@ -141,8 +153,9 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
         };
         let timeout = time_exact(timeout_us);
         let name = setting.name;
-        let hold = of_counts(focus).filter(|(hold_us, _)| 2 * hold_us > timeout_us);
-        let more = hold
+        // A step that holds its counts back for more than half as long is named too, as a second clause.
+        let count_delay = of_counts(focus).filter(|(delay_us, _)| 2 * delay_us > timeout_us);
+        let more = count_delay
             .map(|(_, cause)| cause.words.replacen(&group, ", and", 1))
             .unwrap_or_default();
         Some(hint.because(format!(
@@ -153,37 +166,42 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     }
 }
 
+/// Returns how long the retries of a group hold records up, or `None` if they hold up none.
 fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
     let group = the_group(focus);
     let application = &focus.group().application;
     let waits = retry_waits(application);
     let waits_text = retry_waits_text(application);
     let failures = read(focus, Metric::FAILED_ATTEMPTS);
-    let all_us = waits.iter().sum::<Micros>();
+    let total_wait_us = waits.iter().sum::<Micros>();
     let behind = format!("the {} behind it wait", path.records());
-    let is_broken = has_broken_record(focus.world());
-    let hint = match is_broken {
+    let has_poison_pill = has_broken_record(focus.world());
+    let hint = match has_poison_pill {
         true => Hint::TellPoison,
         false if path.writes_other_database(focus) => Hint::OwnGroup,
         false => Hint::ShorterWaits,
     };
+    if has_poison_pill && !application.retries_poison {
+        return None;
+    }
+
     match application.policy {
-        _ if is_broken && !application.retries_poison => None,
-        FailurePolicy::RetryTopics if is_broken && application.keep_order => {
+        FailurePolicy::RetryTopics if has_poison_pill && application.keep_order => {
             let record = &path.design.challenge.record;
             let subject = &path.design.challenge.subject;
             let cause =
                 format!("they follow the broken {record} of their {subject} through the retry topics of {group}");
-            Some((all_us, hint.because(cause)))
+            Some((total_wait_us, hint.because(cause)))
         }
-        FailurePolicy::RetryTopics => (read(focus, Metric::IN_RETRY) > 0 && !is_broken).then(|| {
-            (
-                all_us,
-                hint.because(format!("they wait in the retry topics of {group}, for {waits_text}")),
-            )
-        }),
+        FailurePolicy::RetryTopics => {
+            if read(focus, Metric::IN_RETRY) == 0 || has_poison_pill {
+                return None;
+            }
+            let cause = format!("they wait in the retry topics of {group}, for {waits_text}");
+            Some((total_wait_us, hint.because(cause)))
+        }
         _ if failures == 0 || waits.is_empty() => None,
-        FailurePolicy::Stop if is_broken => {
+        FailurePolicy::Stop if has_poison_pill => {
             let record = &path.design.challenge.record;
             Some((
                 Micros::MAX,
@@ -196,7 +214,7 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
             let cause = hint.because(format!(
                 "{group} tries a record that fails again in place, after {waits_text}, and {behind}"
             ));
-            Some((all_us.max(failures * waits[0]), cause))
+            Some((total_wait_us.max(failures * waits[0]), cause))
         }
     }
 }
@@ -252,10 +270,12 @@ fn of_linger(source: Focus) -> Option<ConfiguredDelay> {
 
 fn of_transactions(focus: Focus) -> Option<Cause> {
     // Most of the unprocessed records are beyond the last stable offset.
-    (2 * read(focus, Metric::UNSTABLE) > read(focus, Metric::UNPROCESSED)).then(|| {
-        Hint::CommitOften.because(format!(
-            "{} waits for a transaction that is still open",
-            the_group(focus)
-        ))
-    })
+    let is_held_back = 2 * read(focus, Metric::UNSTABLE) > read(focus, Metric::UNPROCESSED);
+    if !is_held_back {
+        return None;
+    }
+    Some(Hint::CommitOften.because(format!(
+        "{} waits for a transaction that is still open",
+        the_group(focus)
+    )))
 }

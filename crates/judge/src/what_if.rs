@@ -67,6 +67,7 @@ impl Design {
         if self.is_close(fault_scenario, finding) {
             return Ok(None);
         }
+
         let report = finding.failure.as_ref();
         let verdict = on_runs(challenge, &[(&outcome, &without_allowance(finding))], 1);
         let is_load = !fault_scenario.has_faults() && !self.is_outage(fault_scenario);
@@ -157,7 +158,9 @@ impl Design {
         };
         let limits = self.latency_limits(fault_scenario).into_iter();
         let limits = listed(limits.map(|(us, name)| format!("{} for {name}", time_exact(us))));
-        reminders.extend((!limits.is_empty()).then(|| format!("The limit on latency is {limits}.")));
+        if !limits.is_empty() {
+            reminders.push(format!("The limit on latency is {limits}."));
+        }
         reminders
     }
 
@@ -191,6 +194,7 @@ impl Design {
         if !chosen.contains(&correct) {
             chosen.push(correct);
         }
+
         // A violation that the challenge permits may really happen, so it cannot serve as a wrong answer.
         let is_forbidden = |flaw: &ViolationKind| {
             let mut databases = 0..self.challenge.databases.len();
@@ -210,10 +214,11 @@ impl Design {
         {
             chosen.push(other);
         }
+
         let flaws = ViolationKind::ALL.into_iter().rev().map(Effect::Flaw);
         let missing = [Effect::GivenUp, Effect::Refused, Effect::Undelivered, Effect::Lost];
-        let all = [Effect::None].into_iter().chain(flaws).chain(missing);
-        all.filter(|effect| chosen.contains(effect)).collect()
+        let mildest_first = [Effect::None].into_iter().chain(flaws).chain(missing);
+        mildest_first.filter(|effect| chosen.contains(effect)).collect()
     }
 
     fn choice(&self, effect: Effect, fault_scenario: &FaultScenario) -> String {

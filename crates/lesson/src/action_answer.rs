@@ -63,7 +63,11 @@ impl ActionQuestion<'_> {
         let held_us = self.clip.start + 1;
         let script = self.known.setup().commands.iter();
         let of_clip = script.filter(|(at_us, _)| held_us < *at_us && *at_us <= self.clip.end);
-        let replaced_us = of_clip.clone().map(|(at_us, _)| *at_us).min().filter(|_| has_scripted);
+        let replaced_us = if has_scripted {
+            of_clip.clone().map(|(at_us, _)| *at_us).min()
+        } else {
+            None
+        };
         let at_us = replaced_us.unwrap_or(self.clip.start + ANSWER_DELAY_US);
 
         let mut actions = vec![(held_us, Command::HoldScript)];

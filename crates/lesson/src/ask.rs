@@ -120,6 +120,7 @@ impl Ask {
             Ok(is_on) => Ok(is_on),
             Err(_) => Err(baseline.error("baseline must be true or false".to_owned())),
         });
+
         let answers = match (table.get("choices"), table.get("number")) {
             (Some(choices), None) => {
                 let tables = errors.take(choices.tables("a choice"))?;
@@ -146,6 +147,7 @@ impl Ask {
             }
             (None, Some(number)) => {
                 let mut measured = errors.take(number.table("what is counted"))?;
+                // The number is read at the end of the clip, as if by the next step, so `since` may name this one.
                 let observe = Checkpoint::read_metric(&mut measured, step + 1, known, errors);
                 let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, errors));
                 let unit = table.read("unit", errors, |unit| unit.line().map(str::to_owned));
@@ -233,7 +235,8 @@ impl Ask {
     /// All right answers in the run as it is written. A valid prediction has exactly one.
     pub(crate) fn solutions(&self, before: &[u64], world: &World) -> Vec<Solution> {
         let mut values = self.counts(world).into_iter().zip(before);
-        let mut next = |checkpoint: &Checkpoint| {
+        // The values come in the order of the checkpoints, so each checkpoint must take exactly one.
+        let mut next_value = |checkpoint: &Checkpoint| {
             let (now, before) = values.next().unwrap_or((0, &0));
             if checkpoint.since.is_some() {
                 now.saturating_sub(*before)
@@ -244,14 +247,18 @@ impl Ask {
         match &self.answers {
             Answers::Choices(choices) => {
                 let holds = choices.iter().map(|choice| {
-                    let all: Vec<bool> = choice.when.iter().map(|c| c.holds(next(c))).collect();
-                    choice.actions.is_empty() && all.iter().all(|holds| *holds)
+                    let results: Vec<bool> = choice
+                        .when
+                        .iter()
+                        .map(|condition| condition.holds(next_value(condition)))
+                        .collect();
+                    choice.actions.is_empty() && results.iter().all(|holds| *holds)
                 });
                 let holds: Vec<bool> = holds.collect();
                 let right = holds.iter().enumerate().filter(|(_, holds)| **holds);
                 right.map(|(index, _)| Solution::Choice(index)).collect()
             }
-            Answers::Number(number) => vec![Solution::Number(next(&number.observe))],
+            Answers::Number(number) => vec![Solution::Number(next_value(&number.observe))],
         }
     }
 }
@@ -307,6 +314,7 @@ pub(crate) fn read_conditions(
         return Err(errors.add(value.error(format!("{field} must say {purpose}"))));
     }
     errors.each(tables, |mut table, errors| {
+        // The end of the clip counts as the next step, so `since` may name this one.
         let checkpoint = Checkpoint::read(&mut table, step + 1, known, errors)?;
         check_counts_from_own_step(checkpoint, step, errors)
     })

@@ -78,20 +78,21 @@ impl Scenario {
             words.sum::<usize>() as u64
         };
         let steps = self.steps.iter().map(|step| {
-            let watched = step.viewing_us(&(step.at_us..step.until_us())) / 1000;
-            let asked = step.ask.as_ref().map_or(0, |ask| {
+            let clip_ms = step.viewing_us(&(step.at_us..step.until_us())) / 1000;
+            let question_ms = step.ask.as_ref().map_or(0, |ask| {
                 let mut texts = vec![ask.question.clone()];
                 texts.extend(ask.choices().iter().map(|choice| choice.answer.clone()));
                 // A reader is expected to try one wrong action first.
                 let wrong = ask.choices().iter().find(|choice| !choice.actions.is_empty());
                 texts.extend(wrong.map(|choice| choice.why.clone()));
-                QUESTION_MS + words(&texts) * WORD_MS + wrong.map_or(0, |_| watched)
+                let attempt_ms = if wrong.is_some() { clip_ms } else { 0 };
+                QUESTION_MS + words(&texts) * WORD_MS + attempt_ms
             });
             let texts = Vec::from_iter(step.open_texts().cloned());
-            asked + watched + words(&texts) * WORD_MS
+            question_ms + clip_ms + words(&texts) * WORD_MS
         });
-        let whole: u64 = steps.sum::<u64>() + words(&self.remember) * WORD_MS;
-        whole.div_ceil(60_000)
+        let total_ms: u64 = steps.sum::<u64>() + words(&self.remember) * WORD_MS;
+        total_ms.div_ceil(60_000)
     }
 }
 

@@ -69,6 +69,8 @@ impl Checkpoint {
         Self::read_fields(table, step, known, errors)
     }
 
+    /// Reads the fields that say what is measured, and leaves any other fields to the caller. `since` must name a step
+    /// before `step`.
     pub(crate) fn read_fields(
         table: &Table,
         step: usize,
@@ -96,6 +98,7 @@ impl Checkpoint {
             1 => Err(value.error("the first step has none before it to count from".to_owned())),
             _ => Ok(value.integer(1..=step as u64 - 1)? as usize),
         });
+        // A misspelled `partition` or `key` is reported already, and must not count as missing too.
         if let Ok(observe) = observe
             && !observe.allows(table.get("partition").is_some(), table.get("key").is_some())
             && !["partition", "key"].iter().any(|name| table.misnamed(name).is_some())
@@ -121,15 +124,17 @@ impl Checkpoint {
         errors: &mut ErrorCollector,
     ) -> Result<(Option<u64>, Option<u64>), ErrorReported> {
         let [equals, at_least, at_most] = Self::BOUNDS.map(|name| {
-            if let Some(told) = table.misnamed(name) {
-                return Err(told);
+            if let Some(reported) = table.misnamed(name) {
+                return Err(reported);
             }
             table.read_if_there(name, errors, |value| value.integer(0..=u64::MAX))
         });
         let equals = equals?;
         let at_least = at_least?;
         let at_most = at_most?;
-        if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
+        // Exactly one of the two forms must be there.
+        let has_range = at_least.is_some() || at_most.is_some();
+        if equals.is_some() == has_range {
             return Err(errors.add(location.missing(Missing::Bounds, NEEDS_BOUNDS.to_owned())));
         }
         if at_least.zip(at_most).is_some_and(|(min, max)| min > max) {

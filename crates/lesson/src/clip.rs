@@ -54,11 +54,13 @@ impl Step {
             return 0;
         };
         let played = of.start.max(self.at_us)..of.end.min(self.until_us());
-        let whole = played.end.saturating_sub(played.start);
-        let within = |part: &Range<Micros>| part.end.min(played.end).saturating_sub(part.start.max(played.start));
-        let not_plain: Micros = self.skips.iter().chain(&self.fast).map(within).sum();
-        let fast = |part| within(part) * 1000 / u64::from(fast_permille(part, permille));
-        whole.saturating_sub(not_plain) * 1000 / u64::from(permille) + self.fast.iter().map(fast).sum::<u64>()
+        let played_us = played.end.saturating_sub(played.start);
+        let overlap_us = |part: &Range<Micros>| part.end.min(played.end).saturating_sub(part.start.max(played.start));
+
+        let skipped_or_fast_us: Micros = self.skips.iter().chain(&self.fast).map(overlap_us).sum();
+        let normal_viewing_us = played_us.saturating_sub(skipped_or_fast_us) * 1000 / u64::from(permille);
+        let fast_viewing_us = |part| overlap_us(part) * 1000 / u64::from(fast_permille(part, permille));
+        normal_viewing_us + self.fast.iter().map(fast_viewing_us).sum::<u64>()
     }
 
     /// Returns whether an event at that time is visible in the clip, with enough viewing time before and after it. A clip

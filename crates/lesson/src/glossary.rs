@@ -170,16 +170,15 @@ fn take<T: Default>(
     (value, source): (&Value, &str),
     errors: &mut ErrorCollector,
 ) -> Result<T, ErrorReported> {
-    let mut told = Ok(T::default());
-    match read {
+    let text_errors = match read {
         Ok(read) => return Ok(read),
-        Err(wrong) => {
-            for e in wrong {
-                told = Err(errors.add(value.error_inside(source, e.at, e.message)));
-            }
-        }
+        Err(text_errors) => text_errors,
+    };
+    let mut result = Ok(T::default());
+    for error in text_errors {
+        result = Err(errors.add(value.error_inside(source, error.at, error.message)));
     }
-    told
+    result
 }
 
 #[cfg(test)]

@@ -109,9 +109,9 @@ impl fmt::Display for ShownEvent {
 
 impl EventPattern {
     fn parse(text: &str, known: &ReferenceScope) -> Result<Self, String> {
-        let (name, of) = text.split_once(':').unwrap_or((text, ""));
+        let (name, target) = text.split_once(':').unwrap_or((text, ""));
         let name = name.trim();
-        let of = of.trim();
+        let target = target.trim();
         let names = || EventKind::all().iter().map(|kind| kind.name);
         let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
             return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {
@@ -124,20 +124,20 @@ impl EventPattern {
                 Err(error) => Err(error.to_string()),
             };
         };
-        if of.is_empty() {
+        if target.is_empty() {
             return Ok(Self::Kind(kind, None));
         }
-        let of = Target::read(of, known)?;
-        match of {
+        let target = Target::read(target, known)?;
+        match target {
             Target::Partition(_)
             | Target::Broker(_)
             | Target::Producer(_)
             | Target::Consumer(_)
             | Target::Key(_)
             | Target::Part(_)
-            | Target::Record(..) => Ok(Self::Kind(kind, Some(of))),
+            | Target::Record(..) => Ok(Self::Kind(kind, Some(target))),
             _ => Err(format!(
-                "an event is about a partition, a broker, a producer, a consumer, a key or a record, not about {of}"
+                "an event is about a partition, a broker, a producer, a consumer, a key or a record, not about {target}"
             )),
         }
     }
@@ -150,10 +150,10 @@ fn is_of_the_topic(fact: &Fact, focus: Focus) -> bool {
     fact.record().is_some() || partition.is_none_or(|partition| Some(partition.topic) == focus.topic_id())
 }
 
-fn is_about(event: &Event, of: &Target, focus: Focus) -> bool {
+fn is_about(event: &Event, target: &Target, focus: Focus) -> bool {
     let fact = &event.fact;
     let key = |key: &str| focus.dictionary().find_key(key);
-    match of {
+    match target {
         Target::Partition(row) => fact
             .partition()
             .is_some_and(|partition| partition.index == row.index(focus.partition_count(), &focus.topic().producer)),

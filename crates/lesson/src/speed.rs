@@ -29,13 +29,14 @@ impl FromStr for Speed {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let text = text.trim();
-        let permille = if text == "max" {
+        if text == "max" {
             return Ok(Speed::Max);
-        } else if let Some(part) = text.strip_prefix("1/") {
-            decimal::parse(part, 0)
+        }
+        let permille = if let Some(divisor) = text.strip_prefix("1/") {
+            decimal::parse(divisor, 0)
                 .ok()
-                .filter(|part| *part > 0 && 1000_u64.is_multiple_of(*part))
-                .map(|part| 1000 / part)
+                .filter(|divisor| *divisor > 0 && 1000_u64.is_multiple_of(*divisor))
+                .map(|divisor| 1000 / divisor)
         } else {
             decimal::parse(text.trim_end_matches(['x', '×']), 3).ok()
         };

@@ -153,6 +153,7 @@ impl<'a> ReferenceScope<'a> {
         self.doubts
     }
 
+    /// Checks that the workload or the script of the topic has records with that key.
     pub(crate) fn check_key(&self, key: &str) -> Result<(), String> {
         let commanded = self.commands().flat_map(|(_, command)| match command {
             Command::Keys(keys) => keys.as_slice(),
@@ -214,6 +215,7 @@ impl<'a> ReferenceScope<'a> {
         }
     }
 
+    /// Checks that the view *System* has a card with that name.
     fn check_part(&self, name: &str) -> Result<(), String> {
         let setup = self.setup;
         let systems = System::ALL.into_iter().filter(|system| setup.has_system(*system));
@@ -222,7 +224,9 @@ impl<'a> ReferenceScope<'a> {
             .chain(["effects", "east", "west", "mirror", "tail", "repeats", "waits"])
             .chain(["quorum"])
             .collect();
-        names.extend(setup.has_system(System::Connect).then_some("outbox"));
+        if setup.has_system(System::Connect) {
+            names.push("outbox");
+        }
         names.extend(setup.names(Scope::Topic).into_iter().chain(all_groups(setup)));
         // Parts in the west region have the prefix `west `, and a remote topic there has the prefix `east.`.
         let prefixes = [
@@ -233,13 +237,13 @@ impl<'a> ReferenceScope<'a> {
             "retries of ",
             "east.",
         ];
-        let own = prefixes
+        let bare_name = prefixes
             .iter()
             .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));
-        if names.contains(&own) || self.doubts.contains(Setting::MORE_TOPICS) {
+        if names.contains(&bare_name) || self.doubts.contains(Setting::MORE_TOPICS) {
             return Ok(());
         }
-        let hint = did_you_mean(own, names.iter().copied());
+        let hint = did_you_mean(bare_name, names.iter().copied());
         Err(format!("the run has no part \"{}\"{hint}", decimal::shorten(name)))
     }
 
@@ -281,15 +285,16 @@ impl Target {
         let Setup {
             broker_ids, brokers, ..
         } = known.setup;
-        let start = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
-        let is_broker = start.trim() == "broker" || start.starts_with("replica ") && start.ends_with('@');
-        let target: Self = match text[start.len()..].parse() {
+        let prefix = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let is_broker = prefix.trim() == "broker" || prefix.starts_with("replica ") && prefix.ends_with('@');
+        let target: Self = match text[prefix.len()..].parse() {
             Ok(id) if is_broker && broker_ids != BrokerIds::PLAIN => {
-                format!("{start}{}", broker_ids.find(id, *brokers)?.0).parse()?
+                format!("{prefix}{}", broker_ids.find(id, *brokers)?.0).parse()?
             }
             _ => text.parse()?,
         };
-        target.check(known).map(|()| target)
+        target.check(known)?;
+        Ok(target)
     }
 
     fn check(&self, known: &ReferenceScope) -> Result<(), String> {

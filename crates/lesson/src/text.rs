@@ -84,10 +84,10 @@ impl Text {
     pub(crate) fn parse_paragraphs(source: &str, check_term: CheckTerm) -> Result<Vec<Self>, Vec<TextError>> {
         let mut paragraphs = Vec::new();
         let mut errors = Vec::new();
-        let mut from = None;
+        let mut paragraph_start = None;
         let mut at = 0;
-        let mut close = |from: &mut Option<usize>, end: usize| {
-            let Some(start) = from.take() else { return };
+        let mut close = |paragraph_start: &mut Option<usize>, end: usize| {
+            let Some(start) = paragraph_start.take() else { return };
             match Text::parse(source[start..end].trim_end(), check_term) {
                 Ok(paragraph) => paragraphs.push(paragraph),
                 Err(wrong) => errors.extend(wrong.into_iter().map(|e| TextError { at: e.at + start, ..e })),
@@ -95,13 +95,13 @@ impl Text {
         };
         for line in source.split_inclusive('\n') {
             if line.trim().is_empty() {
-                close(&mut from, at);
+                close(&mut paragraph_start, at);
             } else {
-                from.get_or_insert(at + line.len() - line.trim_start().len());
+                paragraph_start.get_or_insert(at + line.len() - line.trim_start().len());
             }
             at += line.len();
         }
-        close(&mut from, source.len());
+        close(&mut paragraph_start, source.len());
         if errors.is_empty() { Ok(paragraphs) } else { Err(errors) }
     }
 

@@ -59,6 +59,7 @@ fn read_variant(table: &mut Table, context: &Context, errors: &mut ErrorCollecto
     table.only(&FIELDS, errors);
     let mut setup = context.known.setup().clone();
     let mut doubts = context.known.doubts().clone();
+    // A variant needs `set` only if it has no actions.
     let set = match (table.get("set"), table.get("actions")) {
         (None, Some(_)) => Ok(None),
         _ => table.need("set", errors).map(Some),

@@ -109,21 +109,26 @@ impl Scenario {
             let later = self.steps[number - 1..].iter().flat_map(|step| &step.checkpoints);
             let from_here = later.filter(|checkpoint| checkpoint.since == Some(number));
             before.extend(from_here.map(|checkpoint| (checkpoint.location, checkpoint.observe(&world))));
-            let seen = values(&step.checkpoints, &world, &before);
-            let attempts = step.play_answers(&world);
+            let observed = values(&step.checkpoints, &world, &before);
+
+            let answer_failures = step.play_answers(&world);
             // Play the clip on a clone of the world if it lasts beyond the start of the next step.
             let next_us = self.steps.get(number).map_or(self.until_us, |next| next.at_us);
             let mut copy = (step.until_us() > next_us).then(|| world.clone());
-            let watched = step.watch(copy.as_mut().unwrap_or(&mut world), self.until_us);
-            let kind = broken(&seen).into_iter().chain(attempts).chain(watched);
-            failures.extend(kind.map(|(location, kind)| Failure {
+            let clip_failures = step.watch(copy.as_mut().unwrap_or(&mut world), self.until_us);
+            let step_failures = broken(&observed)
+                .into_iter()
+                .chain(answer_failures)
+                .chain(clip_failures);
+            failures.extend(step_failures.map(|(location, kind)| Failure {
                 step: Some(number),
                 title: step.title.clone(),
                 location,
                 kind,
             }));
-            steps.push(seen);
+            steps.push(observed);
         }
+
         world.run_until(self.until_us);
         let variants = self
             .variants
@@ -216,36 +221,39 @@ impl Step {
         if self.shows.is_empty() && self.ask.is_none() {
             return Vec::new();
         }
-        let mut seen = world.trace().count();
+        let mut last_event = world.trace().count();
         let before = self.ask.as_ref().map(|ask| ask.counts(world));
         // For each event, the time of its first occurrence, and whether any occurrence is visible.
-        let mut times: Vec<(Option<Micros>, bool)> = vec![(None, false); self.shows.len()];
+        let mut occurrences: Vec<(Option<Micros>, bool)> = vec![(None, false); self.shows.len()];
         let mut wrong = Vec::new();
-        let mut play = |world: &mut World, until: Micros, times: &mut Vec<(Option<Micros>, bool)>| {
+        let mut play = |world: &mut World, until: Micros, occurrences: &mut Vec<(Option<Micros>, bool)>| {
             while world.now() < until {
                 world.run_until((world.now() + SLICE_US).min(until));
-                for event in world.trace().since(seen) {
-                    for (shown, (first, is_seen)) in self.shows.iter().zip(times.iter_mut()) {
+                for event in world.trace().since(last_event) {
+                    for (shown, (first, is_seen)) in self.shows.iter().zip(occurrences.iter_mut()) {
                         if !*is_seen && shown.is(event, world.focus(&self.selection)) {
                             first.get_or_insert(event.at);
                             *is_seen = self.is_seen(event.at);
                         }
                     }
                 }
-                seen = world.trace().count();
+                last_event = world.trace().count();
             }
         };
-        play(world, self.until_us(), &mut times);
+
+        play(world, self.until_us(), &mut occurrences);
         if let (Some(ask), Some(before)) = (&self.ask, before) {
             let right = ask.solutions(&before, world).len();
             if right != 1 && !ask.has_actions() {
                 wrong.push((ask.location, FailureKind::RightChoices(right)));
             }
         }
-        if times.iter().any(|(first, is_seen)| !is_seen && first.is_none()) {
-            play(&mut world.clone(), end, &mut times);
+
+        // If an event has not happened yet, play on to the `end` of the run, so that the failure can say when it does.
+        if occurrences.iter().any(|(first, is_seen)| !is_seen && first.is_none()) {
+            play(&mut world.clone(), end, &mut occurrences);
         }
-        let unseen = self.shows.iter().zip(times).filter(|(_, (_, is_seen))| !is_seen);
+        let unseen = self.shows.iter().zip(occurrences).filter(|(_, (_, is_seen))| !is_seen);
         wrong.extend(unseen.map(|(shown, (at_us, _))| {
             let event = shown.to_string();
             let clip = self.at_us..self.until_us();

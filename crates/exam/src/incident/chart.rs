@@ -25,10 +25,14 @@ impl IncidentRun {
     /// Returns the chart that came with the alert. With a fix, it continues as far as that has been played.
     #[must_use]
     pub fn chart(&self) -> LagChart {
-        let last_s = self.fix.map_or(ALERT_S, |_| INSPECTION_S + FIX_S);
+        let last_s = if self.fix.is_some() {
+            INSPECTION_S + FIX_S
+        } else {
+            ALERT_S
+        };
         let seconds = (CHART_FROM_S..=last_s).step_by(LagChart::SCRAPE_INTERVAL_S as usize);
         let scrapes = seconds.filter_map(|second| self.samples.get(second as usize - 1));
-        let curve = |index| Vec::from_iter(scrapes.clone().map(|one| one.reported_lag(index)));
+        let curve = |index| Vec::from_iter(scrapes.clone().map(|sample| sample.reported_lag(index)));
         LagChart {
             curves: (0..self.world().first().partition_count().into()).map(curve).collect(),
             alert_s: ALERT_S - CHART_FROM_S,

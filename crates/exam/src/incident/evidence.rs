@@ -78,11 +78,16 @@ fn group(world: &World) -> Evidence {
     }
 }
 
+/// Returns the row of one partition, with the columns of `kafka-consumer-groups --describe`.
 fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), grouped);
     // Only the leader knows the end of the log.
     let id = topic.topic_id().map(|id| id.partition_at(partition.index));
-    let end = partition.leader.and(id).map(|id| topic.readable_end(id));
+    let end = if partition.leader.is_some() {
+        id.map(|id| topic.readable_end(id))
+    } else {
+        None
+    };
     let lag = end
         .zip(partition.committed)
         .map(|(end, committed)| end.saturating_sub(committed));
@@ -95,7 +100,7 @@ fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
         or_dash(partition.committed),
         or_dash(end),
         or_dash(lag),
-        or_dash(owner.map(|one| one.consumer.into())),
+        or_dash(owner.map(|span| span.consumer.into())),
     ]
 }
 
@@ -124,7 +129,8 @@ fn rates(readings: &Readings) -> Evidence {
         Vec::from_iter([name].into_iter().chain(rates.map(grouped)))
     };
     let partitions = readings.partitions.iter();
-    let partitions = partitions.map(|one| row(format!("P{}", one.index), one.rate_in, one.rate_out));
+    let partitions =
+        partitions.map(|partition| row(format!("P{}", partition.index), partition.rate_in, partition.rate_out));
     let total = row("All".to_owned(), readings.rate_in, readings.rate_out);
     Evidence {
         caption: format!(
@@ -141,12 +147,12 @@ pub(super) fn milliseconds(us: u64) -> String {
 }
 
 fn consumers(readings: &Readings) -> Evidence {
-    let rows = readings.consumers.iter().map(|one| {
+    let rows = readings.consumers.iter().map(|consumer| {
         vec![
-            one.number.to_string(),
-            format!("{} %", one.busy_percent),
-            milliseconds(one.record_us.before),
-            milliseconds(one.record_us.now),
+            consumer.number.to_string(),
+            format!("{} %", consumer.busy_percent),
+            milliseconds(consumer.record_us.before),
+            milliseconds(consumer.record_us.now),
         ]
     });
     Evidence {
@@ -158,8 +164,8 @@ fn consumers(readings: &Readings) -> Evidence {
 
 fn database(readings: &Readings) -> Evidence {
     let row = |name: &str, time: Change| vec![name.to_owned(), milliseconds(time.before), milliseconds(time.now)];
-    let total = readings.mean(|one| one.record_us);
-    let waiting = readings.mean(|one| one.database_us);
+    let total = readings.mean(|consumer| consumer.record_us);
+    let waiting = readings.mean(|consumer| consumer.database_us);
     let own = Change {
         before: total.before - waiting.before,
         now: total.now - waiting.now,
@@ -209,11 +215,11 @@ impl LogLine {
 
 fn errors(readings: &Readings) -> Evidence {
     let rows = readings.log.iter();
-    let rows = rows.map(|one| {
+    let rows = rows.map(|entry| {
         vec![
-            one.line.text(),
-            one.times.to_string(),
-            format!("{} s ago", one.seconds_ago),
+            entry.line.text(),
+            entry.times.to_string(),
+            format!("{} s ago", entry.seconds_ago),
         ]
     });
     Evidence {

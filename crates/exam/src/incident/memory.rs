@@ -35,7 +35,7 @@ impl OnCallMemory {
         if !self.seen.contains(&self.last) {
             self.seen.push(self.last.clone());
         }
-        if LagCause::ALL.into_iter().all(|cause| has(&self.seen, cause)) {
+        if LagCause::ALL.into_iter().all(|cause| contains_cause(&self.seen, cause)) {
             self.seen.clear();
         }
     }
@@ -54,10 +54,10 @@ impl OnCallMemory {
             let others = LagCause::ALL.into_iter().filter(|cause| cause.row().id != self.last);
             Vec::from_iter(others.filter(|cause| is_wanted(*cause)))
         };
-        let is_new = |cause| !has(&self.seen, cause);
-        let repeats: bool = random.random();
+        let is_new = |cause| !contains_cause(&self.seen, cause);
+        let repeats_missed: bool = random.random();
         let by_priority = [
-            all_with(&|cause| repeats && has(&self.missed, cause)),
+            all_with(&|cause| repeats_missed && contains_cause(&self.missed, cause)),
             all_with(&|cause| is_new(cause) && is_finished(cause.row().lesson)),
             all_with(&|cause| is_new(cause) && LagCause::BASIC.contains(&cause)),
             all_with(&is_new),
@@ -65,6 +65,7 @@ impl OnCallMemory {
         // Only an edited store can leave no cause.
         let causes = by_priority.into_iter().find(|causes| !causes.is_empty());
         let cause = pick(random, &causes.unwrap_or(LagCause::ALL.into()));
+        // A seed cannot be computed from its cause, so draw until one fits.
         loop {
             let seed = random.random_range(0..Incident::SEEDS);
             if Incident::from_seed(seed).cause == cause {
@@ -74,6 +75,6 @@ impl OnCallMemory {
     }
 }
 
-fn has(ids: &[String], cause: LagCause) -> bool {
+fn contains_cause(ids: &[String], cause: LagCause) -> bool {
     ids.iter().any(|id| id == cause.row().id)
 }

@@ -152,7 +152,10 @@ impl Incident {
         let mut random = self.random.clone();
         let mut causes = vec![self.cause];
         while causes.len() < FEW_CHOICES {
-            causes.extend(Some(pick(&mut random, &LagCause::BASIC)).filter(|cause| !causes.contains(cause)));
+            let cause = pick(&mut random, &LagCause::BASIC);
+            if !causes.contains(&cause) {
+                causes.push(cause);
+            }
         }
         // The cause's usual fix comes first, because it is the most tempting one.
         let mut fixes = vec![self.fix];
@@ -169,6 +172,7 @@ impl Incident {
         )
     }
 
+    /// Sets up the healthy system: an even load that keeps each consumer less than half busy.
     fn set_up(&mut self, group: &str) {
         let keys = self.even_keys();
         let script = &mut self.script;
@@ -221,6 +225,7 @@ impl Incident {
         load
     }
 
+    /// Schedules `action` for the moment at which the trouble begins.
     fn act(&mut self, action: String) {
         self.script.act(self.fault_ms, action);
     }
@@ -231,6 +236,7 @@ impl Incident {
         self.rollback = Some(vec![format!("redeploy-consumers:{old_settings}")]);
     }
 
+    /// Adds the settings and actions that bring about the cause. Some variants change the right fix.
     fn add_fault(&mut self) {
         let overload = self.random.random_range(OVERLOAD);
         match self.cause {
@@ -240,6 +246,7 @@ impl Incident {
                     self.fix = Fix::Batch;
                 }
                 let percent = self.random.random_range(65..85);
+                // The hot key alone must give its consumer `overload` times the work that it can do.
                 let load = overload * 100.0 / f64::from(percent * self.consumers);
                 self.set_load(load..load + 0.01);
                 self.act(format!("keys:hot:{percent}"));
@@ -256,13 +263,14 @@ impl Incident {
             }
             LagCause::PoisonPill => {
                 let partition = self.random.random_range(0..self.partitions);
+                // The offset that the partition has reached when the trouble begins.
                 let offset = self.fault_ms as f64 / 1_000.0 * self.rate / f64::from(self.partitions);
                 self.script
                     .set(Setting::POISON, format!("offset:{partition}:{offset:.0}"));
                 self.script.set(Setting::RETRY_DELAYS_MS, 2_000);
             }
             LagCause::RebalanceLoop => {
-                // The first poll after a deployment is large.
+                // The first poll after a deployment is large. A full one takes 8 s, and only 5 s are allowed.
                 let record_ms = self.set_load(0.6..0.7) * self.budget_ms();
                 self.script
                     .set(Setting::MAX_POLL_RECORDS, (8_000.0 / record_ms).round());

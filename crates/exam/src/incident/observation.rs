@@ -74,7 +74,8 @@ impl Readings {
     fn outgrown(&self, is_at_limit: bool) -> Option<String> {
         let is_saturated = |one: &ConsumerReadings| one.busy_percent >= SATURATED_PERCENT && !one.has_slowed();
         let Change { before, now } = self.rate_in;
-        let has_outgrown = self.consumers.iter().all(is_saturated) && 2 * now >= 3 * before;
+        let has_risen_by_half = 2 * now >= 3 * before;
+        let has_outgrown = self.consumers.iter().all(is_saturated) && has_risen_by_half;
         if !has_outgrown || is_at_limit != (self.consumers.len() >= self.partitions.len()) {
             return None;
         }
@@ -89,10 +90,13 @@ impl Readings {
     }
 
     fn slow_member(&self) -> Option<String> {
-        let mut slow = self.consumers.iter().filter(|one| one.has_slowed());
-        let one = slow.next().filter(|_| slow.next().is_none())?;
-        let [now, before] = [one.record_us.now, one.record_us.before].map(milliseconds);
-        let number = one.number;
+        let mut slow = self.consumers.iter().filter(|consumer| consumer.has_slowed());
+        let consumer = slow.next()?;
+        if slow.next().is_some() {
+            return None;
+        }
+        let [now, before] = [consumer.record_us.now, consumer.record_us.before].map(milliseconds);
+        let number = consumer.number;
         Some(format!(
             "Only consumer {number} is slower. It needs {now} per record instead of {before}."
         ))
@@ -109,6 +113,7 @@ impl Readings {
         ))
     }
 
+    /// Quotes the latest wanted line of the log that was logged more than once.
     fn repeated(&self, is_wanted: fn(LogLine) -> bool) -> Option<String> {
         let found = self.log.iter().find(|one| one.times >= 2 && is_wanted(one.line))?;
         Some(format!("“{}” was logged {} times.", found.line.text(), found.times))
@@ -139,14 +144,19 @@ impl Readings {
     }
 
     fn missing_commits(&self) -> Option<String> {
-        let (rate_in, out) = (self.rate_in.now, self.rate_out.now);
+        let rate_in = self.rate_in.now;
+        let out = self.rate_out.now;
         let keep_up = self
             .partitions
             .iter()
             .all(|one| one.has_leader && one.rate_in.now <= one.rate_out.now + 1);
         let have_time = self.consumers.iter().all(|one| one.busy_percent < SATURATED_PERCENT);
-        (keep_up && have_time && !self.lag_falls && self.rebalance_loop().is_none())
-            .then(|| format!("{rate_in} records a second come in, and {out} are processed. Yet the lag grows."))
+        if !keep_up || !have_time || self.lag_falls || self.rebalance_loop().is_some() {
+            return None;
+        }
+        Some(format!(
+            "{rate_in} records a second come in, and {out} are processed. Yet the lag grows."
+        ))
     }
 
     fn no_leader(&self) -> Option<String> {
@@ -156,8 +166,13 @@ impl Readings {
     }
 
     fn uneven_assignment(&self) -> Option<String> {
-        let mut consumers = self.consumers.iter();
-        let owner = consumers.find(|one| one.partitions == self.partitions.len() && self.rebalance_loop().is_none())?;
+        if self.rebalance_loop().is_some() {
+            return None;
+        }
+        let owner = self
+            .consumers
+            .iter()
+            .find(|consumer| consumer.partitions == self.partitions.len())?;
         Some(format!(
             "Consumer {} has all partitions of the busy topic, and the other has the quiet one.",
             owner.number
@@ -165,8 +180,14 @@ impl Readings {
     }
 
     fn catching_up(&self) -> Option<String> {
-        let (rate_in, out) = (self.rate_in.now, self.rate_out.now);
-        (self.lag_falls && out > rate_in && self.no_leader().is_none() && self.rebalance_loop().is_none())
-            .then(|| format!("{out} records a second are processed, only {rate_in} come in, and nothing fails."))
+        let rate_in = self.rate_in.now;
+        let out = self.rate_out.now;
+        let is_draining = self.lag_falls && out > rate_in;
+        if !is_draining || self.no_leader().is_some() || self.rebalance_loop().is_some() {
+            return None;
+        }
+        Some(format!(
+            "{out} records a second are processed, only {rate_in} come in, and nothing fails."
+        ))
     }
 }

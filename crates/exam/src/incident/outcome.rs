@@ -55,7 +55,11 @@ impl IncidentRun {
     /// Marks the fix. `None` until it has been played.
     #[must_use]
     pub fn outcome(&self) -> Option<FixOutcome> {
-        let fix = self.fix.filter(|_| self.is_over())?;
+        let fix = self.fix?;
+        if !self.is_over() {
+            return None;
+        }
+
         let works = self.has_caught_up() || self.lag_falls();
         let objection = self.harm_of(fix).or_else(|| self.why_useless(fix));
         let removes_cause = fix == self.incident.fix || fix == Fix::RollBack && self.incident.rollback.is_some();
@@ -80,6 +84,7 @@ impl IncidentRun {
         })
     }
 
+    /// Describes what the lag has done since the fix, as a clause.
     fn trend(&self) -> Option<String> {
         let last = self.samples.last()?;
         let lag: u64 = last.lag.iter().sum();
@@ -108,6 +113,7 @@ impl IncidentRun {
                 late => format!("It broke the ordering of {}.", counted(late, "record")),
             });
         }
+        // The one poison pill of an incident belongs in the DLQ.
         let poison_pills = u64::from(self.incident.cause == LagCause::PoisonPill);
         let good = read(Metric::DEAD_LETTERS).saturating_sub(poison_pills);
         if good > 0 {
@@ -162,7 +168,9 @@ impl IncidentRun {
     fn lag_falls(&self) -> bool {
         let periods = self.samples.rchunks(JUDGED_S);
         let mut lowest = periods.filter_map(|period| period.iter().map(|one| one.lag.iter().sum::<u64>()).min());
-        let (last, earlier) = (lowest.next().unwrap_or(0), lowest.nth(1).unwrap_or(0));
+        let last = lowest.next().unwrap_or(0);
+        // Leave out one period between the two, and require a fall of a tenth.
+        let earlier = lowest.nth(1).unwrap_or(0);
         last * 10 <= earlier * 9
     }
 }

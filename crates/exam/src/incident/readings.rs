@@ -12,6 +12,8 @@ use tiny_sort::stable::sort_by_key;
 pub(super) const RECENT_S: usize = 15;
 /// The seconds that the log goes back.
 pub(super) const LOG_S: usize = 60;
+/// The microseconds in one per cent of a second.
+const US_PER_PERCENT: u64 = 10_000;
 const MAX_KEYS: usize = 5;
 
 /// A figure a minute ago, when all was well, and at the inspection.
@@ -82,7 +84,8 @@ impl Windows<'_> {
     fn rate(&self, counter: impl Fn(&Sample) -> u64) -> Change {
         let [before, now] = [self.before, self.now].map(|samples| {
             let seconds = samples.len() as u64 - 1;
-            (counter(&samples[samples.len() - 1]) - counter(&samples[0]) + seconds / 2) / seconds
+            let rise = counter(&samples[samples.len() - 1]) - counter(&samples[0]);
+            (rise + seconds / 2) / seconds
         });
         Change { before, now }
     }
@@ -90,7 +93,7 @@ impl Windows<'_> {
     fn consumer(&self, view: &ConsumerView) -> ConsumerReadings {
         let number = view.node.number();
         let record_us = |sample: &Sample| sample.record_us.get(&number).copied().unwrap_or(0);
-        let busy_us = |sample: &Sample| sample.by_consumer.get(&number).unwrap_or(&0) * record_us(sample);
+        let busy_us_in = |sample: &Sample| sample.by_consumer.get(&number).unwrap_or(&0) * record_us(sample);
         let change = |of: fn(&Sample) -> &ShortMap<u8, u64>| {
             let last = |samples: &[Sample]| of(&samples[samples.len() - 1]).get(&number).copied().unwrap_or(0);
             Change {
@@ -98,11 +101,11 @@ impl Windows<'_> {
                 now: last(self.now),
             }
         };
-        let busy_us: u64 = self.now[1..].iter().map(busy_us).sum();
+        let busy_us: u64 = self.now[1..].iter().map(busy_us_in).sum();
         ConsumerReadings {
             number,
             partitions: view.owned.len(),
-            busy_percent: (busy_us / RECENT_S as u64).div_ceil(10_000).min(100),
+            busy_percent: (busy_us / RECENT_S as u64).div_ceil(US_PER_PERCENT).min(100),
             record_us: change(|sample| &sample.record_us),
             database_us: change(|sample| &sample.database_us),
         }
@@ -134,7 +137,7 @@ impl Readings {
             partitions: partitions.collect(),
             rate_in: windows.rate(|sample| sample.written.iter().sum()),
             rate_out,
-            lock_percent: (rate_out.now * run.world().first().sink_lock_us() / 10_000).min(100),
+            lock_percent: (rate_out.now * run.world().first().sink_lock_us() / US_PER_PERCENT).min(100),
             released_s_ago: run.incident.rollback.is_some().then_some(fault_s_ago),
             lag_falls: lag(RECENT_S) < lag(0),
             consumers: view.consumers.iter().map(|one| windows.consumer(one)).collect(),
@@ -158,6 +161,7 @@ impl Readings {
     }
 }
 
+/// Returns the most frequent keys in `samples`, the busiest first.
 fn keys(run: &IncidentRun, samples: &[Sample]) -> Vec<KeyReadings> {
     let mut counts = ShortMap::<KeyId, u64>::default();
     for (key, count) in samples.iter().flat_map(|sample| sample.by_key.iter()) {
@@ -174,6 +178,7 @@ fn keys(run: &IncidentRun, samples: &[Sample]) -> Vec<KeyReadings> {
     readings.collect()
 }
 
+/// Returns each distinct line of the last [`LOG_S`] seconds with its count, the latest first.
 fn log(samples: &[Sample]) -> Vec<LogReadings> {
     let mut log = Vec::<LogReadings>::new();
     for (seconds_ago, sample) in (1..=LOG_S).zip(samples.iter().rev()) {

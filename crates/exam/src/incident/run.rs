@@ -124,7 +124,12 @@ impl IncidentRun {
     /// Whether the run has come to its stop.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.samples.len() as u64 >= INSPECTION_S + self.fix.map_or(0, |_| FIX_S)
+        let stop_s = if self.fix.is_some() {
+            INSPECTION_S + FIX_S
+        } else {
+            INSPECTION_S
+        };
+        self.samples.len() as u64 >= stop_s
     }
 
     /// Plays one second, unless the run has come to its stop.
@@ -155,27 +160,31 @@ impl IncidentRun {
         }
     }
 
+    /// Reads the current counters, and counts the events of the last second.
     fn sample(&self, first_event: u64) -> Sample {
         let focus = self.world.first();
         let mut readings = observe::Readings::new(focus);
         let indexes = 0..focus.partition_count();
-        let mut each = |metric| Vec::from_iter(indexes.clone().map(|index| readings.value(metric, Some(index))));
+        let mut by_partition =
+            |metric| Vec::from_iter(indexes.clone().map(|index| readings.value(metric, Some(index))));
         let has_leader = |index| {
             let partition = focus.topic_id().map(|topic| topic.partition_at(index));
             partition.is_some_and(|id| self.world.authoritative_image().leader(id).is_some())
         };
         let mut sample = Sample {
-            lag: each(Metric::LAG),
-            written: each(Metric::ACKNOWLEDGED),
-            processed: each(Metric::PROCESSED),
+            lag: by_partition(Metric::LAG),
+            written: by_partition(Metric::ACKNOWLEDGED),
+            processed: by_partition(Metric::PROCESSED),
             has_leader: Vec::from_iter(indexes.map(has_leader)),
             ..Sample::default()
         };
+
         for (number, app) in focus.own_apps() {
             let own_us = app.slow_us().unwrap_or(app.config().application.processing_us);
             *sample.record_us.or_default(number) = app.processing_us();
             *sample.database_us.or_default(number) = app.processing_us() - own_us;
         }
+
         for event in self.world.trace().since(first_event) {
             match (event.fact, event.node) {
                 (Fact::RecordProcessed { .. }, NodeId::Consumer(number)) => {

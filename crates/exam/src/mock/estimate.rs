@@ -55,12 +55,13 @@ impl Estimate {
         let affordable = (1..=u8::MAX)
             .take_while(|count| is_in_budget(best, index, *count))
             .last()?;
-        let busy = |rate: u64| (rate * work_us) as f64 / 1e6;
+        let busy_consumers = |rate: u64| (rate * work_us) as f64 / 1e6;
         let rates = [("At the peak", best.peak_rate()), ("On average", best.usual_rate())];
         // With fewer, the interviewer would object to the design.
-        let with_headroom = busy(best.usual_rate()) * 100.0 / MAX_UTILIZATION_PERCENT as f64;
-        let needed = |rate: u64| busy(rate).max(with_headroom).ceil().max(1.0);
+        let with_headroom = busy_consumers(best.usual_rate()) * 100.0 / MAX_UTILIZATION_PERCENT as f64;
+        let needed = |rate: u64| busy_consumers(rate).max(with_headroom).ceil().max(1.0);
         let (when, rate) = rates.into_iter().find(|(_, rate)| needed(*rate) <= affordable.into())?;
+        // Any answer up to about twice the need is right, as long as the budget pays for it.
         let min = needed(rate);
         let max = (2.0 * min + 1.0).min(affordable.into());
 
@@ -80,7 +81,9 @@ impl Estimate {
             ),
             false => String::new(),
         };
-        let (work, busy, rate) = (time_exact(work_us), four_digits_rounded(busy(rate)), grouped(rate));
+        let work = time_exact(work_us);
+        let busy = four_digits_rounded(busy_consumers(rate));
+        let rate = grouped(rate);
         Some(Self {
             question: "How many consumers, and so how many partitions, keep this free of lag?",
             facts: format!(

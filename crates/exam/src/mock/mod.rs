@@ -119,6 +119,7 @@ impl MockInterview {
         let mut challenges = CHALLENGES.map(|(id, _)| id);
         common.shuffle(random);
         challenges.shuffle(random);
+
         let mut questions = Vec::<String>::new();
         let subject = |id: &str| bank.subject_of(id).map(|subject| &subject.id);
         for id in common
@@ -129,6 +130,7 @@ impl MockInterview {
                 questions.push(id.to_owned());
             }
         }
+
         let level_of = |id: &str| Some(Scenario::built_in(id)?.challenge?.level);
         let challenge = challenges.into_iter().find(|id| level_of(id) == Some(level));
         Self {

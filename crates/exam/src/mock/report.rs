@@ -43,13 +43,14 @@ impl MockReport {
         let requirements = requirement_lines(&challenge, runs);
         let follow_ups = [follow_ups(interview, runs), Vec::from_iter(incident(interview))].concat();
         let questions = questions(interview, bank);
+
         let right = |lines: &[ReportLine]| lines.iter().filter(|line| line.mistake.is_none()).count();
         let score = |lines: &[ReportLine]| format!("{} of {}", right(lines), lines.len());
-        let all = challenge.requirements.len();
+        let requirement_count = challenge.requirements.len();
         let failed = requirements.iter().filter(|line| line.mistake.is_some());
         let performance = Performance {
             task: challenge.level,
-            requirements: all,
+            requirements: requirement_count,
             unasked: unasked.len(),
             is_estimate_right: right(&estimate) > 0,
             first_failures: runs.first_test.iter().filter(|is_met| !**is_met).count(),
@@ -59,6 +60,7 @@ impl MockReport {
             right_follow_ups: right(&follow_ups),
             known_answers: right(&questions),
         };
+
         let design = (
             format!("Design: {} requirements met", score(&requirements)),
             [effort(interview, &challenge, runs), requirements, objections(runs)].concat(),
@@ -72,7 +74,10 @@ impl MockReport {
             None => vec![design, ticks],
             Some(_) => vec![
                 (
-                    format!("Requirements: you asked about {} of {all}", all - unasked.len()),
+                    format!(
+                        "Requirements: you asked about {} of {requirement_count}",
+                        requirement_count - unasked.len()
+                    ),
                     unasked,
                 ),
                 ("Estimate".to_owned(), estimate),
@@ -90,6 +95,7 @@ impl MockReport {
     }
 }
 
+/// Returns three lessons to recommend: first those that the most mistakes point to, then some for the role.
 fn lessons(
     interview: &MockInterview,
     sections: &[(String, Vec<ReportLine>)],
@@ -104,10 +110,11 @@ fn lessons(
         .into_iter()
         .filter(|id| interview.questions.iter().all(|asked| asked != id))
         .filter_map(|id| bank.find(id))
-        .filter(|one| one.level == interview.level)
-        .filter_map(|one| listed_id(one.lesson()))
+        .filter(|question| question.level == interview.level)
+        .filter_map(|question| listed_id(question.lesson()))
         // Only a mistake sends a candidate back to the very first lesson.
         .filter(|id| *id != BEFORE_AN_INTERVIEW[0]);
+
     let mut lessons = Vec::new();
     for id in needed.iter().copied().chain(for_the_role) {
         if !lessons.contains(&id) {
@@ -146,30 +153,30 @@ fn unasked(interview: &MockInterview, challenge: &Challenge) -> Vec<ReportLine> 
 fn estimate(interview: &MockInterview) -> Option<ReportLine> {
     let estimate = Estimate::of(interview)?;
     let given = interview.estimate.as_deref().unwrap_or_default();
-    let said = match given {
+    let your_answer = match given {
         "" => "You gave no estimate".to_owned(),
         _ => format!("You said {given} {}", estimate.unit),
     };
     Some(ReportLine {
         title: estimate.question.to_owned(),
-        mistake: (!estimate.accepts(given)).then(|| format!("{said}. {}", estimate.arithmetic)),
+        mistake: (!estimate.accepts(given)).then(|| format!("{your_answer}. {}", estimate.arithmetic)),
         lesson: listed_id(Some("how-big")),
     })
 }
 
 /// Returns the report lines on the result of the first test and on the hints used.
 fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
-    let titles = |has: &dyn Fn(usize) -> bool| {
-        let requirements = challenge
-            .requirements
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| has(*index));
-        Some(listed(
-            requirements.map(|(_, requirement)| format!("“{}”", requirement.title)),
-        ))
-        .filter(|titles| !titles.is_empty())
+    // An interview from an earlier version has recorded neither.
+    if interview.seed.is_none() {
+        return Vec::new();
+    }
+    let titles_where = |is_wanted: &dyn Fn(usize) -> bool| {
+        let requirements = challenge.requirements.iter().enumerate();
+        let wanted = requirements.filter(|(index, _)| is_wanted(*index));
+        let titles = listed(wanted.map(|(_, requirement)| format!("“{}”", requirement.title)));
+        if titles.is_empty() { None } else { Some(titles) }
     };
+
     let met = runs.first_test.iter().filter(|is_met| **is_met).count();
     let first_test = ReportLine {
         title: format!(
@@ -177,16 +184,17 @@ fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> 
             challenge.requirements.len(),
             counted(interview.tests.into(), "test")
         ),
-        mistake: titles(&|index| runs.first_test.get(index) == Some(&false))
+        mistake: titles_where(&|index| runs.first_test.get(index) == Some(&false))
             .map(|titles| format!("It failed {titles}.")),
         lesson: listed_id(runs.first_lesson.as_deref()),
     };
+
     let objections = interview
         .opened_objections
         .iter()
         .map(|title| format!("the objection “{title}”"));
     let helped = listed(
-        titles(&|index| interview.hints.contains(&index))
+        titles_where(&|index| interview.hints.contains(&index))
             .into_iter()
             .chain(objections),
     );
@@ -198,10 +206,7 @@ fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> 
         mistake: (!helped.is_empty()).then(|| format!("You needed help with {helped}.")),
         lesson: None,
     };
-    match interview.seed {
-        Some(_) => vec![first_test, hints],
-        None => Vec::new(),
-    }
+    vec![first_test, hints]
 }
 
 fn requirement_lines(challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
@@ -215,24 +220,26 @@ fn requirement_lines(challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> 
 }
 
 fn objections(runs: &MockRuns) -> Vec<ReportLine> {
-    let line = ReportLine {
+    if runs.marks.objections.is_empty() {
+        return Vec::new();
+    }
+    vec![ReportLine {
         title: "An interviewer would object".to_owned(),
         mistake: Some(joined(&runs.marks.objections, ". ") + "."),
         lesson: None,
-    };
-    Vec::from_iter((!runs.marks.objections.is_empty()).then_some(line))
+    }]
 }
 
 fn follow_ups(interview: &MockInterview, runs: &MockRuns) -> Vec<ReportLine> {
-    let lines = runs.follow_ups.iter().enumerate().map(|(index, one)| {
+    let lines = runs.follow_ups.iter().enumerate().map(|(index, follow_up)| {
         let choice = interview.choices.get(index);
-        let said = choice.and_then(|choice| one.choices.get(*choice));
-        let said = said.map_or("You gave no answer".to_owned(), |said| format!("You said “{said}”"));
+        let chosen = choice.and_then(|choice| follow_up.choices.get(*choice));
+        let your_answer = chosen.map_or("You gave no answer".to_owned(), |text| format!("You said “{text}”"));
         ReportLine {
-            title: one.question.clone(),
-            mistake: (choice != Some(&one.right))
-                .then(|| format!("{said}. The answer is “{}”.", one.choices[one.right])),
-            lesson: listed_id(one.lesson.as_deref()),
+            title: follow_up.question.clone(),
+            mistake: (choice != Some(&follow_up.right))
+                .then(|| format!("{your_answer}. The answer is “{}”.", follow_up.choices[follow_up.right])),
+            lesson: listed_id(follow_up.lesson.as_deref()),
         }
     });
     lines.collect()
@@ -241,17 +248,21 @@ fn follow_ups(interview: &MockInterview, runs: &MockRuns) -> Vec<ReportLine> {
 fn incident(interview: &MockInterview) -> Option<ReportLine> {
     let Incident { cause, fix, .. } = Incident::from_seed(interview.incident?);
     let named = interview.named_cause.as_deref().and_then(LagCause::from_id);
-    let said = named.map_or("You gave no answer".to_owned(), |named| {
+    let your_answer = named.map_or("You gave no answer".to_owned(), |named| {
         format!("You said “{}”", named.row().title)
     });
-    let mistake = match &interview.first_fix {
-        _ if named != Some(cause) => Some(format!("{said}. The answer is “{}”.", cause.row().title)),
-        Some(tried) if !tried.works => Some(format!(
+    let mistake = if named != Some(cause) {
+        Some(format!("{your_answer}. The answer is “{}”.", cause.row().title))
+    } else if let Some(tried) = &interview.first_fix
+        && !tried.works
+    {
+        Some(format!(
             "You found the cause, but “{}” was wrong. The right fix is “{}”.",
             tried.title,
             fix.title()
-        )),
-        _ => None,
+        ))
+    } else {
+        None
     };
     Some(ReportLine {
         title: Incident::QUESTION.to_owned(),

@@ -58,25 +58,26 @@ impl Clarification {
         else {
             return self == Self::Budget;
         };
-        let any = |is: &dyn Fn(&FaultScenario) -> bool| {
+
+        let any_scenario = |is_wanted: &dyn Fn(&FaultScenario) -> bool| {
             fault_scenarios
                 .iter()
-                .any(|index| is(&challenge.fault_scenarios[*index]))
+                .any(|index| is_wanted(&challenge.fault_scenarios[*index]))
         };
         let sets = |settings: &[&Setting]| {
             let is_set = |action: &_| matches!(action, FaultAction::Set(setting, _) if settings.contains(setting));
-            any(&|fault_scenario| fault_scenario.steps.iter().any(|step| is_set(&step.action)))
+            any_scenario(&|fault_scenario| fault_scenario.steps.iter().any(|step| is_set(&step.action)))
         };
         let is_outage = sets(&[Setting::DOWNSTREAM, Setting::FAILURE_PERCENT]);
         let is_peak = sets(&[Setting::RATE, Setting::KEYS, Setting::SERVICE_RATE]);
-        let is_poison_pill = any(&FaultScenario::has_broken_record);
+        let is_poison_pill = any_scenario(&FaultScenario::has_broken_record);
         let limits_any = |flaws: &[ViolationKind]| flaws.iter().any(|flaw| limits.contains_key(flaw));
         match self {
             Self::Traffic => is_peak,
             // After an outage or a poison pill, latency is only a part of the requirement.
             Self::Latency => limits_any(&[ViolationKind::Late]) && (is_peak || !is_outage && !is_poison_pill),
             Self::Durability => {
-                any(&FaultScenario::has_faults) && !limits_any(&[ViolationKind::Twice, ViolationKind::Late])
+                any_scenario(&FaultScenario::has_faults) && !limits_any(&[ViolationKind::Twice, ViolationKind::Late])
             }
             Self::Duplicates => limits_any(&[ViolationKind::Twice]) && !is_outage,
             Self::Ordering => limits_any(&[ViolationKind::OutOfOrder]),

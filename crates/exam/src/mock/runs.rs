@@ -64,10 +64,12 @@ impl MockRuns {
             _ => marks.clone(),
         };
         let first_hint = first.verdicts.iter().find_map(|verdict| verdict.hint);
+
         let design = Design::new(&plan_of(challenge, file)?)?;
         let is_good = !met(&marks).contains(&false) && marks.objections.is_empty();
         let mut follow_ups = design.follow_ups(submission.seed)?;
         if submission.has_incident {
+            // The incident takes the place of the last question.
             follow_ups.pop();
         }
         Ok(Self {

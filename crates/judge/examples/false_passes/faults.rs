@@ -32,7 +32,11 @@ pub(super) fn at_random(fault_scenario: &FaultScenario, design: &Design, random:
     let new_span_us = 1 + random.below_u64(span_us + if fault_scenario.has_faults() { MAX_SHIFT_US } else { 0 });
     let moment = |at_us: Micros| shift_us + first_us + (at_us - first_us) * new_span_us / span_us;
     moved.lasts_us = moment(last_us) + fault_scenario.lasts_us - last_us;
-    let victims = Victims::draw(design, random).filter(|_| random.below(2) == 0);
+
+    let mut victims = Victims::draw(design, random);
+    if victims.is_some() && random.below(2) != 0 {
+        victims = None;
+    }
     for step in &mut moved.steps {
         step.at_us = moment(step.at_us);
         if let (FaultAction::Do(action), Some(victims)) = (&mut step.action, &victims) {
@@ -59,7 +63,10 @@ impl Victims {
         let consumers = World::new(&design.setup).consumer_count() as u32;
         let mut followers: Vec<String> = (1..=design.setup.brokers).map(|id| format!("b{id}")).collect();
         let leader = followers.remove(random.below(design.setup.brokers.into()) as usize);
-        (consumers > 0).then(|| Self {
+        if consumers == 0 {
+            return None;
+        }
+        Some(Self {
             consumer: 1 + random.below(consumers),
             call: pick::<&str>(&CALLS, random),
             leader,

@@ -58,7 +58,11 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
         }
     }
     println!("{varied} variants, {passed} passed without an objection, {broken} of those broke a requirement");
-    Ok(ExitCode::from(u8::from(broken > 0)))
+    Ok(if broken > 0 {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
+    })
 }
 
 fn pick<'a, T>(all: &'a [T], random: &mut Random) -> &'a T {

@@ -110,6 +110,7 @@ impl Topic {
     }
 }
 
+/// Returns the topics of a design, sorted by name. Their replicas are placed with a fixed seed.
 fn topics(design: &Setup) -> Vec<Topic> {
     let brokers: Vec<u32> = (1..=design.brokers.into()).collect();
     let usable = |id: &u32| UsableBroker {
@@ -157,6 +158,7 @@ fn producers(design: &Setup) -> Vec<Client> {
     producers
 }
 
+/// Returns the settings of a group that the rules check, with its load and what it must know about its writers.
 fn group_settings(design: &Setup, index: GroupIndex) -> Settings {
     let group = &design.groups[index];
     let is_streams = group.application.stream.is_kafka_streams();
@@ -177,11 +179,11 @@ fn group_settings(design: &Setup, index: GroupIndex) -> Settings {
     }
 
     // Kafka Streams with transactions always skips aborted records.
+    let skips_aborted = is_streams && group.application.has_transactions();
     let topics = design.topics_of(index).into_iter();
     let mut writers = topics.flat_map(|topic| design.writers_of(topic));
-    if !(is_streams && group.application.has_transactions())
-        && writers.any(|writer| design.groups[writer].application.has_transactions())
-    {
+    if !skips_aborted && writers.any(|writer| design.groups[writer].application.has_transactions()) {
+        // This tells the rules that a topic of the group has a transactional writer.
         settings.set(Setting::TRANSACTIONAL_ID, "writer");
     }
     settings

@@ -37,16 +37,18 @@ impl Proof {
         let mut cases: Vec<&Case> = Vec::new();
         for case in &risk.cases {
             let is_topic = matches!(case.subject, Subject::Topic(_));
-            if !(is_topic && cases.iter().any(|other| other.change == case.change)) {
+            // Topics with the same remedy are tested only once.
+            let is_covered = is_topic && cases.iter().any(|other| other.change == case.change);
+            if !is_covered {
                 cases.push(case);
             }
         }
 
-        let pair = |turn: usize| {
-            let case = cases[turn % cases.len()];
+        let pair = |pair_index: usize| {
+            let case = cases[pair_index % cases.len()];
             let topic = topic_of(case);
-            let target = turn / cases.len() % topic.replicas.len();
-            Pair::new(risk.rule, case, &topic, &topic.replicas[target], turn as u64)
+            let partition = pair_index / cases.len() % topic.replicas.len();
+            Pair::new(risk.rule, case, &topic, &topic.replicas[partition], pair_index as u64)
         };
         Self {
             rule: risk.rule,
@@ -108,6 +110,7 @@ impl Pair {
             }));
             script
         });
+        // Each run is read when it is ready, just before the faults, and at its end.
         let moments_us = [PlacedTopic::READY_MS, at_ms - 1, at_ms + seconds * 1_000].map(|ms| ms * 1_000);
         let [without_remedy, with_remedy] = scripts.map(|script| Trial {
             script,

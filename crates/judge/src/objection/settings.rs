@@ -69,6 +69,7 @@ impl Settings {
             script.set(setting, in_flight.min(ProducerConfig::MAX_IN_FLIGHT.into()));
         }
 
+        // `delivery.timeout.ms` must be at least `linger.ms` plus `request.timeout.ms`.
         if let Some(delivery_ms) = self.number(Setting::DELIVERY_TIMEOUT_MS) {
             let linger_ms = self.number_or_default(Setting::LINGER_MS).min(delivery_ms / 2);
             let request_ms = self.number_or_default(Setting::REQUEST_TIMEOUT_MS);

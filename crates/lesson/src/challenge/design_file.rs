@@ -42,7 +42,9 @@ impl Scenario {
                     errors.add(value.name_error(message));
                 }
             }
-            self.challenge.iter().for_each(|challenge| challenge.impose(&mut setup));
+            if let Some(challenge) = &self.challenge {
+                challenge.impose(&mut setup);
+            }
             let locate = |problem: &SetupProblem| locate_problem(&root, &values, problem);
             report_problems(&setup, &mut doubts, errors, locate);
             Ok(setup)
@@ -71,11 +73,13 @@ impl Scenario {
         }
         settings.set_implicit(true);
         file["settings"] = Item::Table(settings);
+
         for scope in [Scope::Topic, Scope::Group] {
             let mut tables = ArrayOfTables::new();
             for (index, name) in design.names(scope).into_iter().enumerate() {
                 let mut table = Table::from_iter([("name", name)]);
                 for setting in chosen(scope) {
+                    // Write only what differs from the value that reading the file would start from.
                     let usual = match index {
                         0 => setting.read_of(Some(0), &self.setup),
                         _ if setting.is_inherited() => setting.read(&self.setup),

@@ -126,6 +126,7 @@ impl FaultRole {
     }
 }
 
+/// Reads one `[[challenge.trouble]]`. `databases` has the names that its actions can refer to.
 pub(super) fn read(
     mut table: Table,
     databases: &[&str],
@@ -144,7 +145,7 @@ pub(super) fn read(
     });
     let until_us = lasts_us.unwrap_or(Micros::MAX);
     let steps = errors.each(actions?.unwrap_or_default(), |action, errors| {
-        read_steps(action, (databases, setup), until_us, errors)
+        read_steps(action, databases, setup, until_us, errors)
     });
     let mut steps = steps?.concat();
     sort_by_key(&mut steps, |step| step.at_us);
@@ -156,9 +157,11 @@ pub(super) fn read(
     })
 }
 
+/// Reads one entry of `actions`. It gives a step for each setting in `set`, and one for `do`.
 fn read_steps(
     mut table: Table,
-    (databases, setup): (&[&str], &Setup),
+    databases: &[&str],
+    setup: &Setup,
     until_us: Micros,
     errors: &mut ErrorCollector,
 ) -> Result<Vec<FaultStep>, ErrorReported> {
@@ -191,6 +194,7 @@ fn read_action(value: &Value) -> FieldResult<FaultAction> {
     if text == "broken-record" {
         return Ok(FaultAction::BrokenRecord);
     }
+    // The design is not known yet, so the action is checked with any nodes in its roles.
     let examples = |role| match role {
         FaultRole::Leader => vec![NodeId::Broker(1)],
         FaultRole::Follower => vec![NodeId::Broker(2)],
@@ -214,13 +218,12 @@ fn read_setting(value: &Value, setup: &Setup) -> FieldResult<FaultAction> {
             SETTINGS.map(|own| own.name).join(", ")
         )));
     }
-    match setup.systems.service_topic.is_empty() {
-        false if [Setting::RATE, Setting::KEYS].contains(&setting) => {
-            Err(value.name_error("the source is a service: set service.rate".to_owned()))
-        }
-        true if setting == Setting::SERVICE_RATE => {
-            Err(value.name_error("the source is no service: set rate".to_owned()))
-        }
-        _ => Ok(FaultAction::Set(setting, text_of(setting, value)?)),
+    let has_service = !setup.systems.service_topic.is_empty();
+    if has_service && [Setting::RATE, Setting::KEYS].contains(&setting) {
+        return Err(value.name_error("the source is a service: set service.rate".to_owned()));
     }
+    if !has_service && setting == Setting::SERVICE_RATE {
+        return Err(value.name_error("the source is no service: set rate".to_owned()));
+    }
+    Ok(FaultAction::Set(setting, text_of(setting, value)?))
 }

@@ -157,6 +157,8 @@ impl Challenge {
         } else if setup.systems.service_topic.is_empty() {
             setup.systems.service_topic = setup.topics[0].name.clone();
         }
+
+        // Only the source topic has a workload, and of that the design chooses only the key.
         let source = Self::source_topic(setup);
         for (index, topic) in setup.topics.iter_mut().enumerate() {
             if index == source.0 {
@@ -168,15 +170,19 @@ impl Challenge {
                 topic.producers_start_us = self.source.producers_start_us;
                 topic.producer.client_id = self.source.producer.client_id.clone();
             } else {
-                (topic.producers, topic.workload.rate, topic.workload.late_percent) = (0, Rate::default(), 0);
+                topic.producers = 0;
+                topic.workload.rate = Rate::default();
+                topic.workload.late_percent = 0;
             }
         }
+
         for group in setup.groups.iter_mut() {
             let application = &mut group.application;
             let sink = &group.downstream;
             application.processing_us = self.database(&sink.name).map_or(self.step_us, |database| {
                 database.write_us + if sink.dedup { database.dedup_us } else { 0 }
             });
+            // A batch shares one round trip, so that part of a write is not charged for each record.
             application.call_us = match self.database(&sink.name) {
                 Some(database) if application.batch_size > 1 => database.round_trip_us,
                 _ => 0,
@@ -192,6 +198,7 @@ impl Challenge {
                 application.stream.restore = Restore::Internal;
             }
         }
+
         // A design with few brokers gets a lower replication factor for the internal topics, as an operator would set
         // it.
         let replication_factor = setup.brokers.min(3);

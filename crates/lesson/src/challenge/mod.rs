@@ -132,12 +132,14 @@ impl Challenge {
                 .fault_scenarios()
                 .iter()
                 .all(|index| self.fault_scenarios[*index].takes_down(database));
-            for (flaw, limit) in requirement.limits_for(database).into_iter().flatten() {
-                let is_meant = in_outage || !is_for_outage;
-                if *flaw != ViolationKind::Late || is_meant && !in_outage {
-                    let known = laxest.entry(*flaw).or_default();
-                    *known = (*known).max(if is_meant { *limit } else { 0 });
+            let allowance_applies = in_outage || !is_for_outage;
+            for (kind, limit) in requirement.limits_for(database).into_iter().flatten() {
+                if *kind == ViolationKind::Late && (in_outage || is_for_outage) {
+                    continue;
                 }
+                let allowed = if allowance_applies { *limit } else { 0 };
+                let max = laxest.entry(*kind).or_default();
+                *max = (*max).max(allowed);
             }
         }
         laxest

@@ -99,6 +99,7 @@ pub(crate) fn read(
         requirements: requirements?,
         source: source?,
     };
+
     if challenge
         .requirements
         .iter()
@@ -156,7 +157,10 @@ fn names_in<'a>(tables: &[Table<'a>], field: &str, errors: &mut ErrorCollector) 
     let mut names = Vec::new();
     for value in tables.iter().map(|table| table.get(field)) {
         let name = value.as_ref().and_then(|value| value.line().ok()).unwrap_or_default();
-        if let Some(value) = value.filter(|_| !name.is_empty() && names.contains(&name)) {
+        if let Some(value) = value
+            && !name.is_empty()
+            && names.contains(&name)
+        {
             errors.add(value.error(format!("{} is there twice", decimal::shorten(name))));
         }
         names.push(name);

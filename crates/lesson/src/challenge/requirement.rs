@@ -133,6 +133,7 @@ pub(super) fn read(
     })
 }
 
+/// Reads how a requirement is tested: by its cost, or by limits that must hold in some fault scenarios.
 fn read_test(table: &Table, names: &Names, errors: &mut ErrorCollector) -> Result<RequirementTest, ErrorReported> {
     let mut at_most = table.read("at_most", errors, |value| value.table("at_most"))?;
     let known: Vec<&'static str> = ViolationKind::ALL
@@ -156,17 +157,21 @@ fn read_test(table: &Table, names: &Names, errors: &mut ErrorCollector) -> Resul
             .collect(),
     });
     let database = table.read_if_there("database", errors, |name| index_of(name, "database", names.databases));
+
+    // These limits apply even if the file does not name them, so that a design that does nothing fails.
     let mut limits = ViolationLimits::from([
         (ViolationKind::Lost, 0),
         (ViolationKind::Invented, 0),
         (ViolationKind::Discarded, 0),
     ]);
-    for flaw in ViolationKind::ALL {
-        let limit = at_most.read_if_there(flaw.name(), errors, |limit| match flaw {
+    for kind in ViolationKind::ALL {
+        let limit = at_most.read_if_there(kind.name(), errors, |limit| match kind {
             ViolationKind::Late => limit.seconds(),
             _ => limit.integer(0..=1_000_000_000),
         });
-        limits.extend(limit?.map(|limit| (flaw, limit)));
+        if let Some(limit) = limit? {
+            limits.insert(kind, limit);
+        }
     }
     Ok(RequirementTest::Played {
         fault_scenarios: fault_scenarios?,

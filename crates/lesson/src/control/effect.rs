@@ -73,7 +73,10 @@ impl ControlChange {
             Self::Action(command) => check_command(command).and_then(|()| check_nodes(command, setup)),
         };
         // Mistakes in the setup itself are reported at their own location.
-        checked.or_else(|problem| validate(setup).map_or(Ok(()), |()| Err(problem.message)))
+        match checked {
+            Err(problem) if validate(setup).is_ok() => Err(problem.message),
+            _ => Ok(()),
+        }
     }
 }
 
@@ -87,6 +90,7 @@ impl ControlEffect {
         };
         let (inside, after) = rest.split_once('}').ok_or("this { has no closing }")?;
         let measured = MeasuredChange::read(inside, [before, after], known)?;
+        // The number is not known yet, so the text is checked with an example.
         let example = match measured.metric.unit {
             Unit::Broker => setup.broker_ids.of(BrokerId(1)).into(),
             _ => 1,
@@ -129,11 +133,16 @@ impl MeasuredChange {
                 return Err(format!("write {{{}}} like {examples}", decimal::shorten(inside)));
             }
         };
+
         let metric = Metric::named(name)?;
         let partition = of.and_then(|of| of.parse().ok());
-        let key = of.filter(|_| partition.is_none());
-        partition.map_or(Ok(()), |index| known.check_partition(index))?;
-        key.map_or(Ok(()), |key| known.check_key(key))?;
+        let key = if partition.is_some() { None } else { of };
+        if let Some(index) = partition {
+            known.check_partition(index)?;
+        }
+        if let Some(key) = key {
+            known.check_key(key)?;
+        }
         if !metric.allows(partition.is_some(), key.is_some()) {
             return Err(match of {
                 Some(of) => format!("there is no {name} of {of}"),

@@ -99,7 +99,7 @@ impl Control {
     #[must_use]
     pub fn true_outcomes(&self, before: &ControlCounts, world: &World) -> Vec<&ControlOutcome> {
         let holds = |(when, before): (&Checkpoint, &u64)| {
-            let start = when.since.map_or(0, |_| *before);
+            let start = if when.since.is_some() { *before } else { 0 };
             when.holds(when.observe(world).saturating_sub(start))
         };
         let all = self.outcomes.iter().zip(&before.outcomes);

@@ -43,15 +43,12 @@ impl Control {
     ) -> Result<Self, ErrorReported> {
         table.only(&FIELDS, errors);
         let kind = read_kind(table, known, errors);
-        let label = if table.get("button").is_some() {
-            "button"
-        } else {
-            "name"
-        };
-        if let Some(name) = table.get("name").filter(|_| label == "button") {
+        let is_button = table.get("button").is_some();
+        let name_field = if is_button { "button" } else { "name" };
+        if is_button && let Some(name) = table.get("name") {
             errors.add(name.name_error("a button has its name on it, and needs no other".to_owned()));
         }
-        let name = table.read(label, errors, |name| name.line().map(str::to_owned));
+        let name = table.read(name_field, errors, |name| name.line().map(str::to_owned));
         let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, errors));
         let permille = table.read_if_there("speed", errors, read_permille);
         let run_us = table.read_if_there("run", errors, Value::seconds);
@@ -75,6 +72,8 @@ impl Control {
                 Ok(ControlOutcome { text: text?, when })
             })
         });
+
+        // Milliseconds on the wall clock, times the speed in thousandths, are microseconds of virtual time.
         let permille = permille?.unwrap_or(1_000);
         let after_us = after_us?.unwrap_or(AWAITED_MS * u64::from(permille));
         let is_key = matches!(kind, Ok(ControlKind::Key(_)));
@@ -161,6 +160,7 @@ fn read_values(
     }
     // A wrong `do` is wrong for most values, so only the first mistake is reported.
     let read = |(value, own): &(String, Option<Table>)| {
+        // A value's own `words` and `do` take precedence over those of the control.
         let source = |name| own.as_ref().filter(|own| own.get(name).is_some()).unwrap_or(control);
         let label = source("words").read_if_there("words", errors, Value::line)?;
         let effects = source("do").read("do", errors, |effects| read_effects(effects, value, known))?;

@@ -46,7 +46,8 @@ fn line_start(text: &str, byte: usize) -> usize {
     let mut previous = 0;
     let mut start = 0;
     for next in starts.take_while(|next| *next <= byte) {
-        (previous, start) = (start, next);
+        previous = start;
+        start = next;
     }
     if text[previous..].starts_with("[[") {
         previous

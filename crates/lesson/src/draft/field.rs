@@ -156,9 +156,10 @@ impl Draft {
 
     /// Removes a field, a table or an entry of a list, if it is there. [`Draft::remove_step`] removes a step.
     pub fn remove(&mut self, path: &FieldPath) {
-        let Some(parent) = path.parent().filter(|_| self.has(path)) else {
+        let Some(parent) = path.parent() else { return };
+        if !self.has(path) {
             return;
-        };
+        }
         comments::keep(&mut self.document, |document| {
             match (parent.find_mut(document.as_item_mut()), path.last()) {
                 (Some(item), Some(Segment::Index(index))) => list::remove(item, *index),

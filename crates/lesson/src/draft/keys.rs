@@ -53,13 +53,13 @@ fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<St
     }
     sort_by_key(&mut keys, |(span, _)| span.start);
     let mut respelled = String::new();
-    let mut done = 0;
+    let mut copied_until = 0;
     for (span, name) in keys {
-        respelled += &text[done..span.start];
-        done = span.end;
+        respelled += &text[copied_until..span.start];
+        copied_until = span.end;
         respelled += &spell(&name, &text[span]);
     }
-    Some(respelled + &text[done..])
+    Some(respelled + &text[copied_until..])
 }
 
 /// Quotes a `seed` of 2⁶³ or more, because `toml_edit` rejects such integers. A lesson may have its seed with or

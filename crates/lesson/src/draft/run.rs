@@ -82,6 +82,7 @@ impl Draft {
         }
     }
 
+    /// Changes the fields of the run that differ between `before` and `after`, and leaves all others as written.
     fn apply_differences(&mut self, before: &Self, after: &Self) {
         for path in ["seed", "until"].map(FieldPath::new) {
             self.apply_field(&path, before.item(&path), after.item(&path));
@@ -100,8 +101,10 @@ impl Draft {
     }
 
     fn apply_field(&mut self, path: &FieldPath, before: Option<&Item>, after: Option<&Item>) {
+        if before.map(assignments) == after.map(assignments) {
+            return;
+        }
         match after.and_then(Item::as_value) {
-            _ if before.map(assignments) == after.map(assignments) => {}
             Some(value) => self.set(path, value.clone()),
             None => self.remove(path),
         }
@@ -126,8 +129,10 @@ impl Draft {
         let find = |draft: &Self, name: &str| Some(path.index(names(draft).iter().position(|other| other == name)?));
         for name in [names(before), names(after)].concat() {
             let [old, new] = [before, after].map(|draft| draft.item(&find(draft, &name)?));
+            if old.map(assignments) == new.map(assignments) {
+                continue;
+            }
             match (find(self, &name), new.and_then(Item::as_table)) {
-                _ if old.map(assignments) == new.map(assignments) => {}
                 (Some(own), Some(_)) => self.apply_settings(&own, old, new),
                 (Some(own), None) => self.remove(&own),
                 (None, Some(table)) => {
@@ -141,6 +146,7 @@ impl Draft {
         }
     }
 
+    /// Applies the differences between `before` and `after` to one list of the script, matching its entries by content.
     fn apply_script(&mut self, list: &FieldPath, before: &Self, after: &Self) {
         let contents = |draft: &Self| -> Vec<(FieldPath, Vec<String>)> {
             let entries = draft.entries(list).into_iter();
@@ -150,6 +156,8 @@ impl Draft {
         };
         let find =
             |all: &[(FieldPath, Vec<String>)], entry: &[String]| all.iter().position(|(_, other)| other == entry);
+
+        // An entry of `before` is either still in `after`, or was removed. What is then left of `after` is new.
         let mut added = contents(after);
         for (_, entry) in contents(before) {
             if let Some(kept) = find(&added, &entry) {
@@ -158,6 +166,7 @@ impl Draft {
                 self.remove(&list.index(own));
             }
         }
+
         for (path, _) in added {
             if !self.has(&FieldPath::new("script")) {
                 self.add(&FieldPath::default(), "script", toml_edit::table());
@@ -207,7 +216,9 @@ fn assignments(item: &Item) -> Vec<String> {
     let mut all = Vec::new();
     walk(item, &FieldPath::default(), &mut |path, item| {
         let mut text = plain_text(item);
-        if let Some(micros) = item.is_float().then(|| parse_seconds(&text).ok()).flatten() {
+        if item.is_float()
+            && let Ok(micros) = parse_seconds(&text)
+        {
             text = format_seconds(micros);
         }
         if !item.is_table_like() {

@@ -166,7 +166,9 @@ impl Draft {
         let mut found = Vec::new();
         let Some(item) = self.item(&steps) else { return };
         walk(item, &steps, &mut |path, item| {
-            if let Some(number) = item.as_integer().filter(|_| path.ends_with("since")) {
+            if let Some(number) = item.as_integer()
+                && path.ends_with("since")
+            {
                 found.push((path.clone(), number));
             }
         });

@@ -101,18 +101,20 @@ impl<S: DraftStorage> DraftStore<S> {
     /// If another tab has changed the draft, it gets a new key, so that both versions stay.
     pub fn keep(&mut self, stored: &mut StoredDraft) -> bool {
         self.refused.retain(|other| other.key != stored.key);
-        if self
+        let is_changed_elsewhere = self
             .entry(&stored.key)
-            .is_some_and(|(found, _)| Some(found) != stored.seen)
-        {
+            .is_some_and(|(found, _)| Some(found) != stored.seen);
+        if is_changed_elsewhere {
             stored.key = self.new_key();
         }
+
         let turns = self
             .stored_keys()
             .into_iter()
             .filter_map(|key| Some(self.entry(&key)?.1));
         let newest = turns.chain(self.refused.iter().map(|draft| draft.turn)).max();
         stored.turn = newest.unwrap_or(0).saturating_add(1);
+
         let file = stored.draft.to_string();
         let entry = json!({ "file": file, "turn": stored.turn });
         let is_kept = self.storage.set(&stored.key, &entry.to_string());

@@ -58,7 +58,10 @@ impl ErrorCollector {
                 break;
             }
         }
-        wrong.map_or(Ok(all), Err)
+        match wrong {
+            Some(reported) => Err(reported),
+            None => Ok(all),
+        }
     }
 
     /// Whether the maximum number of mistakes is reached, so that long lists need not be read to the end.

@@ -16,25 +16,28 @@ pub(crate) fn read<'a>(
     setup: &mut Setup,
     (doubts, errors): (&mut UncertainSettings, &mut ErrorCollector),
 ) -> Vec<Value<'a>> {
-    let (what, first, list, max_count) = match scope {
+    let (what, name_setting, list_setting, max_count) = match scope {
         Scope::Topic => ("a topic", Setting::TOPIC, Setting::MORE_TOPICS, Limits::MAX_TOPICS),
         _ => ("a group", Setting::GROUP_ID, Setting::MORE_GROUPS, Limits::MAX_GROUPS),
     };
     let kind = scope.name();
-    let mut own = Vec::new();
+    let mut qualified = Vec::new();
     let Some(value) = root.get(kind) else {
-        return own;
+        return qualified;
     };
     let Ok(tables) = value.tables(what) else {
         errors.add(value.name_error(format!("write each {kind} as a table below a line [[{kind}]]")));
-        doubts.add(list.name);
-        return own;
+        doubts.add(list_setting.name);
+        return qualified;
     };
-    let mut is_first = settings.iter().all(|value| value.name() != first.name);
+
+    let mut is_first = settings.iter().all(|value| value.name() != name_setting.name);
     let mut seen: Vec<String> = Vec::new();
     for table in tables.iter().take(ErrorCollector::MAX) {
         let name = table.read("name", errors, |value| {
-            let name = first.canonical(value.line()?).map_err(|message| value.error(message))?;
+            let name = name_setting
+                .canonical(value.line()?)
+                .map_err(|message| value.error(message))?;
             let names = setup.names(scope);
             if seen.contains(&name) {
                 return Err(value.error(format!("the {kind} {name} has a table already")));
@@ -42,17 +45,22 @@ pub(crate) fn read<'a>(
             if names.contains(&name.as_str()) {
                 return Ok(name);
             }
-            match scope {
-                _ if is_first => first.apply(&name, setup).map_err(|message| value.error(message))?,
-                _ if names.len() == max_count => return Err(value.error(format!("a run can have {max_count} {kind}s"))),
-                Scope::Topic => _ = setup.topics.add(&name),
-                _ => _ = setup.groups.add(&name, GroupSetup::default().consumers),
+            if is_first {
+                name_setting
+                    .apply(&name, setup)
+                    .map_err(|message| value.error(message))?;
+            } else if names.len() == max_count {
+                return Err(value.error(format!("a run can have {max_count} {kind}s")));
+            } else if scope == Scope::Topic {
+                _ = setup.topics.add(&name);
+            } else {
+                _ = setup.groups.add(&name, GroupSetup::default().consumers);
             }
             Ok(name)
         });
         is_first = false;
         let Ok(name) = name else {
-            doubts.add(list.name);
+            doubts.add(list_setting.name);
             continue;
         };
         for value in table.dotted_fields().into_iter().filter(|value| value.name() != "name") {
@@ -61,12 +69,12 @@ pub(crate) fn read<'a>(
             let value = if is_of_consumer { value.below("group") } else { value };
             match Setting::find(value.name()).and_then(|setting| misplaced(setting, scope)) {
                 Some(message) => _ = errors.add(value.name_error(message)),
-                None => own.push(value.of(&name)),
+                None => qualified.push(value.of(&name)),
             }
         }
         seen.push(name);
     }
-    own
+    qualified
 }
 
 /// Returns a message that says where `setting` belongs, or `None` if it is allowed in a table of this scope.

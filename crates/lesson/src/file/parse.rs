@@ -106,6 +106,8 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
     let remember = read_remember(&root, &glossary, errors);
     let rests_on = basis::read(&root, &glossary, errors);
     let challenge = challenge::read(&root, &setup, &glossary, errors);
+
+    // Only now may a mistake end the reading, because all parts have reported theirs.
     format?;
     let challenge = challenge?.map(Arc::new);
     if let Some(challenge) = &challenge {
@@ -138,14 +140,15 @@ pub(crate) fn read_setup<'a>(
     errors: &mut ErrorCollector,
 ) -> Vec<Value<'a>> {
     let all = read_settings(root, doubts, errors).into_iter();
-    let (mut own, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
+    // A qualified setting, such as `payments/acks`, must wait until the tables have added its topic or group.
+    let (mut qualified, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
     settings::apply(&settings, setup, doubts, errors);
     for scope in [Scope::Topic, Scope::Group] {
-        own.extend(lists::read(root, scope, &settings, setup, (doubts, errors)));
+        qualified.extend(lists::read(root, scope, &settings, setup, (doubts, errors)));
     }
     setup.share_client_settings();
-    settings::apply(&own, setup, doubts, errors);
-    settings.extend(own);
+    settings::apply(&qualified, setup, doubts, errors);
+    settings.extend(qualified);
     settings
 }
 

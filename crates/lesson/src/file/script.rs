@@ -57,6 +57,7 @@ fn tables<'a>(
     Ok(tables)
 }
 
+/// Adds the `bursts` of the script to the workloads of their topics.
 pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &UncertainSettings, errors: &mut ErrorCollector) {
     for mut table in tables(script, "bursts", ("a burst", MAX_BURSTS), errors).unwrap_or_default() {
         table.only(&["from", "until", "rate", "topic"], errors);
@@ -90,6 +91,7 @@ pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &UncertainS
     }
 }
 
+/// Adds the `events` of the script, which are single records, to the workloads of their topics.
 pub(crate) fn read_events(
     script: &Table,
     setup: &mut Setup,
@@ -160,6 +162,7 @@ fn read_text(value: &Value) -> FieldResult<String> {
     Ok(text.to_owned())
 }
 
+/// Reads the `actions` of a script or a variant, and returns their commands in order of time.
 pub(crate) fn read_actions(
     script: &Table,
     setup: &Setup,
@@ -205,6 +208,7 @@ pub(crate) fn read_actions(
             }
         }
     }
+
     // An action may be for a group that another one creates.
     let mut scripted = setup.clone();
     scripted.commands.extend(commands.iter().cloned());

@@ -125,7 +125,9 @@ pub(crate) fn report_problems(
     for problem in problems(setup) {
         if !problem.settings.iter().any(|name| doubts.contains(name)) {
             errors.add(locate(&problem));
-            problem.settings.iter().take(1).for_each(|name| doubts.add(name));
+            if let Some(name) = problem.settings.first() {
+                doubts.add(name);
+            }
         }
     }
 }
@@ -134,17 +136,17 @@ pub(crate) fn report_problems(
 /// contains.
 pub(crate) fn locate_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
     let find = |name: &str| values.iter().find(|value| value.name() == name);
-    let own = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
+    let find_qualified = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
     // A limit for all topics or groups together is reported where the last of them adds to it.
-    let any = |name: &&str| {
+    let find_last = |name: &&str| {
         values
             .iter()
             .rfind(|value| problem.of.is_none() && bare(value.name()) == *name)
     };
     let names = || problem.settings.iter();
     let found = names()
-        .find_map(own)
-        .or_else(|| names().find_map(|name| any(name).or(find(name))));
+        .find_map(find_qualified)
+        .or_else(|| names().find_map(|name| find_last(name).or(find(name))));
     match found {
         Some(value) => value.error(problem.message.clone()),
         None => {

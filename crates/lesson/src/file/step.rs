@@ -42,6 +42,7 @@ const FIELDS: [&str; 25] = [
     "expect",
 ];
 
+/// Reads all `[[step]]` tables. A step must not start before the previous one, whose details it inherits.
 pub(crate) fn read(
     root: &Table,
     max_steps: usize,
@@ -110,6 +111,8 @@ fn read_situation(value: &Value, context: &Context, errors: &mut ErrorCollector)
     })
 }
 
+/// Reads the step with that `number`, from 1. Its start and its details depend on earlier steps, so the caller reads
+/// them.
 fn read_step(
     table: &mut Table,
     number: usize,
@@ -131,12 +134,16 @@ fn read_step(
     let speed = table.read_if_there("speed", errors, |speed| {
         speed.scalar()?.parse().map_err(|message: String| speed.error(message))
     });
+
     let run_us = table.read_if_there("run", errors, Value::seconds);
-    let clip = at_us.unwrap_or(0)..at_us.unwrap_or(0) + run_us.as_ref().ok().copied().flatten().unwrap_or(0);
+    // A time that cannot be read is reported already. It counts as 0, so that the other fields can still be read.
+    let start_us = at_us.unwrap_or(0);
+    let clip = start_us..start_us + run_us.ok().flatten().unwrap_or(0);
     let rest_us = table.read_if_there("rest", errors, |rest| read_clip_moment(rest, "rest", &clip));
     let skips = table.read_if_there("skip", errors, |skip| clip::read_parts(skip, &clip, &[]));
     let skipped = skips.as_ref().ok().and_then(Option::as_deref).unwrap_or_default();
     let fast = table.read_if_there("fast", errors, |fast| clip::read_parts(fast, &clip, skipped));
+
     // Events in the clip may refer to partitions that are only created during the clip.
     let during = known.at(clip.end.max(at_us.unwrap_or(Micros::MAX)));
     let shows = table
@@ -156,6 +163,7 @@ fn read_step(
         }
         Ok(ask)
     });
+
     let has_button = ask.is_none() && !matches!(run_us, Ok(None));
     let tap = table.read_if_there("tap", errors, |tap| {
         if !has_button {
@@ -177,6 +185,8 @@ fn read_step(
     let checkpoints = read_checkpoints(table, number, &known, errors);
     let own_view = table.read_if_there("view", errors, view::read);
     let intended = table.read_if_there("intended", errors, IntendedSymptoms::read);
+
+    // Older files name the view among the highlights.
     let mut highlight = highlight?;
     let older_view = highlight.iter().find_map(|pointer| pointer.target.view());
     highlight.retain(|pointer| pointer.target.view().is_none());

@@ -60,8 +60,10 @@ impl InterviewQuestion {
     pub fn points(&self) -> Vec<&str> {
         let mut points: Vec<&str> = self.answer.iter().map(String::as_str).collect();
         let cuts = points.iter().enumerate().flat_map(|(index, text)| {
-            text.match_indices(". ")
-                .map(move |(end, _)| (end.min(text.len() - end), index, end))
+            text.match_indices(". ").map(move |(end, _)| {
+                let shorter_part = end.min(text.len() - end);
+                (shorter_part, index, end)
+            })
         });
         if let Some((_, index, end)) = cuts.max() {
             points.insert(index + 1, &points[index][end + 2..]);

@@ -86,7 +86,11 @@ impl Round {
 
     /// Records the answer to the current question, and returns its id. `None` if the round is over.
     pub(super) fn answer(&mut self, is_known: bool) -> Option<String> {
-        let id = (!self.waiting.is_empty()).then(|| self.waiting.remove(0))?;
+        if self.waiting.is_empty() {
+            return None;
+        }
+        let id = self.waiting.remove(0);
+        // Only the first try counts, and a question is repeated only once.
         if self.missed.contains(&id) {
             return Some(id);
         }

@@ -21,8 +21,8 @@ pub(super) static RULES: [Rule; 7] = [
         check: Check::Group(|client| {
             // This setting on a consumer means that its topics have a transactional writer.
             client.value(Setting::TRANSACTIONAL_ID)?;
-            let is_blind = client.value(Setting::ISOLATION_LEVEL) != Some("read_committed");
-            is_blind.then(|| Change::of(Setting::ISOLATION_LEVEL, "read_committed"))
+            let reads_uncommitted = client.value(Setting::ISOLATION_LEVEL) != Some("read_committed");
+            reads_uncommitted.then(|| Change::of(Setting::ISOLATION_LEVEL, "read_committed"))
         }),
         inject_faults: |context| {
             context.apply(&[Setting::ISOLATION_LEVEL, Setting::TRANSACTIONAL_ID]);
@@ -170,13 +170,10 @@ pub(super) static RULES: [Rule; 7] = [
 fn waits_ms(settings: &Settings) -> Option<Vec<u64>> {
     let setting = Setting::RETRY_DELAYS_MS;
     let mut setup = Setup::new(0, "topic");
-    settings
-        .value(setting)
-        .map_or(Ok(()), |value| setting.apply(value, &mut setup))
-        .ok()?;
-    Some(
-        (1..)
-            .map_while(|attempts| Some(setup.groups[0].application.delays.after(attempts)? / 1_000))
-            .collect(),
-    )
+    if let Some(value) = settings.value(setting) {
+        setting.apply(value, &mut setup).ok()?;
+    }
+    let delays = &setup.groups[0].application.delays;
+    let waits_us = (1..).map_while(|attempts| delays.after(attempts));
+    Some(waits_us.map(|wait_us| wait_us / 1_000).collect())
 }

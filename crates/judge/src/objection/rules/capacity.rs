@@ -101,5 +101,6 @@ fn utilization_percent(settings: &Settings) -> Option<u64> {
     settings.value(Setting::RATE)?;
     let work_ms = settings.number(Setting::RATE)? * settings.number_or_default(Setting::PROCESSING_MS);
     let threads = busy_consumers(settings)? * settings.number_or_default(Setting::WORKERS);
+    // One per cent of a second is 10 ms.
     work_ms.checked_div(10 * threads)
 }

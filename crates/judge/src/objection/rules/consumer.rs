@@ -18,18 +18,19 @@ pub(super) static RULES: [Rule; 6] = [
         check: Check::Group(|client| {
             let (records, fitting) = poll_and_limit(client);
             // The design board offers 10 as a value of `max.poll.records`.
-            let most = if client.value(Setting::PROCESSING_MS).is_some() {
+            let max_records = if client.value(Setting::PROCESSING_MS).is_some() {
                 10
             } else {
                 500
             };
+            // Fill only half of the interval. If even one record takes longer, raise the interval.
             let change = match fitting / 2 {
                 0 => Change::of(Setting::MAX_POLL_INTERVAL_MS, 300_000).with_if(
                     records > 500,
                     Setting::MAX_POLL_RECORDS,
                     500,
                 ),
-                half => Change::of(Setting::MAX_POLL_RECORDS, half.min(most)),
+                half => Change::of(Setting::MAX_POLL_RECORDS, half.min(max_records)),
             };
             (records > fitting).then_some(change)
         }),

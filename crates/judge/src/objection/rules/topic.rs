@@ -111,12 +111,12 @@ pub(super) static RULES: [Rule; 6] = [
 /// of records. Returns the length of the scenario in seconds.
 fn outlast_retention(context: &mut FaultContext, limit: &'static Setting) -> u64 {
     let script = &mut *context.script;
-    for often in [
+    for interval in [
         Setting::SEGMENT_MS,
         Setting::LOG_RETENTION_CHECK_INTERVAL_MS,
         Setting::LOG_INITIAL_TASK_DELAY_MS,
     ] {
-        script.set(often, 1_000);
+        script.set(interval, 1_000);
     }
     script.set(limit, if limit == Setting::RETENTION_MS { 3_000 } else { 8_000 });
     script.act(context.at_ms, "consumers:0");

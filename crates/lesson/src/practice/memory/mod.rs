@@ -231,7 +231,9 @@ impl PracticeMemory {
 
     /// Goes back to an earlier state, to undo [`PracticeMemory::forget`]. Options that were chosen since then stay.
     pub fn restore(&mut self, earlier: Self) {
-        (self.owed, self.round, self.card) = (earlier.owed, earlier.round, earlier.card);
+        self.owed = earlier.owed;
+        self.round = earlier.round;
+        self.card = earlier.card;
     }
 }
 
