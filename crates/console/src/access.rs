@@ -51,7 +51,10 @@ impl Call<'_> {
 
     /// Returns the user name in a client's properties, or `None` if there is none or the cluster is not secured.
     pub(crate) fn user_in<'f>(&self, properties: &'f Fields) -> Option<&'f str> {
-        credential(properties, "username").filter(|_| self.is_secured())
+        if !self.is_secured() {
+            return None;
+        }
+        credential(properties, "username")
     }
 
     /// Authenticates as the user of these properties, or logs the failure. `client` is the client's name in the log.
@@ -76,11 +79,13 @@ impl Call<'_> {
                 ),
             ),
         };
-        let shown = credential(properties, "password").unwrap_or_default();
-        if stored.is_some_and(|stored| stored == shown || stored == password_hash(shown)) {
+
+        let password = credential(properties, "password").unwrap_or_default();
+        if stored.is_some_and(|stored| stored == password || stored == password_hash(password)) {
             self.user = Some(user.to_owned());
             return Ok(());
         }
+
         if stored.is_none() {
             self.note(&format!(
                 "{user} has no password for {mechanism}. kafka-configs --alter --user {user} --add-config \
@@ -143,30 +148,33 @@ impl Call<'_> {
             return Ok(());
         }
         self.note_missing(api.permission(), name);
-        let finding = |id: &str, kind: &str| {
+        let find_coordinator_failure = |id: &str, kind: &str| {
             format!(
                 "FindCoordinator request for {id} `CoordinatorKey(idValue='{name}', type={kind})` failed due to \
                  authorization failure"
             )
         };
         // A real broker prints the whole request there.
-        let needing = |operation: &str| format!("Request Request(...) needs {operation} permission.");
-        let usual = JavaException::from_error(api.permission().1.error());
+        let missing_permission = |operation: &str| format!("Request Request(...) needs {operation} permission.");
+        let default_exception = JavaException::from_error(api.permission().1.error());
         let message = match api {
             A::CreateTopics => "Authorization failed.".to_owned(),
-            A::DescribeGroups => finding("groupId", "GROUP"),
-            A::DescribeTransactions => finding("transactionalId", "TRANSACTION"),
+            A::DescribeGroups => find_coordinator_failure("groupId", "GROUP"),
+            A::DescribeTransactions => find_coordinator_failure("transactionalId", "TRANSACTION"),
             A::FenceProducers => format!(
                 "InitProducerId request for transactionalId `{name}` failed due to transactional ID authorization \
                  failure"
             ),
-            A::DescribeAcls | A::ListPartitionReassignments => needing("DESCRIBE"),
+            A::DescribeAcls | A::ListPartitionReassignments => missing_permission("DESCRIBE"),
             A::AlterAcls | A::AlterPartitionReassignments | A::AlterUserScramCredentials | A::UpdateFeatures => {
-                needing("ALTER")
+                missing_permission("ALTER")
             }
-            _ => return Err(usual),
+            _ => return Err(default_exception),
         };
-        Err(JavaException { message, ..usual })
+        Err(JavaException {
+            message,
+            ..default_exception
+        })
     }
 
     /// Authorizes a call of the admin client. A denial is thrown as the result of a `KafkaFuture`.

@@ -177,21 +177,24 @@ impl Call<'_> {
                 }
             }
         }
+
         let last_port = first_port + u32::from(self.world().setup().brokers) - 1;
-        let here = format!("The brokers of this run are at localhost:{first_port} to localhost:{last_port}.");
+        let address_hint = format!("The brokers of this run are at localhost:{first_port} to localhost:{last_port}.");
         if brokers.is_empty() {
-            self.note(&here);
+            self.note(&address_hint);
             return Err(fail("No resolvable bootstrap urls given in bootstrap.servers").into());
         }
-        for ((broker, other_name), node) in brokers.into_iter().zip(1..) {
+
+        // The log numbers the bootstrap servers -1, -2 and so on, because their node ids are not known yet.
+        for ((broker, mapped_address), node) in brokers.into_iter().zip(1..) {
             let port = first_port + u32::from(broker.0) - 1;
-            if self
+            let has_metadata = self
                 .world()
                 .running_broker(broker)
-                .is_some_and(|broker| !broker.image().brokers.is_empty())
-            {
+                .is_some_and(|broker| !broker.image().brokers.is_empty());
+            if has_metadata {
                 self.broker = broker;
-                if let Some(server) = other_name {
+                if let Some(server) = mapped_address {
                     let id = self.id(broker);
                     self.note(&format!("{server}{TAKEN_FOR}{id}, which is localhost:{port} here."));
                 }
@@ -204,7 +207,7 @@ impl Call<'_> {
             self.log("WARN", &message, "clients.NetworkClient");
         }
         Err(Stop::Wait {
-            why: format!("No broker answers there. {here}"),
+            why: format!("No broker answers there. {address_hint}"),
             call: "fetchMetadata",
         })
     }
@@ -302,32 +305,36 @@ impl Call<'_> {
             .map_err(|error| JavaException::from_error(error).in_future().into())
     }
 
+    /// Carries out an action on the run. The inner `Result` has Kafka's error code, and the outer one a failure of the
+    /// simulator.
     pub(crate) fn try_act(&mut self, command: &Command) -> Outcome<Result<(), ErrorCode>> {
-        let count = |world: &World| world.refused_requests() + world.actions_without_effect();
-        let before = count(self.world());
+        let not_done_count = |world: &World| world.refused_requests() + world.actions_without_effect();
+        let not_done_before = not_done_count(self.world());
         self.run.act(command.clone()).map_err(Stop::Unsupported)?;
         self.has_acted = true;
+
+        // `last_not_done` may be left over from an earlier action, so it counts only if the number has grown.
         let world = self.world();
-        match world
+        let Some(last) = world
             .last_not_done()
-            .filter(|last| count(world) > before && last.command == *command)
-        {
-            None => Ok(Ok(())),
-            Some(last) => match last.error {
-                Some(error) if error != ErrorCode::PolicyViolation => Ok(Err(error)),
-                // Kafka stores such a quota, for clients that come later.
-                None if last.why == World::NO_CLIENT_WITH_ID => {
-                    self.note("No client that this quota limits has this client.id now.");
-                    Ok(Ok(()))
-                }
-                // The tool itself reports which configs are not simulated.
-                None if last.why == World::NOT_SIMULATED => Ok(Ok(())),
-                None if last.is_stored => {
-                    self.note(&format!("The cluster stores this, but {}.", last.why));
-                    Ok(Ok(()))
-                }
-                _ => Err(Stop::Unsupported(format!("Nothing was done: {}.", last.why))),
-            },
+            .filter(|last| not_done_count(world) > not_done_before && last.command == *command)
+        else {
+            return Ok(Ok(()));
+        };
+        match last.error {
+            Some(error) if error != ErrorCode::PolicyViolation => Ok(Err(error)),
+            // Kafka stores such a quota, for clients that come later.
+            None if last.why == World::NO_CLIENT_WITH_ID => {
+                self.note("No client that this quota limits has this client.id now.");
+                Ok(Ok(()))
+            }
+            // The tool itself reports which configs are not simulated.
+            None if last.why == World::NOT_SIMULATED => Ok(Ok(())),
+            None if last.is_stored => {
+                self.note(&format!("The cluster stores this, but {}.", last.why));
+                Ok(Ok(()))
+            }
+            _ => Err(Stop::Unsupported(format!("Nothing was done: {}.", last.why))),
         }
     }
 }

@@ -42,16 +42,17 @@ pub(crate) fn parse_date(text: &str) -> Result<i64, String> {
             return None;
         };
         // Java rolls days beyond the end of a month over into the next month.
-        let first = Date::from_calendar_date(year as i32, Month::try_from(u8::try_from(month).ok()?).ok()?, 1).ok()?;
+        let first_of_month =
+            Date::from_calendar_date(year as i32, Month::try_from(u8::try_from(month).ok()?).ok()?, 1).ok()?;
         let minutes = match numbers(zone.get(1..).unwrap_or_default()).as_deref() {
             _ if matches!(zone, "" | "Z") => 0,
             Some([hours]) => hours * 60,
             Some([hours, minutes]) => hours * 60 + minutes,
             _ => return None,
         };
-        let offset = if zone.starts_with('-') { -minutes } else { minutes };
-        let days = i64::from(first.to_julian_day()) - EPOCH_DAY + day - 1;
-        Some(days * DAY_MS + ((hour * 60 + minute - offset) * 60 + second) * 1_000 + ms)
+        let zone_offset_minutes = if zone.starts_with('-') { -minutes } else { minutes };
+        let days = i64::from(first_of_month.to_julian_day()) - EPOCH_DAY + day - 1;
+        Some(days * DAY_MS + ((hour * 60 + minute - zone_offset_minutes) * 60 + second) * 1_000 + ms)
     };
     parsed().ok_or_else(|| format!("Unparseable date: \"{text}{}\"", if zone.is_empty() { "Z" } else { "" }))
 }
@@ -75,13 +76,20 @@ pub(crate) fn parse_duration(text: &str) -> Option<i64> {
             let Some((number, after)) = rest.split_once(letter) else {
                 continue;
             };
-            let (whole, fraction) = number.split_once('.').filter(|_| letter == 'S').unwrap_or((number, ""));
+            // Only the seconds can have a fraction. Its first three digits are the milliseconds.
+            let (whole, fraction) = if letter == 'S' {
+                number.split_once('.').unwrap_or((number, ""))
+            } else {
+                (number, "")
+            };
             let fraction: i64 = format!("{fraction:0<3.3}").parse().ok()?;
             ms = ms.checked_add(whole.parse::<i64>().ok()?.checked_mul(unit)?.checked_add(fraction)?)?;
-            (rest, has_part) = (after, true);
+            rest = after;
+            has_part = true;
         }
-        has_part &= rest.is_empty();
-        rest.is_empty().then_some(())?;
+        if !rest.is_empty() {
+            return None;
+        }
     }
     has_part.then_some(ms)
 }

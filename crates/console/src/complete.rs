@@ -17,30 +17,35 @@ pub struct Completion {
     pub choices: Vec<String>,
 }
 
+/// Completes the last word of `line`, which is the text before the cursor.
 pub(crate) fn complete(line: &str, world: &World, files: &StringMap) -> Completion {
     let command = line.rsplit(['|', ';', '&']).next().unwrap_or_default();
-    let begun = command.rsplit([' ', ',', '/']).next().unwrap_or_default();
-    let before = &line[..line.len() - begun.len()];
+    let prefix = command.rsplit([' ', ',', '/']).next().unwrap_or_default();
+    let before = &line[..line.len() - prefix.len()];
     let path = before.rsplit([' ', ',']).next().unwrap_or_default();
-    let done = &command[..command.rfind(' ').unwrap_or(0)];
-    let words: Vec<String> = done.split_whitespace().map(str::to_owned).collect();
+    let finished_words = &command[..command.rfind(' ').unwrap_or(0)];
+    let words: Vec<String> = finished_words.split_whitespace().map(str::to_owned).collect();
     // The tool may come after `docker exec`.
     let tool = words.iter().position(|word| tools::find(command_name(word)).is_some());
     let is_in_container = words.len() > 2 && words.iter().any(|word| word == "exec");
     let start = tool.unwrap_or(if is_in_container { words.len() } else { 0 });
     let mut choices = sorted(candidates(&words[start..], path, world, files));
-    choices.retain(|choice| choice.starts_with(begun));
-    let first = choices.first().map_or(begun, String::as_str);
-    let last = choices.last().map_or(begun, String::as_str);
-    let common: String = first
+    choices.retain(|choice| choice.starts_with(prefix));
+
+    // The choices are sorted, so what the first and the last have in common, all have.
+    let first = choices.first().map_or(prefix, String::as_str);
+    let last = choices.last().map_or(prefix, String::as_str);
+    let common_prefix: String = first
         .chars()
         .zip(last.chars())
         .take_while(|(a, b)| a == b)
         .map(|(a, _)| a)
         .collect();
-    let is_whole = choices.len() == 1 && !common.ends_with(['=', ':', '/']);
-    let line = format!("{before}{common}{}", if is_whole { " " } else { "" });
-    choices.truncate(if choices.len() == 1 { 0 } else { choices.len() });
+    let is_whole = choices.len() == 1 && !common_prefix.ends_with(['=', ':', '/']);
+    let line = format!("{before}{common_prefix}{}", if is_whole { " " } else { "" });
+    if choices.len() == 1 {
+        choices.clear();
+    }
     Completion { line, choices }
 }
 
@@ -55,6 +60,7 @@ fn users(world: &World) -> impl Iterator<Item = &str> {
     names.filter(|name| !name.is_empty())
 }
 
+/// Returns the words that can follow `words`, the finished words of a command. `path` is the folder typed so far.
 fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) -> Vec<String> {
     let Some((name, last)) = words.first().zip(words.last()) else {
         return TOOLS
@@ -63,7 +69,13 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
             .chain(list(BUILTINS))
             .collect();
     };
-    let Some(tool) = tools::find(command_name(name)).filter(|_| !matches!(last.as_str(), "<" | ">")) else {
+    let follows_redirection = matches!(last.as_str(), "<" | ">");
+    let tool = if follows_redirection {
+        None
+    } else {
+        tools::find(command_name(name))
+    };
+    let Some(tool) = tool else {
         let actions = || list("crash: start: stop: pause: resume: rate: consumers: heal");
         return if name == "act" {
             actions()
@@ -71,6 +83,7 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
             files.keys().cloned().collect()
         };
     };
+
     let brokers = (1..=world.setup().brokers).map(BrokerId);
     let topics = || {
         world
@@ -93,11 +106,13 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
             users(world).map(|user| format!("User:{user}")).collect()
         }
         ("--command-config", _) => {
-            let of_users = users(world).filter(|_| world.setup().broker.is_secured);
-            of_users
-                .map(|user| format!("{user}.properties"))
-                .chain(files.keys().cloned())
-                .collect()
+            let mut names = Vec::new();
+            // Only a secured cluster offers a generated file for each user.
+            if world.setup().broker.is_secured {
+                names.extend(users(world).map(|user| format!("{user}.properties")));
+            }
+            names.extend(files.keys().cloned());
+            names
         }
         ("--user", _) => users(world).map(str::to_owned).collect(),
         ("--group", _) => tools::group_names(world),

@@ -84,12 +84,15 @@ impl Location {
             let names = log.segments().iter().flat_map(|segment| files(segment.base));
             return Some(names.chain([EPOCHS_FILE.to_owned()]).collect());
         }
+        // This may fix the numbering of the container's name, so it comes before the check of the folder.
         let broker = self.broker(&folder, world);
+        if !DATA.is_match(&folder) {
+            return None;
+        }
         let is_there =
             |id: &PartitionId| broker.is_none_or(|one| world.metadata().partitions[id].replicas.contains(&one));
         let partitions = world.metadata().partitions.keys().copied().filter(is_there);
-        DATA.is_match(&folder)
-            .then(|| partitions.map(|id| world.names().partition(id)).collect())
+        Some(partitions.map(|id| world.names().partition(id)).collect())
     }
 }
 
@@ -97,7 +100,9 @@ impl Location {
 pub(crate) fn names_in(world: &World, path: &str) -> Vec<String> {
     let names = match path {
         "" => Vec::new(),
-        "/" | "/var/" | "/var/lib/" => vec![["var", "lib", "kafka"][path.matches('/').count() - 1].to_owned()],
+        "/" => vec!["var".to_owned()],
+        "/var/" => vec!["lib".to_owned()],
+        "/var/lib/" => vec!["kafka".to_owned()],
         "/var/lib/kafka/" => {
             let ids = (1..=world.setup().brokers).map(|broker| world.setup().broker_ids.of(BrokerId(broker)));
             ids.map(|id| format!("data-{id}")).collect()

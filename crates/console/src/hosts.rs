@@ -39,29 +39,32 @@ pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location,
         }
         _ => return Resolved::Invalid,
     };
+
     let nth = |index: Option<u32>| nth_broker(index?, world);
     let is_local = matches!(host, "localhost" | "127.0.0.1" | "[::1]" | "");
-    let of_container = location
-        .container
-        .as_deref()
-        .filter(|_| is_local)
-        .and_then(|name| location.names.broker(name, world));
+    let of_container = if is_local && let Some(name) = &location.container {
+        location.names.broker(name, world)
+    } else {
+        None
+    };
     match (nth(port.checked_sub(first_port)), of_container) {
         (Some(own), Some(other)) if port == first_port && own != other => return Resolved::Mapped(other),
         (Some(own), _) if is_local => return Resolved::Own(own),
         _ if is_made_to_fail(host) => return Resolved::Unknown(host),
         _ => {}
     }
+
     // 9093, 19093 and 29093 are the second broker in many compose files. 9092 is in all of them.
-    let by_port = nth((port % 10_000).checked_sub(BROKER_PORT).filter(|index| *index > 0));
+    let port_index = (port % 10_000).checked_sub(BROKER_PORT).filter(|index| *index > 0);
+    let by_port = if first_port == BROKER_PORT {
+        nth(port_index)
+    } else {
+        None
+    };
     let mut running = (1..=world.setup().brokers).map(BrokerId);
-    let any = running.find(|broker| world.running_broker(*broker).is_some());
-    let named = location
-        .names
-        .broker(host, world)
-        .or(of_container)
-        .or(by_port.filter(|_| first_port == BROKER_PORT));
-    Resolved::Mapped(named.or(any).unwrap_or(BrokerId(1)))
+    let first_running = running.find(|broker| world.running_broker(*broker).is_some());
+    let named = location.names.broker(host, world).or(of_container).or(by_port);
+    Resolved::Mapped(named.or(first_running).unwrap_or(BrokerId(1)))
 }
 
 /// Whether `host` is obviously nonexistent, such as `nosuchhost`, which lets users try out the error for a wrong host.

@@ -49,6 +49,7 @@ impl Options {
                 .split_once('=')
                 .map_or((name, None), |(name, value)| (name, Some(value)));
             let Some(spec) = find(table, name, abbreviations) else {
+                // After a single dash, the message names only the first letter.
                 let name = if word.starts_with("--") {
                     name
                 } else {
@@ -141,10 +142,19 @@ impl Options {
     }
 }
 
+/// Finds the option called `name`, or with `abbreviations` the only one that begins with it.
 fn find(table: &'static str, name: &str, abbreviations: bool) -> Option<OptionSpec> {
-    let mut longer = specs(table).filter(|spec| abbreviations && spec.name.starts_with(name));
-    let only = longer.next().filter(|_| longer.next().is_none());
-    specs(table).find(|spec| spec.name == name).or(only)
+    let exact = specs(table).find(|spec| spec.name == name);
+    if exact.is_some() || !abbreviations {
+        return exact;
+    }
+    only_item(specs(table).filter(|spec| spec.name.starts_with(name)))
+}
+
+/// Returns the only item, or `None` if there are none or several.
+pub(crate) fn only_item<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    let first = items.next()?;
+    if items.next().is_some() { None } else { Some(first) }
 }
 
 pub(crate) fn not_a_number(text: &str) -> JavaException {

@@ -38,12 +38,12 @@ impl Screen {
 
     /// Adds a hint from Partitura, unless the buffer already contains it.
     pub(crate) fn note_once(&self, line: &str) {
-        if !self
+        let is_noted = self
             .0
             .borrow()
             .iter()
-            .any(|(stream, text)| *stream == Stream::Note && text.contains(line))
-        {
+            .any(|(stream, text)| *stream == Stream::Note && text.contains(line));
+        if !is_noted {
             self.line(Stream::Note, line);
         }
     }

@@ -1,7 +1,7 @@
 //! Parses the options of the tools with subcommands as argparse4j does.
 
 use crate::call::Call;
-use crate::options::Options;
+use crate::options::{Options, only_item};
 use crate::thrown::{Outcome, Stop};
 
 /// The command-line syntax of a tool with subcommands. A usage string separates its parts with `|`, as in
@@ -26,7 +26,9 @@ fn options(usage: &'static str) -> impl Iterator<Item = (&'static str, bool, boo
     usage.split('|').filter_map(|part| {
         let option = part.trim_matches(['[', ']', '(', ')', ' ', '¦']).strip_prefix("--")?;
         let name = option.split(' ').next()?;
-        Some((name, name != option, part.starts_with('-') && !part.ends_with(')')))
+        let takes_value = name != option;
+        let is_required = part.starts_with('-') && !part.ends_with(')');
+        Some((name, takes_value, is_required))
     })
 }
 
@@ -63,21 +65,22 @@ impl Syntax {
                 }
                 continue;
             };
+
             let (option, value) = option
                 .split_once('=')
                 .map_or((option, None), |(name, value)| (name, Some(value)));
             let known = || options(command.map_or(self.usage, |(_, usage)| usage));
-            let mut longer = known().filter(|(name, ..)| name.starts_with(option));
-            let only = longer.next().filter(|_| longer.next().is_none());
-            let Some((name, takes_value, _)) = known().find(|(name, ..)| *name == option).or(only) else {
+            let abbreviated = only_item(known().filter(|(name, ..)| name.starts_with(option)));
+            let Some((name, takes_value, _)) = known().find(|(name, ..)| *name == option).or(abbreviated) else {
                 let plain = |name: &str| name.replace('-', "").to_ascii_lowercase();
                 let meant = known().find(|(name, ..)| plain(name) == plain(option));
                 let hint = meant.map_or(String::new(), |(name, ..)| format!("\n\nDid you mean:\n\t--{name}"));
                 return fail(&format!("unrecognized arguments: '{word}'{hint}"));
             };
-            let value = value
-                .map(str::to_owned)
-                .or_else(|| takes_value.then(|| words.next().cloned()).flatten());
+            let value = match value {
+                None if takes_value => words.next().cloned(),
+                value => value.map(str::to_owned),
+            };
             if takes_value && value.is_none() {
                 return fail(&format!("argument --{name}: expected one argument"));
             }
@@ -85,13 +88,14 @@ impl Syntax {
             given.0.retain(|(earlier, _)| *earlier != name || name == "feature");
             given.0.push((name, value));
         }
+
         let Some((name, usage)) = command else {
             return Err(self.error(call, None, "too few arguments"));
         };
-        for (of, usage) in [(command, usage), (None, self.usage)] {
+        for (subcommand, usage) in [(command, usage), (None, self.usage)] {
             if let Some((missing, ..)) = options(usage).find(|(name, _, is_required)| *is_required && !given.has(name))
             {
-                return Err(self.error(call, of, &format!("argument --{missing} is required")));
+                return Err(self.error(call, subcommand, &format!("argument --{missing} is required")));
             }
         }
         call.options = given;
@@ -110,6 +114,7 @@ impl Syntax {
                 call.err(&line);
                 line = " ".repeat(INDENT - 1);
             }
+            // `¦` stands for a `|` that is printed, because `|` separates the parts.
             line = line + " " + &part.replace('¦', "|");
         }
         call.err(&format!("{line}\n{}: error: {message}", self.program));
@@ -124,7 +129,11 @@ impl Syntax {
             .iter()
             .find(|(name, _)| typed.iter().any(|word| word == name));
         let names = options(command.map_or(self.usage, |(_, usage)| usage)).map(|(name, ..)| format!("--{name}"));
-        let commands = self.commands.iter().filter(|_| command.is_none());
-        names.chain(commands.map(|(name, _)| (*name).to_owned())).collect()
+        if command.is_some() {
+            return names.collect();
+        }
+        names
+            .chain(self.commands.iter().map(|(name, _)| (*name).to_owned()))
+            .collect()
     }
 }

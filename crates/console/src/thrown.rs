@@ -119,6 +119,7 @@ impl JavaException {
             E::TransactionalIdAuthorizationFailed => "Transactional Id authorization failed.",
             other => other.name(),
         };
+        // Derive the class from the code: `GROUP_AUTHORIZATION_FAILED` becomes `GroupAuthorization`.
         let words = error.name().trim_end_matches("_FAILED").split('_');
         let name: String = words
             .map(|word| word[..1].to_owned() + &word[1..].to_ascii_lowercase())

@@ -109,15 +109,14 @@ pub(crate) fn with_authorizer((text, settings): &mut (String, Vec<(String, Strin
 /// Returns advice on what to use instead of a setting that only applies to topics that the scenario creates. `None` for
 /// other settings.
 fn instead_of(setting: &Setting) -> Option<&'static str> {
-    match setting {
-        _ if setting == Setting::PARTITIONS => Some("Use num.partitions"),
-        _ if [Setting::REPLICATION_FACTOR, Setting::REPLICA_ASSIGNMENT].contains(&setting) => {
-            Some("Use default.replication.factor")
-        }
-        _ if setting.area == Area::Log && setting.scope() == Scope::Topic => {
-            Some("Give it to the topic, as with kafka-topics --config")
-        }
-        _ => None,
+    if setting == Setting::PARTITIONS {
+        Some("Use num.partitions")
+    } else if [Setting::REPLICATION_FACTOR, Setting::REPLICA_ASSIGNMENT].contains(&setting) {
+        Some("Use default.replication.factor")
+    } else if setting.area == Area::Log && setting.scope() == Scope::Topic {
+        Some("Give it to the topic, as with kafka-topics --config")
+    } else {
+        None
     }
 }
 

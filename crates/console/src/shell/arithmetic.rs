@@ -10,10 +10,13 @@ pub(super) fn evaluate(text: &str, variables: &StringMap) -> Option<i64> {
         let word = word.trim().trim_start_matches('$');
         match variables.get(word) {
             Some(value) => value.parse::<i64>().ok(),
+            // An unset variable counts as 0. So does the empty word before a leading sign.
             None if word.chars().all(|next| next.is_ascii_alphabetic() || next == '_') => Some(0),
             None => word.parse().ok(),
         }
     });
+
+    // `product` is the current term. It joins the sum at the next `+` or `-`, which gives `* / %` their precedence.
     let mut sum = 0i64;
     let mut product = numbers.next()??;
     for number in numbers {
@@ -21,8 +24,10 @@ pub(super) fn evaluate(text: &str, variables: &StringMap) -> Option<i64> {
             ('*', number) => product = product.checked_mul(number)?,
             ('/', number) => product = product.checked_div(number)?,
             ('%', number) => product = product.checked_rem(number)?,
-            ('+', number) => (sum, product) = (sum.checked_add(product)?, number),
-            (_, number) => (sum, product) = (sum.checked_add(product)?, number.checked_neg()?),
+            (sign, number) => {
+                sum = sum.checked_add(product)?;
+                product = if sign == '+' { number } else { number.checked_neg()? };
+            }
         }
     }
     sum.checked_add(product)

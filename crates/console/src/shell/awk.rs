@@ -29,8 +29,9 @@ struct Row<'t> {
     line: &'t str,
     number: usize,
     columns: Vec<&'t str>,
-    /// The name and the value of the program's one variable.
-    sum: (&'t str, f64),
+    /// The name of the program's one variable, whose value is `sum`.
+    sum_name: &'t str,
+    sum: f64,
 }
 
 impl Row<'_> {
@@ -42,7 +43,7 @@ impl Row<'_> {
             "$NF" => column(self.columns.len().saturating_sub(1)),
             "NF" => self.columns.len().to_string(),
             "NR" => self.number.to_string(),
-            _ if term == self.sum.0 => self.sum.1.to_string(),
+            _ if term == self.sum_name => self.sum.to_string(),
             _ if let Some(Ok(number @ 1..)) = term.strip_prefix('$').map(str::parse::<usize>) => column(number - 1),
             _ if term.len() > 1 && term.starts_with('"') => term.trim_matches('"').replace("\\t", "\t"),
             _ if term.parse::<i64>().is_ok() => term.to_owned(),
@@ -81,34 +82,44 @@ pub(super) fn awk(call: &mut Call) -> Outcome {
         one if one.len() == 1 => Some(regex(&regex_lite::escape(one))?),
         several => Some(regex(several)?),
     };
+
     let (program, files) = rest.split_first().ok_or_else(refusal)?;
     let program = PROGRAM.captures(program).ok_or_else(refusal)?;
     let part = |name: &str| program.name(name).map(|found| found.as_str());
     let mut conditions = Vec::new();
     for condition in program["when"].split("&&").map(str::trim).filter(|one| !one.is_empty()) {
-        let between = condition.trim_start_matches('!').strip_prefix('/');
+        let after_slash = condition.trim_start_matches('!').strip_prefix('/');
         conditions.push((
             condition,
-            between.and_then(|rest| rest.strip_suffix('/')).map(regex).transpose()?,
+            after_slash
+                .and_then(|rest| rest.strip_suffix('/'))
+                .map(regex)
+                .transpose()?,
         ));
     }
+
     let text = text(call, &files.iter().collect::<Vec<_>>())?;
     let mut row = Row::default();
-    row.sum.0 = part("name").unwrap_or_default();
+    row.sum_name = part("name").unwrap_or_default();
     'lines: for line in text.lines() {
-        (row.line, row.number) = (line, row.number + 1);
+        row.line = line;
+        row.number += 1;
         row.columns = match &separator {
             Some(separator) => separator.split(line).collect(),
             None => line.split_whitespace().collect(),
         };
         for (condition, regex) in &conditions {
-            let matches = |regex: &Regex| Ok(regex.is_match(line) != condition.starts_with('!'));
-            if !regex.as_ref().map_or_else(|| row.holds(condition), matches)? {
+            let holds = match regex {
+                Some(regex) => regex.is_match(line) != condition.starts_with('!'),
+                None => row.holds(condition)?,
+            };
+            if !holds {
                 continue 'lines;
             }
         }
         match (part("added"), part("print")) {
-            (Some(added), _) => row.sum.1 += row.value(added)?.parse().unwrap_or(0.0),
+            // Text that is not a number, such as a header, adds 0.
+            (Some(added), _) => row.sum += row.value(added)?.parse().unwrap_or(0.0),
             (_, None) if conditions.is_empty() => {}
             (_, terms) => call.out(&row.printed(terms.unwrap_or_default())?),
         }

@@ -64,6 +64,7 @@ pub(crate) fn builtin(name: &str) -> Option<fn(&mut Call) -> Outcome> {
     })
 }
 
+/// Runs `link`, `help`, or `kafka-run-class` with a class that is not one of the tools.
 fn print(call: &mut Call) -> Outcome {
     match call.words[0].as_str() {
         "link" => call.out(&call.run.link().map_err(Stop::Unsupported)?),
@@ -93,6 +94,7 @@ fn date(call: &mut Call) -> Outcome {
     let date = clock::date(now);
     let millis = clock::millis(now);
     let format = call.words.iter().find_map(|word| word.strip_prefix('+'));
+    // Each specifier with its position in a date such as `2026-12-17 18:00:01,500`.
     let specifiers = [
         ("%F", 0..10),
         ("%T", 11..19),
@@ -104,11 +106,11 @@ fn date(call: &mut Call) -> Outcome {
         ("%S", 17..19),
         ("%3N", 20..23),
     ];
-    if call
+    let asks_for_other_time = call
         .words
         .iter()
-        .any(|word| word.starts_with("-d") || word.starts_with("--date") || word.starts_with("-v"))
-    {
+        .any(|word| word.starts_with("-d") || word.starts_with("--date") || word.starts_with("-v"));
+    if asks_for_other_time {
         return Err(Stop::Unsupported(
             "This date prints only the present time of the run.".to_owned(),
         ));
@@ -129,18 +131,18 @@ fn seq(call: &mut Call) -> Outcome {
         [option, format, rest @ ..] if option == "-f" && format.len() < 200 => (format.as_str(), rest),
         rest => ("%g", rest),
     };
-    let wrong =
+    let usage_error =
         || Stop::Unsupported("Write seq [-f TEXT%g] [FIRST [STEP]] LAST, for at most 10,000 numbers.".to_owned());
     let numbers: Option<Vec<i32>> = words.iter().map(|word| word.parse().ok()).collect();
     let (first, step, last) = match numbers.as_deref() {
         Some([last]) => (1, 1, *last),
         Some([first, last]) => (*first, 1, *last),
         Some([first, step @ (1..), last]) => (*first, step.unsigned_abs() as usize, *last),
-        _ => return Err(wrong()),
+        _ => return Err(usage_error()),
     };
     let numbers = (first..=last).step_by(step);
     if numbers.clone().nth(MAX_NUMBERS).is_some() || !format.contains("%g") {
-        return Err(wrong());
+        return Err(usage_error());
     }
     numbers.for_each(|number| call.out(&format.replace("%g", &number.to_string())));
     Ok(())
@@ -152,7 +154,11 @@ fn echo(call: &mut Call) -> Outcome {
         .words
         .get(1)
         .filter(|word| !is_printf && matches!(word.as_str(), "-e" | "-n"));
-    let rest = &call.words[1 + usize::from(flag.is_some())..];
+    let rest = if flag.is_some() {
+        &call.words[2..]
+    } else {
+        &call.words[1..]
+    };
     let mut text = match rest {
         [format, values @ ..] if is_printf && format.len().saturating_mul(values.len()) > MAX_BYTES => {
             return Err(Stop::Unsupported("printf prints at most 2 MB.".to_owned()));
@@ -164,11 +170,10 @@ fn echo(call: &mut Call) -> Outcome {
         text = text.replace("\\n", "\n").replace("\\t", "\t");
     }
     call.print(&text);
-    call.print(if is_printf || flag.is_some_and(|flag| flag == "-n") {
-        ""
-    } else {
-        "\n"
-    });
+    let omits_newline = is_printf || flag.is_some_and(|flag| flag == "-n");
+    if !omits_newline {
+        call.print("\n");
+    }
     Ok(())
 }
 
@@ -188,14 +193,9 @@ fn formatted(format: &str, values: &[String]) -> String {
             .flat_map(|(part, value)| [*part, value])
             .collect::<String>()
     };
-    values
-        .chunks(if parts.len() == 1 {
-            values.len()
-        } else {
-            parts.len() - 1
-        })
-        .map(fill)
-        .collect()
+    let placeholders = parts.len() - 1;
+    let values_per_round = if placeholders == 0 { values.len() } else { placeholders };
+    values.chunks(values_per_round).map(fill).collect()
 }
 
 fn act(call: &mut Call) -> Outcome {

@@ -30,15 +30,21 @@ fn skip_options<'w>(mut words: &'w [String], with_value: &str) -> &'w [String] {
     {
         let takes_value = match option.strip_prefix("--") {
             Some(name) => !name.is_empty() && !name.contains('=') && !is_among(name, SWITCHES),
+            // In a cluster such as `-itu`, the value is the next word only if its letter comes last.
             None => option.find(|letter| with_value.contains(letter)) == Some(option.len() - 1),
         };
-        words = rest.get(usize::from(takes_value)..).unwrap_or_default();
+        words = if takes_value {
+            rest.get(1..).unwrap_or_default()
+        } else {
+            rest
+        };
     }
     words
 }
 
-pub(super) fn launch(tool: &str, all: &[String], names: &BrokerNames, world: &World) -> Launch {
-    let mut words = skip_options(all, "fpHcn");
+/// Decides what a command of the container tool `tool` means here. `arguments` are the words after its name.
+pub(super) fn launch(tool: &str, arguments: &[String], names: &BrokerNames, world: &World) -> Launch {
+    let mut words = skip_options(arguments, "fpHcn");
     while words.first().is_some_and(|word| is_among(word, "compose container")) {
         words = skip_options(&words[1..], "fp");
     }
@@ -106,11 +112,12 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         (_, true) => format!("{}.svc", command_name(name)),
         _ => name.clone(),
     };
-    let entry = rest
+
+    let entrypoint = rest
         .iter()
         .enumerate()
-        .find_map(|(at, word)| match word.strip_prefix("--entrypoint")? {
-            "" => rest.get(at + 1).map(String::as_str),
+        .find_map(|(index, word)| match word.strip_prefix("--entrypoint")? {
+            "" => rest.get(index + 1).map(String::as_str),
             value => value.strip_prefix('='),
         });
     let image = command_name(name)
@@ -118,20 +125,18 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         .next()
         .unwrap_or_default()
         .trim_start_matches("cp-");
-    let mut plain = after.iter().take_while(|word| !word.starts_with('-'));
-    let words = if let Some(entry) = entry.filter(|entry| !entry.is_empty()) {
-        [&[entry.to_owned()], after].concat()
-    } else if let Some(dashes) = rest
-        .iter()
-        .position(|word| word == "--")
-        .filter(|_| is_kubernetes(tool))
+    let mut before_options = after.iter().take_while(|word| !word.starts_with('-'));
+    let words = if let Some(entrypoint) = entrypoint.filter(|entrypoint| !entrypoint.is_empty()) {
+        [&[entrypoint.to_owned()], after].concat()
+    } else if is_kubernetes(tool)
+        && let Some(dashes) = rest.iter().position(|word| word == "--")
     {
         // Old versions of `kubectl` accepted a part of the command before the `--`.
         let tool = rest[..dashes]
             .last()
             .filter(|word| *word != name && command_name(word).starts_with("kafka-") && is_command(word));
         tool.into_iter().chain(&rest[dashes + 1..]).cloned().collect()
-    } else if let Some(first) = plain.position(|word| is_command(word)) {
+    } else if let Some(first) = before_options.position(|word| is_command(word)) {
         // `$(docker ps -q)` may have given several names.
         after[first..].to_vec()
     } else if is_command(image) && image != "kafka" {
@@ -140,6 +145,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
     } else {
         skip_options(after, "nc").to_vec()
     };
+
     match words.first() {
         None if verb == "rsh" => Launch::Inside(container, vec!["sh".to_owned()]),
         None => Launch::Note(RUNS_ALREADY.to_owned(), 0),
@@ -191,21 +197,23 @@ fn grace_seconds(words: &[String], are_pods: bool) -> u16 {
 /// Translates a container command such as `stop`, `kill` or `restart` into actions on the named brokers.
 fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &BrokerNames, world: &World) -> Launch {
     let mut lines = Vec::new();
-    let mut shown = Vec::new();
-    let mut named = Vec::new();
+    let mut shown_lines = Vec::new();
+    let mut mappings = Vec::new();
     let grace = grace_seconds(rest, are_pods);
     while let [name, after @ ..] = skip_options(rest, "tsnl") {
         rest = after;
-        let is_other = ["zoo", "-ui", "connect", "registry", "client", "operator", "rest"];
+        let other_services = ["zoo", "-ui", "connect", "registry", "client", "operator", "rest"];
         let is_broker = ["kafka", "broker", "cluster", "node", "controller"]
             .iter()
             .any(|part| name.contains(part));
-        if !is_broker || is_other.iter().any(|part| name.contains(part)) {
+        if !is_broker || other_services.iter().any(|part| name.contains(part)) {
             continue;
         }
+
         let address = format!("{}{}", command_name(name), if are_pods { ".svc" } else { "" });
         let broker = match names.broker(&address, world) {
             Some(broker) => broker,
+            // A name without a number, such as `kafka`, means the first broker.
             None if !name.ends_with(|last: char| last.is_ascii_digit()) => BrokerId(1),
             None => {
                 let hint = names.first_like(command_name(name), world).map_or_else(
@@ -216,7 +224,7 @@ fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &Brok
             }
         };
         let id = world.setup().broker_ids.of(broker);
-        named.push(format!("{name} is broker {id}"));
+        mappings.push(format!("{name} is broker {id}"));
         let line = match verb {
             "kill" | "rm" => format!("act crash:b{id}"),
             "unpause" => format!("act resume:b{id}"),
@@ -228,14 +236,19 @@ fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &Brok
         // The real command returns when the process has ended.
         let stop = format!("act stop:b{id}");
         lines.push(line.replace(&stop, &format!("{stop}; await-exit {id} {grace} || act crash:b{id}")));
-        shown.push(line);
+        shown_lines.push(line);
     }
+
     if lines.is_empty() {
         return Launch::Note(
             "Only the brokers have containers here. Name one, such as kafka2.".to_owned(),
             1,
         );
     }
-    let note = format!("Here {}, so this is: {}", joined(named, " and "), shown.join("; "));
+    let note = format!(
+        "Here {}, so this is: {}",
+        joined(mappings, " and "),
+        shown_lines.join("; ")
+    );
     Launch::Program(Program::from_texts(lines), Some(note))
 }

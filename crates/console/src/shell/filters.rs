@@ -43,11 +43,14 @@ impl<'w> Flags<'w> {
     pub(crate) fn parse(words: &'w [String], known: &str) -> Outcome<Self> {
         let mut given = Vec::new();
         let mut rest = Vec::new();
-        let mut next = words[1..].iter();
-        while let Some(word) = next.next() {
+        let mut arguments = words[1..].iter();
+        while let Some(word) = arguments.next() {
             let mut letters = word.strip_prefix('-').unwrap_or_default();
             if letters.is_empty() {
-                rest.extend(Some(word).filter(|word| *word != "-"));
+                // A lone `-` means standard input, which is the default.
+                if word != "-" {
+                    rest.push(word);
+                }
             } else if word.starts_with("--color") || word == "--line-buffered" {
                 continue;
             } else if known.contains("n:") && letters.parse::<u32>().is_ok() {
@@ -56,19 +59,23 @@ impl<'w> Flags<'w> {
             while let Some(letter) = letters.chars().next() {
                 letters = &letters[letter.len_utf8()..];
                 if !known.contains(letter) || letter == ':' {
-                    let all = joined(
+                    let supported = joined(
                         known.chars().filter(|one| *one != ':').map(|one| format!(" -{one}")),
                         "",
                     );
-                    let all = if all.is_empty() { " no options" } else { &all };
+                    let supported = if supported.is_empty() {
+                        " no options"
+                    } else {
+                        &supported
+                    };
                     return Err(Stop::Unsupported(format!(
-                        "This {} has no {word}. It has{all}.",
+                        "This {} has no {word}. It has{supported}.",
                         words[0]
                     )));
                 }
                 given.push(match (known.contains(&format!("{letter}:")), letters) {
                     (false, _) => (letter, ""),
-                    (true, "") => (letter, next.next().map_or("", String::as_str)),
+                    (true, "") => (letter, arguments.next().map_or("", String::as_str)),
                     (true, _) => (letter, std::mem::take(&mut letters)),
                 });
             }
@@ -128,36 +135,46 @@ pub(super) fn grep(call: &mut Call) -> Outcome {
     if patterns.is_empty() {
         patterns.push(flags.take_first());
     }
-    let patterns = patterns.into_iter().map(|pattern| match pattern {
-        _ if flags.has('F') => regex_lite::escape(pattern),
-        _ if flags.has('E') || flags.has('P') || call.words[0] == "egrep" => pattern.to_owned(),
-        _ => extended(pattern),
+    let is_extended = flags.has('E') || flags.has('P') || call.words[0] == "egrep";
+    let patterns = patterns.into_iter().map(|pattern| {
+        if flags.has('F') {
+            regex_lite::escape(pattern)
+        } else if is_extended {
+            pattern.to_owned()
+        } else {
+            extended(pattern)
+        }
     });
     let case = if flags.has('i') { "(?i)" } else { "" };
     let edge = if flags.has('w') { r"\b" } else { "" };
     let regex = regex(&format!("{case}{edge}(?:{}){edge}", joined(patterns, "|")))?;
     let text = text(call, &flags.rest)?;
     let lines: Vec<&str> = text.lines().collect();
-    let found = (0..lines.len()).filter(|at| regex.is_match(lines[*at]) != flags.has('v'));
+    let found = (0..lines.len()).filter(|index| regex.is_match(lines[*index]) != flags.has('v'));
     let found: Vec<usize> = found.take(flags.number('m')?.unwrap_or(usize::MAX)).collect();
-    let around = flags.number::<usize>('C')?;
-    let before = flags.number('B')?.or(around);
-    let after = flags.number('A')?.or(around);
-    let mut next = 0;
-    for at in found.iter().filter(|_| !flags.has('c') && !flags.has('q')) {
-        if flags.has('o') {
-            print(call, regex.find_iter(lines[*at]).map(|part| part.as_str()));
-            continue;
+
+    let context = flags.number::<usize>('C')?;
+    let before = flags.number('B')?.or(context);
+    let after = flags.number('A')?.or(context);
+    if flags.has('c') {
+        call.out(&found.len().to_string());
+    } else if !flags.has('q') {
+        // The context of two matches can overlap, and no line is printed twice.
+        let mut printed_until = 0;
+        for index in &found {
+            if flags.has('o') {
+                print(call, regex.find_iter(lines[*index]).map(|part| part.as_str()));
+                continue;
+            }
+            let first = index.saturating_sub(before.unwrap_or(0)).max(printed_until);
+            let follows_gap = printed_until > 0 && first > printed_until;
+            if follows_gap && before.or(after).is_some() {
+                call.out("--");
+            }
+            printed_until = lines.len().min((index + 1).saturating_add(after.unwrap_or(0)));
+            print(call, &lines[first..printed_until]);
         }
-        let first = at.saturating_sub(before.unwrap_or(0)).max(next);
-        print(
-            call,
-            (next > 0 && first > next && before.or(after).is_some()).then_some("--"),
-        );
-        next = lines.len().min((at + 1).saturating_add(after.unwrap_or(0)));
-        print(call, &lines[first..next]);
     }
-    print(call, flags.has('c').then(|| found.len().to_string()));
     if found.is_empty() { Err(Stop::Exit(1)) } else { Ok(()) }
 }
 
@@ -193,21 +210,23 @@ pub(super) fn sort(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "unrk:t:")?;
     let text = text(call, &flags.rest)?;
     // A sort key can carry its own flags, as in `-k3,3nr`.
-    let column = flags.value('k').unwrap_or("1");
-    let has = |letter: char| flags.has(letter) || column.contains(letter);
-    let mut bounds = column
+    let key_spec = flags.value('k').unwrap_or("1");
+    let has = |letter: char| flags.has(letter) || key_spec.contains(letter);
+    let mut bounds = key_spec
         .split(',')
         .map(|part| part.trim_end_matches(['n', 'r']).parse::<usize>().ok());
-    let first = bounds.next().flatten().unwrap_or(1).saturating_sub(1);
-    let count = bounds
+    let skipped_columns = bounds.next().flatten().unwrap_or(1).saturating_sub(1);
+    let key_columns = bounds
         .next()
         .flatten()
-        .map_or(usize::MAX, |last| last.saturating_sub(first));
+        .map_or(usize::MAX, |last| last.saturating_sub(skipped_columns));
+
+    // The key is a number with `-n`, and text otherwise. The other half of the pair stays constant.
     let key = |line: &str| {
         let key = match flags.value('t') {
             _ if !flags.has('k') => line.to_owned(),
-            Some(between) => joined(line.split(between).skip(first).take(count), between),
-            None => joined(line.split_whitespace().skip(first).take(count), " "),
+            Some(separator) => joined(line.split(separator).skip(skipped_columns).take(key_columns), separator),
+            None => joined(line.split_whitespace().skip(skipped_columns).take(key_columns), " "),
         };
         let digits = key
             .trim_start()
@@ -220,6 +239,7 @@ pub(super) fn sort(call: &mut Call) -> Outcome {
             (0, key)
         }
     };
+
     let mut lines: Vec<_> = text.lines().map(|line| (key(line), line)).collect();
     tiny_sort::stable::sort(&mut lines);
     lines.dedup_by(|a, b| has('u') && a.0 == b.0);
@@ -252,16 +272,23 @@ pub(super) fn cut(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "d:f:")?;
     let range = |part: &str| {
         let (first, last) = part.split_once('-').unwrap_or((part, part));
-        let bound = |text: &str, open: usize| if text.is_empty() { Some(open) } else { text.parse().ok() };
+        let bound = |text: &str, default: usize| {
+            if text.is_empty() {
+                Some(default)
+            } else {
+                text.parse().ok()
+            }
+        };
         Some(bound(first, 1)?..=bound(last, usize::MAX)?)
     };
     let ranges: Option<Vec<_>> = flags.value('f').and_then(|list| list.split(',').map(range).collect());
     let ranges = ranges.ok_or_else(|| Stop::Unsupported("Write cut -d: -f1,3.".to_owned()))?;
-    let between = flags.value('d').unwrap_or("\t");
+    let delimiter = flags.value('d').unwrap_or("\t");
     for line in text(call, &flags.rest)?.lines() {
-        let is_kept = |number: &usize| !line.contains(between) || ranges.iter().any(|range| range.contains(number));
-        let kept = line.split(between).zip(1..).filter(|(_, number)| is_kept(number));
-        call.out(&joined(kept.map(|(column, _)| column), between));
+        // A line without the delimiter is printed whole.
+        let is_kept = |number: &usize| !line.contains(delimiter) || ranges.iter().any(|range| range.contains(number));
+        let kept = line.split(delimiter).zip(1..).filter(|(_, number)| is_kept(number));
+        call.out(&joined(kept.map(|(column, _)| column), delimiter));
     }
     Ok(())
 }
@@ -287,7 +314,10 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
         None => Some(next),
     };
     let mut text: Vec<char> = call.input.unwrap_or_default().chars().filter_map(replaced).collect();
-    text.dedup_by(|a, b| flags.has('s') && a == b && (if to.is_empty() { &from } else { &to }).contains(a));
+    if flags.has('s') {
+        let squeezed = if to.is_empty() { &from } else { &to };
+        text.dedup_by(|a, b| a == b && squeezed.contains(a));
+    }
     call.print(&text.into_iter().collect::<String>());
     Ok(())
 }
@@ -298,7 +328,7 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
     let mut flags = Flags::parse(call.words, "eEr").map_err(|_| refusal())?;
     let script = flags.take_first().strip_prefix('s').ok_or_else(refusal)?;
     let parts: Vec<&str> = script.split(script.chars().next().ok_or_else(refusal)?).collect();
-    let ["", old, new, all @ ("" | "g")] = parts[..] else {
+    let ["", old, new, modifier @ ("" | "g")] = parts[..] else {
         return Err(refusal());
     };
     let regex = regex(&if flags.has('E') || flags.has('r') {
@@ -306,6 +336,8 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
     } else {
         extended(old)
     })?;
+
+    // Translate sed's `&` and `\1` to the `${0}` and `${1}` of the regex crate.
     let new = new
         .replace('$', "$$")
         .replace('&', "${0}")
@@ -318,11 +350,12 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
     if text.len().saturating_mul(new.len()) > 100_000_000 {
         return Err(Stop::Unsupported("That is too much for this sed.".to_owned()));
     }
-    print(
-        call,
-        text.lines()
-            .map(|line| regex.replacen(line, usize::from(all.is_empty()), &new)),
-    );
+    // For `replacen`, a limit of 0 means all matches.
+    let limit = match modifier {
+        "g" => 0,
+        _ => 1,
+    };
+    print(call, text.lines().map(|line| regex.replacen(line, limit, &new)));
     Ok(())
 }
 

@@ -88,10 +88,14 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
         ),
         _ if is_among(&name, SHELLS) => shell(rest, input, session),
         _ if is_container_tool(&name) => containers::launch(&name, rest, &session.names, world),
-        _ if is_among(&name, PREFIXES) => match from_command().or(rest.get(1..).map(|_| rest)) {
-            Some(inner) if !inner[0].starts_with('-') => again(inner),
-            _ => Launch::Shell,
-        },
+        _ if is_among(&name, PREFIXES) => {
+            let inner = from_command().unwrap_or(rest);
+            if inner.first().is_some_and(|word| !word.starts_with('-')) {
+                again(inner)
+            } else {
+                Launch::Shell
+            }
+        }
         "ssh" => {
             let first = rest
                 .iter()
@@ -121,21 +125,25 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
     }
 }
 
+/// Runs the words inside a wrapper as a command of their own, which may have a wrapper too.
 fn again(words: &[String]) -> Launch {
     Launch::Program(Program::once(&quoted(words)), None)
 }
 
+/// Decides what a shell such as `bash` runs: the text after `-c`, a file, or standard input.
 fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
-    let takes_text = |word: &String| {
+    let is_command_option = |word: &String| {
         let is_short = word.starts_with('-') && !word.starts_with("--") && word.contains('c') && word.len() <= 5;
         is_short || is_among(&word.to_ascii_lowercase(), "/c /k -command")
     };
-    let options = rest.iter().take_while(|word| word.starts_with('-') || takes_text(word));
+    let options = rest
+        .iter()
+        .take_while(|word| word.starts_with('-') || is_command_option(word));
     let (options, rest) = rest.split_at(options.count());
     match (rest.first(), input) {
         // Without quotes a real shell would run only the first word. That is never meant.
         (Some(first), _) if is_command(first) && !first.contains(char::is_whitespace) => again(rest),
-        (Some(text), _) if options.iter().any(takes_text) => Launch::Program(Program::once(text), None),
+        (Some(text), _) if options.iter().any(is_command_option) => Launch::Program(Program::once(text), None),
         (Some(name), _) => match find_file(&session.files, name) {
             Some(text) => Launch::Program(Program::once(text), None),
             None => Launch::Note(format!("This terminal has no file {name}. Paste its commands."), 127),
@@ -168,7 +176,10 @@ fn watch(mut rest: &[String]) -> Launch {
     {
         rest = after;
         match (option.strip_prefix("--interval").or(option.strip_prefix("-n")), after) {
-            (Some(""), [value, after @ ..]) => (seconds, rest) = (value, after),
+            (Some(""), [value, after @ ..]) => {
+                seconds = value;
+                rest = after;
+            }
             (Some(value), _) => seconds = value.trim_start_matches('='),
             _ => {}
         }
@@ -187,7 +198,7 @@ fn watch(mut rest: &[String]) -> Launch {
 }
 
 fn xargs(mut rest: &[String], input: &str) -> Launch {
-    let mut mark = None;
+    let mut placeholder = None;
     let mut per_command = usize::MAX;
     let mut by_lines = false;
     while let [option, after @ ..] = rest
@@ -195,35 +206,46 @@ fn xargs(mut rest: &[String], input: &str) -> Launch {
     {
         rest = after;
         let (letter, mut value) = letters.split_at(letters.ceil_char_boundary(1));
+        // The value is either attached, as in `-n1`, or the next word.
         if let ("I" | "n" | "L" | "P", "", [next, after @ ..]) = (letter, value, rest) {
-            (value, rest) = (next, after);
+            value = next;
+            rest = after;
         }
         match (letter, value.parse()) {
             ("I" | "i", _) => {
-                (mark, per_command, by_lines) = (Some(if value.is_empty() { "{}" } else { value }), 1, true);
+                placeholder = Some(if value.is_empty() { "{}" } else { value });
+                per_command = 1;
+                by_lines = true;
             }
-            ("n" | "L", Ok(count @ 1..)) => (per_command, by_lines) = (count, by_lines || letter == "L"),
+            ("n" | "L", Ok(count @ 1..)) => {
+                per_command = count;
+                by_lines |= letter == "L";
+            }
             ("r" | "t" | "P", _) => {}
             _ => return Launch::Note(format!("This xargs has no {option}. It has -I, -n and -L."), 1),
         }
     }
+
     let items = input.split(|next: char| next == '\n' || !by_lines && next.is_whitespace());
     let items: Vec<&str> = items.map(str::trim).filter(|item| !item.is_empty()).collect();
-    let size = rest.iter().map(String::len).sum::<usize>();
-    if items.len() > MAX_NUMBERS || size.saturating_mul(input.len()) > 100_000_000 {
+    let command_bytes = rest.iter().map(String::len).sum::<usize>();
+    if items.len() > MAX_NUMBERS || command_bytes.saturating_mul(input.len()) > 100_000_000 {
         return Launch::Note(
             "That is too much for this xargs. It takes 10,000 short items.".to_owned(),
             1,
         );
     }
+
     let command = |items: &[&str]| {
         let mut words = if rest.is_empty() {
             vec!["echo".to_owned()]
         } else {
             rest.to_vec()
         };
-        match mark {
-            Some(mark) => words.iter_mut().for_each(|word| *word = word.replace(mark, items[0])),
+        match placeholder {
+            Some(placeholder) => words
+                .iter_mut()
+                .for_each(|word| *word = word.replace(placeholder, items[0])),
             None => words.extend(items.iter().flat_map(|item| item.split_whitespace()).map(str::to_owned)),
         }
         quoted(&words)

@@ -36,7 +36,8 @@ pub(crate) fn joined_lines(before: &str, line: &str) -> String {
         .strip_prefix('>')
         .filter(|rest| rest.trim_start().starts_with(DASHES));
     let is_continued = before.trim_end().ends_with(['\\', '`', '^']);
-    format!("{before}\n{}", option.filter(|_| is_continued).unwrap_or(line))
+    let line = if is_continued { option.unwrap_or(line) } else { line };
+    format!("{before}\n{line}")
 }
 
 /// Whether the backslashes of a word separate folders, as in `.\bin\windows\kafka-topics.bat`.
@@ -55,11 +56,15 @@ pub(super) fn mend_dashes(words: Vec<String>, is_command: fn(&str) -> bool) -> V
     while let Some(word) = words.next() {
         let (name, value) = word.split_at(word.find('=').unwrap_or(word.len()));
         let is_typographic = name.starts_with(DASHES) && name.contains(&DASHES[1..]) && !name.contains(' ');
+        if !is_typographic {
+            mended.push(word);
+            continue;
+        }
         let name = name.trim_start_matches(DASHES).replace(DASHES, "-");
         mended.push(match name.len() {
-            _ if !is_typographic => word,
             0 => format!("--{}", words.next_if(|next| !is_command(next)).unwrap_or_default()),
             1 => format!("-{name}{value}"),
+            // These are two short options, as in `docker exec -it`.
             _ if matches!(&*name, "it" | "ti") => format!("-{name}"),
             _ => format!("--{name}{value}"),
         });

@@ -152,9 +152,13 @@ impl Terminal {
                 let output = script.screen.take();
                 output.iter().for_each(|(stream, text)| self.show(*stream, text));
                 let Some(status) = ended else { return };
-                (self.script, self.status) = (None, status);
+                self.script = None;
+                self.status = status;
             } else if let Some(line) = self.typed.pop_front() {
-                line.into_iter().for_each(|line| self.take_line(prompt.text(), &line));
+                // Ctrl-D does nothing at the shell's prompt.
+                if let Some(line) = line {
+                    self.take_line(prompt.text(), &line);
+                }
             } else {
                 return;
             }
@@ -179,6 +183,7 @@ impl Terminal {
         }
     }
 
+    /// Echoes a typed line and starts its commands, or keeps it if the command continues on the next line.
     fn take_line(&mut self, prompt: &str, line: &str) {
         self.screen.line(Stream::Echo, &format!("{prompt}{line}"));
         let text = match self.incomplete_command.take() {
@@ -189,7 +194,11 @@ impl Terminal {
         while !rest.is_empty() {
             match first_pipeline(&rest, &self.session.variables, None) {
                 Ok((_, _, after)) => rest = after,
-                Err(ShellParseError::Incomplete) => return self.incomplete_command = Some(text),
+                Err(ShellParseError::Incomplete) => {
+                    self.incomplete_command = Some(text);
+                    return;
+                }
+                // The script reports the error when it gets there.
                 Err(_) => break,
             }
         }

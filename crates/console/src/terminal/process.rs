@@ -121,6 +121,7 @@ impl Process {
         }
     }
 
+    /// Starts the command, polls its job or checks its changes, depending on the state, and moves to the next state.
     fn step(&mut self, run: &mut dyn Run, files: &StringMap, is_interrupted: bool) {
         let now = run.world().now();
         let refusals = run.world().refused_requests();
@@ -137,6 +138,7 @@ impl Process {
             user: self.user.take(),
             has_acted: false,
         };
+
         let is_start = matches!(self.state, State::Due(_));
         let outcome = match &mut self.state {
             State::Runs(job) if is_interrupted => job.interrupt(&mut call),
@@ -148,7 +150,9 @@ impl Process {
             } => await_commit(&call, *offset, *refusals).and(Err(Stop::Exit(*status))),
             _ => start(self.tool, &mut call).and(Err(Stop::Exit(0))),
         };
-        (self.broker, self.user) = (call.broker, call.user.clone());
+        self.broker = call.broker;
+        self.user.clone_from(&call.user);
+
         let report = |call: &Call, thrown: &JavaException| self.tool.map_or(1, |tool| (tool.report)(call, thrown));
         let status = match outcome {
             Ok(()) => return self.release(),
@@ -160,12 +164,12 @@ impl Process {
                 let says_why = waited_us >= SILENT_US && !std::mem::replace(&mut self.has_said_why, true);
                 if is_start {
                     self.state = State::Due(now + RETRY_US);
-                    let errors = self
-                        .held
-                        .take()
-                        .into_iter()
-                        .filter(|(stream, _)| says_why && *stream == Stream::Err);
-                    errors.for_each(|(stream, text)| self.shown.write(stream, &text));
+                    // The next attempt prints everything again, so this one's output is dropped. Errors are shown once.
+                    for (stream, text) in self.held.take() {
+                        if says_why && stream == Stream::Err {
+                            self.shown.write(stream, &text);
+                        }
+                    }
                 }
                 if says_why {
                     self.shown
@@ -191,6 +195,7 @@ impl Process {
                 1
             }
         };
+
         if call.has_acted && is_start {
             let offset = call.world().metadata().offset;
             let refusals = refusals.max(call.world().refused_requests());
@@ -243,7 +248,10 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
 /// exception if a request was rejected.
 fn await_commit(call: &Call, offset: Offset, refusals: u64) -> Outcome {
     let world = call.world();
-    if let Some(last) = world.last_not_done().filter(|_| world.refused_requests() > refusals) {
+    if world.refused_requests() > refusals
+        && let Some(last) = world.last_not_done()
+    {
+        // The held output reports a success that has not come about.
         call.screen.take();
         return Err(
             JavaException::from_error(last.error.unwrap_or(ErrorCode::UnknownServerError))

@@ -19,6 +19,8 @@ const MAX_DEPTH: usize = 16;
 const MAX_ITERATIONS: u32 = 1_000;
 /// This much output counts as one pipeline in the budget of a poll.
 const BYTES_PER_PIPELINE: usize = 1_000;
+/// The exit status of `timeout` when the time is up.
+const TIMED_OUT_STATUS: i32 = 124;
 
 #[derive(Default)]
 pub(super) struct Script {
@@ -101,7 +103,8 @@ impl Script {
 
     /// Handles Ctrl-C. The rest of the pipeline still receives what the interrupted command has printed.
     pub(super) fn interrupt(&mut self, run: &mut dyn Run, session: &Session) {
-        (self.program, self.rest) = (Program::default(), None);
+        self.program = Program::default();
+        self.rest = None;
         self.is_negated = false;
         self.interrupt_command(run, session);
     }
@@ -160,7 +163,11 @@ impl Script {
             } else if let Some(branch) = self.program.branch.take() {
                 self.follow(branch);
             } else {
-                return Some(if self.has_timed_out { 124 } else { self.status });
+                return Some(if self.has_timed_out {
+                    TIMED_OUT_STATUS
+                } else {
+                    self.status
+                });
             }
         }
     }
@@ -177,7 +184,9 @@ impl Script {
     }
 
     fn start_pipeline(&mut self, session: &mut Session, world: &World) {
-        let Some((then, text)) = self.rest.take() else { return };
+        let Some((operator, text)) = self.rest.take() else {
+            return;
+        };
         let brokers = (1..=world.setup().brokers).map(|broker| Call::address(BrokerId(broker)));
         session.pipelines += 1;
         let random = Random::named(session.pipelines, "shell").below(32_768);
@@ -187,21 +196,33 @@ impl Script {
             .or_insert_with(|| joined(brokers, ","));
         variables.insert("?".to_owned(), self.status.to_string());
         variables.insert("RANDOM".to_owned(), random.to_string());
-        let is_due = then == ListOperator::Always || (then == ListOperator::IfSuccess) == (self.status == 0);
-        match first_pipeline(&text, variables, is_due.then_some(&self.outputs)) {
+
+        let should_run = match operator {
+            ListOperator::Always => true,
+            ListOperator::IfSuccess => self.status == 0,
+            ListOperator::IfFailure => self.status != 0,
+        };
+        // A skipped pipeline is still parsed to find its end, but its substitutions do not run.
+        match first_pipeline(&text, variables, should_run.then_some(&self.outputs)) {
             Ok((stages, next, rest)) => {
                 if std::mem::take(&mut self.outputs).is_empty() {
                     self.output_status = 0;
                 }
-                self.rest = Some((next, rest)).filter(|(_, rest)| !rest.trim().is_empty());
-                if is_due {
+                self.rest = if rest.trim().is_empty() {
+                    None
+                } else {
+                    Some((next, rest))
+                };
+                if should_run {
                     self.is_negated = stages[0].is_negated;
                     self.stages = stages.into();
                     self.start_stage(self.input.clone(), session, world);
                 }
             }
             Err(ShellParseError::NeedsSubstitution(commands)) => {
-                (self.rest, self.stage) = (Some((then, text)), Stage::default());
+                // The pipeline is parsed again once the substitution has its output.
+                self.rest = Some((operator, text));
+                self.stage = Stage::default();
                 self.running = self
                     .inner(Program::once(&commands), None, world)
                     .map(Running::Substitution);
@@ -213,26 +234,32 @@ impl Script {
 
     fn fail(&mut self, stream: Stream, line: &str) {
         self.screen.line(stream, line);
-        (self.status, self.stages, self.outputs) = (1, VecDeque::new(), Vec::new());
+        self.status = 1;
+        self.stages.clear();
+        self.outputs.clear();
     }
 
+    /// Creates the nested script that runs `program`. Fails this script and returns `None` if the nesting is too deep.
     fn inner(&mut self, program: Program, input: Option<String>, world: &World) -> Option<Box<Self>> {
         if self.depth == MAX_DEPTH {
             self.fail(Stream::Note, "Too many commands are inside each other.");
-            (self.program, self.rest) = (Program::default(), None);
+            self.program = Program::default();
+            self.rest = None;
             return None;
         }
+        // A `while read` loop uses up the input, so its body gets none.
         let is_read = !program.reads.is_empty();
         Some(Box::new(Self {
             deadline_us: program.timeout_us.map(|time_us| world.now().saturating_add(time_us)),
             program: program.reading(input.as_deref().unwrap_or_default()),
-            input: input.filter(|_| !is_read),
+            input: if is_read { None } else { input },
             container: self.container.clone(),
             depth: self.depth + 1,
             ..Self::default()
         }))
     }
 
+    /// Starts the next command of the pipeline, if there is one. `piped` is its input unless that is redirected.
     fn start_stage(&mut self, piped: Option<String>, session: &mut Session, world: &World) {
         let Some(mut stage) = self.stages.pop_front() else {
             return;
@@ -247,6 +274,7 @@ impl Script {
             stage.words.remove(0);
             self.status = self.output_status;
         }
+
         let input = match stage.from.take() {
             Some(name) if name == "/dev/null" => Some(String::new()),
             Some(name) if find_file(&session.files, &name).is_none() => {
@@ -256,25 +284,27 @@ impl Script {
             from => from.and_then(|name| find_file(&session.files, &name).map(str::to_owned)),
         };
         let input = input.or(stage.here.take()).or(piped);
+
         let block = stage.block.take();
         let words = std::mem::take(&mut stage.words);
-        (self.stage, self.has_explained_pipe) = (stage, false);
+        self.stage = stage;
+        self.has_explained_pipe = false;
         self.running = match block {
             Some(program) => self.inner(program, input, world).map(Running::Script),
             None if words.is_empty() => None,
             None => self.start_command(words, input, session, world),
         };
-        if self.stage.is_background
-            && self
-                .running
-                .as_ref()
-                .is_some_and(|one| !matches!(one, Running::Ended(..)))
-        {
+        let is_running = self
+            .running
+            .as_ref()
+            .is_some_and(|running| !matches!(running, Running::Ended(..)));
+        if self.stage.is_background && is_running {
             let line = "This terminal runs one command at a time, so the & has no effect.";
             self.screen.line(Stream::Note, line);
         }
     }
 
+    /// Starts a simple command, after expanding its alias and removing wrappers such as `docker exec`.
     fn start_command(
         &mut self,
         mut words: Vec<String>,
@@ -292,7 +322,10 @@ impl Script {
                 return None;
             }
             match launch(words, input.as_deref(), session, world) {
-                Launch::Inside(name, inner) => (container, words) = (Some(name), inner),
+                Launch::Inside(name, inner) => {
+                    container = Some(name);
+                    words = inner;
+                }
                 Launch::Command(words) if session.run(&words, input.as_deref().unwrap_or_default(), &screen) => {
                     return Some(Running::Ended(screen, 0));
                 }
@@ -301,8 +334,10 @@ impl Script {
                     return Some(Running::Process(Box::new(Process::new(words, input, location))));
                 }
                 Launch::Program(program, note) => {
-                    note.iter().for_each(|line| self.screen.line(Stream::Note, line));
-                    let input = input.filter(|_| !program.takes_input);
+                    if let Some(line) = &note {
+                        self.screen.line(Stream::Note, line);
+                    }
+                    let input = if program.takes_input { None } else { input };
                     let mut running = self.inner(program, input, world).map(Running::Script);
                     if let Some(Running::Script(inner)) = &mut running {
                         inner.container = container;
@@ -329,10 +364,20 @@ impl Script {
         let is_piped = is_captured || self.stage.to.is_some() || !self.stages.is_empty();
         for (stream, text) in output {
             let is_error = matches!(stream, Stream::Err | Stream::Usage);
-            match self.stage.errors_to.as_deref().filter(|_| is_error) {
+            let redirection = if is_error {
+                self.stage.errors_to.as_deref()
+            } else {
+                None
+            };
+            match redirection {
                 Some(file) if file != "&1" => session.append(file, &text, &self.screen),
                 merged if (stream == Stream::Out || merged.is_some()) && is_piped => {
-                    self.piped += if self.piped.len() <= MAX_BYTES { &text } else { "" };
+                    let kept = if self.piped.len() <= MAX_BYTES {
+                        text.as_str()
+                    } else {
+                        ""
+                    };
+                    self.piped.push_str(kept);
                 }
                 _ => self.screen.write(stream, &text),
             }
@@ -342,13 +387,11 @@ impl Script {
     /// Services the pipe after a command that never ends, such as a consumer. Lines are streamed through `grep`, and
     /// `head` interrupts the command once it has enough.
     fn serve_pipe(&mut self, run: &mut dyn Run, session: &Session) {
-        let Some(next) = self
-            .stages
-            .front()
-            .filter(|_| !self.piped.is_empty() && self.is_command_endless())
-        else {
+        let Some(next) = self.stages.front() else { return };
+        if self.piped.is_empty() || !self.is_command_endless() {
             return;
-        };
+        }
+
         let is_shown = self.stages.len() == 1 && next.to.is_none() && self.stage.to.is_none();
         match next.words.first().map_or("", String::as_str) {
             "head" => {
@@ -375,10 +418,14 @@ impl Script {
         }
     }
 
+    /// Delivers the output of the command that has ended with `status`, and starts the next one of the pipeline.
     fn end_stage(&mut self, status: i32, session: &mut Session, world: &World) {
         let mut piped = std::mem::take(&mut self.piped);
         if let Some(Running::Substitution(_)) = self.running.take() {
-            self.status = if self.rest.is_none() { status } else { self.status };
+            // Ctrl-C has dropped the pipeline that waited for this substitution.
+            if self.rest.is_none() {
+                self.status = status;
+            }
             self.output_status = status;
             return self.outputs.push(piped.trim_end_matches('\n').to_owned());
         }

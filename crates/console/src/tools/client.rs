@@ -36,9 +36,11 @@ pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], wa
 /// dropped, so that no password ends up in a run's link.
 pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, JavaException> {
     let mut fields = Fields::default();
-    let mut others = Vec::new();
+    let mut ignored = Vec::new();
     let user = call.user_in(properties);
-    user.iter().for_each(|user| fields.set(USER, user));
+    if let Some(user) = user {
+        fields.set(USER, &user);
+    }
     for (name, value) in properties.iter() {
         match ConfigDefinition::all(table).find(|definition| definition.name == name && name != USER) {
             None if user.is_some() && (name.starts_with("sasl.") || name == Setting::SECURITY_PROTOCOL.name) => {}
@@ -54,11 +56,14 @@ pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -
                     &checked.map_err(|error| JavaException::config(&error.to_string()))?,
                 );
             }
-            None => others.push(name),
+            None => ignored.push(name),
         }
     }
-    if !others.is_empty() {
-        call.note(&format!("These properties have no effect here: {}.", others.join(", ")));
+    if !ignored.is_empty() {
+        call.note(&format!(
+            "These properties have no effect here: {}.",
+            ignored.join(", ")
+        ));
     }
     Ok(fields)
 }

@@ -62,6 +62,7 @@ fn run(call: &mut Call) -> Outcome {
         .unwrap_or(10_000)
         .clamp(0, 86_400_000)
         .cast_unsigned();
+
     let given = properties(
         call,
         ["command-property", "", "command-config", "consumer.config"],
@@ -86,6 +87,7 @@ fn run(call: &mut Call) -> Outcome {
             ignored.join(", --")
         ));
     }
+
     subscribe(call, (&client, &group), &given, &mut fields)??;
     fields.set(Setting::CLIENT_ID, &"perf-consumer-client");
     fields.set(
@@ -159,49 +161,51 @@ impl ConsumerPerfJob {
 
 impl Job for ConsumerPerfJob {
     fn poll(&mut self, call: &mut Call) -> Outcome {
-        let topic = self
-            .fields
-            .get("topic")
-            .filter(|topic| !call.partitions(topic).is_empty());
-        if let Some(topic) = topic.filter(|_| self.consumer.is_none()) {
+        if self.consumer.is_none()
+            && let Some(topic) = self.fields.get("topic")
+            && !call.partitions(topic).is_empty()
+        {
             call.admin(AdminCall::OpenConsumer, &self.group, self.fields.clone())?;
             self.consumer = Some(call.world().consumer_count() as u8);
             call.run.show(topic, Some(&self.group));
         }
+
         let world = call.world();
         let printer = self
             .consumer
             .and_then(|number| world.consumer_app(number))
             .map(ConsumerApp::printer);
-        let (records, bytes, times_us) = printer.map_or((0, 0, None), |own| (own.count, own.bytes, own.times_us));
+        let (records, bytes, times_us) =
+            printer.map_or((0, 0, None), |printer| (printer.count, printer.bytes, printer.times_us));
         if self.joined_us.is_none() {
-            let mut own = world
+            let mut consumer_events = world
                 .trace()
                 .since(self.seen)
                 .filter(|event| Some(event.node) == self.consumer.map(NodeId::Consumer));
-            let assigned = own.find(|event| matches!(event.fact, Fact::PartitionAssigned { .. }));
+            let assigned = consumer_events.find(|event| matches!(event.fact, Fact::PartitionAssigned { .. }));
             self.joined_us = assigned.map(|event| event.at).or(times_us.map(|(first, _)| first));
             self.seen = world.trace().count();
         }
+
         let last_us = times_us.map_or(self.start_us, |(_, last)| last);
-        let timeout_us = last_us + self.timeout_ms * 1_000;
+        let deadline_us = last_us + self.timeout_ms * 1_000;
         if records >= self.wanted {
             // The consumer commits and leaves its group by itself.
             if self
                 .consumer
                 .is_some_and(|number| world.is_alive(NodeId::Consumer(number)))
-                && world.now() < timeout_us
+                && world.now() < deadline_us
             {
                 return Ok(());
             }
             self.print(call, records, bytes, last_us);
-        } else if world.now() >= timeout_us {
+        } else if world.now() >= deadline_us {
             call.out(&format!(
                 "WARNING: Exiting before consuming the expected number of records: timeout ({} ms) exceeded. You can \
                 use the --timeout option to increase the timeout.",
                 self.timeout_ms
             ));
-            self.print(call, records, bytes, timeout_us);
+            self.print(call, records, bytes, deadline_us);
             call.note("The rates are too low, because their time includes the wait for records that never came.");
         } else {
             return Ok(());

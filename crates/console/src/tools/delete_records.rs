@@ -35,6 +35,7 @@ fn run(call: &mut Call) -> Outcome {
         ))
         .into());
     }
+
     call.connect()?;
     // Delete nothing until every partition has a leader, because a tool that waits is retried from the start.
     for partition in partitions
@@ -50,6 +51,7 @@ fn run(call: &mut Call) -> Outcome {
         }
         call.leader(partition)?;
     }
+
     call.out("Executing records delete operation\nRecords delete operation completed:");
     partitions_by_hash(&mut partitions);
     for partition in &partitions {
@@ -95,12 +97,15 @@ fn offsets(text: &str) -> Result<Vec<(TopicPartition, i64)>, JavaException> {
 fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<Result<Offset, ErrorCode>> {
     let leader = call.leader(partition)?;
     let cleanup = leader.log().config().cleanup;
+    if call.authorize(AdminApi::DeleteRecords, &partition.topic).is_err() {
+        return Ok(Err(ErrorCode::TopicAuthorizationFailed));
+    }
+    // Checked here, because `try_act` would report this error as a limitation of the simulation.
+    if cleanup.compact && !cleanup.delete {
+        return Ok(Err(ErrorCode::PolicyViolation));
+    }
+
     let before = match offset {
-        _ if call.authorize(AdminApi::DeleteRecords, &partition.topic).is_err() => {
-            return Ok(Err(ErrorCode::TopicAuthorizationFailed));
-        }
-        // Checked here, because `try_act` would report this error as a limitation of the simulation.
-        _ if cleanup.compact && !cleanup.delete => return Ok(Err(ErrorCode::PolicyViolation)),
         -1 => leader.high_watermark(),
         ..0 => return Ok(Err(ErrorCode::OffsetOutOfRange)),
         _ => offset.cast_unsigned(),

@@ -60,46 +60,50 @@ fn run(call: &mut Call) -> Outcome {
         .try_for_each(|path| dump(call, path))
 }
 
+/// Prints one file. Its folder names the partition, and its name the base offset of the segment.
 fn dump(call: &Call, path: &str) -> Outcome {
     call.out(&format!("Dumping {path}"));
     let absolute = call.location.absolute(path);
     let (folder, file) = absolute.rsplit_once('/').unwrap_or_default();
-    let (name, ending) = file.rsplit_once('.').unwrap_or((file, ""));
-    if matches!(ending, "snapshot" | "txnindex" | "checkpoint") {
+    let (name, extension) = file.rsplit_once('.').unwrap_or((file, ""));
+    if matches!(extension, "snapshot" | "txnindex" | "checkpoint") {
         let line = "Only .log, .index and .timeindex are simulated. kafka-transactions describe-producers shows the \
         producers.";
         return Err(Stop::Unsupported(line.to_owned()));
-    } else if !matches!(ending, "log" | "index" | "timeindex") {
+    } else if !matches!(extension, "log" | "index" | "timeindex") {
         call.err(&format!("Ignoring unknown file {path}"));
         return Ok(());
     }
-    let found = call.location.log(folder, call.world());
-    let base = match name {
-        "*" => found
+
+    let replica = call.location.log(folder, call.world());
+    let base_offset = match name {
+        "*" => replica
             .and_then(|(_, log)| log.segments().first())
             .map_or(0, |first| first.base),
         _ => name.parse().map_err(|_| not_a_number(name))?,
     };
-    if ending == "log" {
-        call.out(&format!("Log starting offset: {base}"));
+    if extension == "log" {
+        call.out(&format!("Log starting offset: {base_offset}"));
     }
-    let segment = |log: &Log| log.segments().iter().position(|segment| segment.base == base);
-    let Some((broker, log, segment_index)) = found.and_then(|(broker, log)| Some((broker, log, segment(log)?))) else {
-        call.note(&match found {
+    let segment = |log: &Log| log.segments().iter().position(|segment| segment.base == base_offset);
+    let Some((broker, log, segment_index)) = replica.and_then(|(broker, log)| Some((broker, log, segment(log)?)))
+    else {
+        call.note(&match replica {
             Some(_) => format!("ls {folder} lists the segments."),
             None => {
                 "The file's folder must be a partition of that broker. ls /var/lib/kafka/data lists them.".to_owned()
             }
         });
-        let path = format!("{}.log", path.trim_end_matches(ending).trim_end_matches('.'));
+        let path = format!("{}.log", path.trim_end_matches(extension).trim_end_matches('.'));
         return Err(JavaException::new("java.nio.file.NoSuchFileException", &path).into());
     };
+
     let id = call.id(broker);
     if !folder.starts_with(&format!("{}/", log_dir(id))) {
         call.screen
             .note_once(&format!("This is the replica on broker {id}, in {}.", log_dir(id)));
     }
-    if ending == "log" {
+    if extension == "log" {
         batches(call, log, segment_index)
     } else {
         index(call, path, log, segment_index);
@@ -111,6 +115,7 @@ fn millis(timestamp: Timestamp) -> i64 {
     START_MS + timestamp / 1_000
 }
 
+/// Prints the offset index or the time index of a segment, depending on `path`.
 fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
     let indexes = log.indexes(segment_index);
     let base = log.segments()[segment_index].base;
@@ -155,14 +160,15 @@ fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
     }
 }
 
+/// Prints the batches of the segment at `index`, and their records if the options ask for them.
 fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
     let max_bytes = call.options.number("max-bytes")?.unwrap_or(i64::MAX);
-    let has_data = !call
+    let prints_data = !call
         .options
         .among("print-data-log offsets-decoder key-decoder-class value-decoder-class")
         .is_empty();
-    let is_deep = has_data || call.options.has("deep-iteration");
-    let kind = if log.config().log_append_time {
+    let is_deep = prints_data || call.options.has("deep-iteration");
+    let timestamp_type = if log.config().log_append_time {
         "LogAppendTime"
     } else {
         "CreateTime"
@@ -179,7 +185,7 @@ fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
             ));
             break;
         }
-        call.out(&batch_line(entry, position, kind));
+        call.out(&batch_line(entry, position, timestamp_type));
         if !entry.batch.coordinator_records().is_empty() {
             call.screen
                 .note_once("The records of a coordinator are a model. Their number, keys and sizes are not Kafka's.");
@@ -187,7 +193,7 @@ fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
         position += i64::from(entry.batch.size_bytes());
         lines += 1;
         if is_deep {
-            records(call, entry, kind, has_data);
+            records(call, entry, timestamp_type, prints_data);
             lines += entry.batch.records().len();
         }
     }
@@ -198,12 +204,12 @@ fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
     Ok(())
 }
 
-fn batch_line(entry: &LogEntry, position: i64, kind: &str) -> String {
+fn batch_line(entry: &LogEntry, position: i64, timestamp_type: &str) -> String {
     let batch = &entry.batch;
     let first = entry.base_offset;
     let last = entry.end_offset() - 1;
-    let (producer, epoch) = batch.sequence().map_or(("-1".to_owned(), "-1".to_owned()), |own| {
-        (own.producer_id.to_string(), own.epoch.to_string())
+    let (producer, epoch) = batch.sequence().map_or(("-1".to_owned(), "-1".to_owned()), |sequence| {
+        (sequence.producer_id.to_string(), sequence.epoch.to_string())
     });
     let horizon = batch
         .delete_horizon()
@@ -215,8 +221,8 @@ fn batch_line(entry: &LogEntry, position: i64, kind: &str) -> String {
     format!(
         "baseOffset: {first} lastOffset: {last} count: {} baseSequence: {} lastSequence: {} producerId: {producer} \
         producerEpoch: {epoch} partitionLeaderEpoch: {} isTransactional: {} isControl: {} \
-        deleteHorizonMs: OptionalLong{horizon} position: {position} {kind}: {time} size: {size} magic: 2 \
-        compresscodec: {} crc: {} isvalid: true",
+        deleteHorizonMs: OptionalLong{horizon} position: {position} {timestamp_type}: {time} size: {size} \
+        magic: 2 compresscodec: {} crc: {} isvalid: true",
         batch.len() + u32::from(batch.marker().is_some()),
         sequence(entry, 0),
         sequence(entry, batch.offsets() - 1),
@@ -228,18 +234,24 @@ fn batch_line(entry: &LogEntry, position: i64, kind: &str) -> String {
     )
 }
 
+/// Returns the sequence number of the record at `offset_delta`, or -1 if the batch has none.
 fn sequence(entry: &LogEntry, offset_delta: u32) -> i64 {
-    let own = entry.batch.sequence().filter(|_| !entry.batch.is_control());
-    own.map_or(-1, |own| i64::from(own.base) + i64::from(offset_delta))
+    if entry.batch.is_control() {
+        return -1;
+    }
+    entry
+        .batch
+        .sequence()
+        .map_or(-1, |sequence| i64::from(sequence.base) + i64::from(offset_delta))
 }
 
-fn records(call: &Call, entry: &LogEntry, kind: &str, has_data: bool) {
+fn records(call: &Call, entry: &LogEntry, timestamp_type: &str, prints_data: bool) {
     let batch = &entry.batch;
-    let has_metadata = !call.options.has("skip-record-metadata");
-    if let Some(marker) = batch.marker().filter(|_| has_metadata) {
+    let prints_metadata = !call.options.has("skip-record-metadata");
+    if prints_metadata && let Some(marker) = batch.marker() {
         call.out(&format!(
-            "| offset: {} {kind}: {} keySize: 4 valueSize: 6 sequence: -1 headerKeys: [] endTxnMarker: {} \
-            coordinatorEpoch: {}",
+            "| offset: {} {timestamp_type}: {} keySize: 4 valueSize: 6 sequence: -1 headerKeys: [] \
+            endTxnMarker: {} coordinatorEpoch: {}",
             entry.base_offset,
             millis(batch.max_timestamp()),
             if marker.commit { "COMMIT" } else { "ABORT" },
@@ -249,10 +261,10 @@ fn records(call: &Call, entry: &LogEntry, kind: &str, has_data: bool) {
     for (index, record) in batch.records().iter().enumerate() {
         let shown = FormattedRecord::from_entry(call, None, entry, index);
         let mut line = "|".to_owned();
-        if has_metadata {
+        if prints_metadata {
             let names = shown.headers.iter().filter_map(|header| header.split(':').next());
             line += &format!(
-                " offset: {} {kind}: {} keySize: {} valueSize: {} sequence: {} headerKeys: [{}]",
+                " offset: {} {timestamp_type}: {} keySize: {} valueSize: {} sequence: {} headerKeys: [{}]",
                 shown.offset,
                 millis(batch.timestamp_at(index)),
                 shown.key.as_ref().map_or(-1, |key| key.len() as i64),
@@ -271,7 +283,7 @@ fn records(call: &Call, entry: &LogEntry, kind: &str, has_data: bool) {
                 call.screen
                     .note_once("Committed offsets are shown as OffsetsMessageFormatter prints them.");
             }
-            _ if has_data => {
+            _ if prints_data => {
                 line.extend(shown.key.iter().map(|key| format!(" key: {key}")));
                 line.extend(shown.value.iter().map(|value| format!(" payload: {value}")));
                 if shown.is_made_up {

@@ -146,14 +146,14 @@ fn describe(call: &Call) -> Outcome {
     sort_by_key(&mut by_name, |(name, _)| *name);
     for (name, feature) in by_name {
         let (min, max) = version.supported(feature).into_inner();
-        let [min, max_text, now] = [min, max, levels.seen_by(version, feature)].map(|level| match feature {
+        let [min, max_text, finalized] = [min, max, levels.seen_by(version, feature)].map(|level| match feature {
             Feature::Metadata => metadata_name(level).map_or(format!("UNKNOWN {level}"), str::to_owned),
             _ => level.to_string(),
         });
         if max > 0 {
             call.out(&format!(
                 "Feature: {name:40}  SupportedMinVersion: {min:15}  SupportedMaxVersion: {max_text:15}  \
-                 FinalizedVersionLevel: {now:15}  Epoch: {epoch}"
+                 FinalizedVersionLevel: {finalized:15}  Epoch: {epoch}"
             ));
         }
     }
@@ -179,6 +179,7 @@ fn wanted_levels(call: &Call, command: &str) -> Outcome<Levels> {
     }
 }
 
+/// Runs `upgrade`, `downgrade` or `disable`, and prints the result for each feature.
 fn update(call: &mut Call, command: &str) -> Outcome {
     let wanted = wanted_levels(call, command)?;
     let kind = match command {
@@ -187,31 +188,33 @@ fn update(call: &mut Call, command: &str) -> Outcome {
         _ => UpgradeType::Downgrade,
     };
     call.need_controller("updateFeatures")?;
-    let reasons = call.world().refused_features(kind, &wanted).ok_or(Stop::Exit(1))?;
-    let is_dry = call.options.has("dry-run");
+    let refusals = call.world().refused_features(kind, &wanted).ok_or(Stop::Exit(1))?;
+
+    let is_dry_run = call.options.has("dry-run");
     let mut fields = Fields::default();
     for (name, level) in wanted.iter().filter(|(name, _)| Feature::named(name).is_some()) {
         fields.set(name, level);
     }
     // The action cannot carry an unknown feature, so the controller would not reject the update because of it.
-    let is_complete = fields.0.len() == wanted.len() || reasons.len() < wanted.len();
-    if !is_dry && is_complete {
+    let is_complete = fields.0.len() == wanted.len() || refusals.len() < wanted.len();
+    if !is_dry_run && is_complete {
         _ = call.try_admin(AdminCall::UpdateFeatures, kind.name(), fields)?;
     }
+
     for (name, level) in &wanted {
         let to = if command == "disable" {
             String::new()
         } else {
             format!(" to {level}")
         };
-        call.out(&match (reasons.get(name), is_dry) {
+        call.out(&match (refusals.get(name), is_dry_run) {
             (Some(reason), true) => format!("Can not {command} {name}{to}. {reason}"),
             (Some(reason), false) => format!("Could not {command} {name}{to}. {reason}"),
             (None, true) => format!("{name} can be {command}d{to}."),
             (None, false) => format!("{name} was {command}d{to}."),
         });
     }
-    match reasons.len() {
+    match refusals.len() {
         0 => Ok(()),
         failed => terse(call, &format!("{failed} out of {} operation(s) failed.", wanted.len())),
     }

@@ -84,15 +84,16 @@ fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
         }
         for rule in rules.split(',') {
             let (topic, partitions) = rule.split_once(':').unwrap_or((rule, ""));
-            let bound = |text: &str, open: i64| {
+            let bound = |text: &str, default: i64| {
                 if text.is_empty() {
-                    Some(open)
+                    Some(default)
                 } else {
                     text.parse::<u32>().ok().map(i64::from)
                 }
             };
             let range = match partitions.split_once('-') {
                 Some((from, to)) => bound(from, 0).zip(bound(to, i64::MAX)),
+                // One number selects that partition, and no number selects all.
                 None => bound(partitions, 0).zip(bound(partitions, i64::MAX - 1).map(|last| last + 1)),
             };
             let (from, to) =

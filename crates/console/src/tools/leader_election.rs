@@ -34,16 +34,18 @@ fn run(call: &mut Call) -> Outcome {
         call.out(message);
         return Err(JavaException::failed(message).into());
     }
+
     // No election is needed if the partition has any leader (unclean), or if its first replica leads (preferred).
-    let is_right = |state: &PartitionState| match kind {
+    let has_wanted_leader = |state: &PartitionState| match kind {
         "UNCLEAN" => state.leader.is_some(),
         _ => state.leader.as_ref() == state.replicas.first(),
     };
-    let all = || call.topics().iter().flat_map(|topic| call.partitions(topic)).collect();
-    let (mut valid, mut wanted): (Vec<_>, Vec<_>) = (listed.clone().unwrap_or_else(all).into_iter())
-        .partition(|partition| call.state(partition).is_some_and(|(_, state)| is_right(state)));
+    let all_partitions = || call.topics().iter().flat_map(|topic| call.partitions(topic)).collect();
+    let (mut already_elected, mut to_elect): (Vec<_>, Vec<_>) =
+        (listed.clone().unwrap_or_else(all_partitions).into_iter())
+            .partition(|partition| call.state(partition).is_some_and(|(_, state)| has_wanted_leader(state)));
     let mut fields = Fields::default();
-    wanted
+    to_elect
         .iter()
         .filter(|one| call.state(one).is_some())
         .for_each(|one| fields.add(&one.to_string()));
@@ -51,25 +53,30 @@ fn run(call: &mut Call) -> Outcome {
         let fields = if listed.is_some() { fields } else { Fields::default() };
         call.admin(AdminCall::ElectLeaders, &kind.to_ascii_lowercase(), fields)?;
     }
-    partitions_by_hash(&mut wanted);
-    let now = |partition: &TopicPartition| call.world().metadata().partitions.get(&call.state(partition)?.0);
-    let (mut elected, mut failed): (Vec<_>, Vec<_>) =
-        wanted.into_iter().partition(|one| now(one).is_some_and(is_right));
-    [&mut elected, &mut valid, &mut failed]
+
+    partitions_by_hash(&mut to_elect);
+    // Read the result from the controller's metadata, because the broker's image lags behind.
+    let state_after = |partition: &TopicPartition| call.world().metadata().partitions.get(&call.state(partition)?.0);
+    let (mut elected, mut failed): (Vec<_>, Vec<_>) = to_elect
+        .into_iter()
+        .partition(|one| state_after(one).is_some_and(has_wanted_leader));
+    [&mut elected, &mut already_elected, &mut failed]
         .into_iter()
         .for_each(|list| partitions_by_hash(list));
+
     if !elected.is_empty() {
         call.out(&format!(
             "Successfully completed leader election ({kind}) for partitions {}",
             joined(elected, ", ")
         ));
     }
-    if listed.is_some() && !valid.is_empty() {
+    if listed.is_some() && !already_elected.is_empty() {
         call.out(&format!(
             "Valid replica already elected for partitions {}",
-            joined(valid, ", ")
+            joined(already_elected, ", ")
         ));
     }
+
     let mut suppressed = String::new();
     for partition in &failed {
         let unknown = |what: &str| JavaException::api("UnknownTopicOrPartition", what);
@@ -115,6 +122,7 @@ fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
         (false, true) => return fail("Option partition is only allowed if topic is used"),
         _ => {}
     }
+
     let given = options.text("election-type")?;
     let kind = ["PREFERRED", "UNCLEAN"]
         .into_iter()
@@ -130,6 +138,7 @@ fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
     if options.has("admin.config") {
         call.out("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.");
     }
+
     if let Some(file) = options.value("path-to-json-file")? {
         let text = call.read_text(&file).map_err(JavaException::in_runtime)?;
         let file = json::parse(&text).map_err(|_| json::operation("Replica election data is empty"))?;

@@ -102,6 +102,7 @@ fn run(call: &mut Call) -> Outcome {
     }
 }
 
+/// Returns the replicas of the metadata log. The first is the leader.
 fn replicas(call: &Call) -> Outcome<Vec<QuorumReplica>> {
     call.need_controller("describeMetadataQuorum")?;
     call.world().quorum_replicas().ok_or(Stop::Exit(1))
@@ -111,15 +112,16 @@ fn status(call: &Call) -> Outcome {
     let replicas = replicas(call)?;
     let leader = call.world().quorum_leader().ok_or(Stop::Exit(1))?;
     let voters = replicas.iter().filter(|replica| replica.status != "Observer");
-    let last = voters.min_by_key(|replica| replica.log_end).unwrap_or(&replicas[0]);
-    let lag = replicas[0].log_end - last.log_end;
-    let lag_ms = last.fetched_us.map_or(-1, |at| {
+    let slowest = voters.min_by_key(|replica| replica.log_end).unwrap_or(&replicas[0]);
+    let lag = replicas[0].log_end - slowest.log_end;
+    let lag_ms = slowest.fetched_us.map_or(-1, |at| {
         if lag == 0 {
             0
         } else {
             (call.world().now() - at).cast_signed() / 1_000
         }
     });
+
     let voter = |number: u8| {
         let id = call.world().setup().controller_id(number);
         let port = CONTROLLER_PORT + u32::from(number) - 1;
@@ -134,6 +136,7 @@ fn status(call: &Call) -> Outcome {
         observers.map(|one| format!("{{\"id\": {}, \"directoryId\": \"{}\"}}", one.id, directory(call, one)));
     let voters = format!("[{}]", joined((1..=call.world().setup().controllers).map(voter), ", "));
     let observers = format!("[{}]", joined(observers, ", "));
+
     let values = row(&[
         &CLUSTER_ID,
         &replicas[0].id,

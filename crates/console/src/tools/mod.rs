@@ -186,5 +186,6 @@ fn is_internal(topic: &str) -> bool {
 fn uuid(name: &str) -> String {
     use base64::Engine as _;
     let id = base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(md5::compute(name).0);
+    // An id that begins with a dash would look like an option.
     id.strip_prefix('-').map_or(id.clone(), |rest| format!("A{rest}"))
 }

@@ -240,29 +240,35 @@ fn describe_producers(call: &Call) -> Outcome {
 
 fn abort(call: &mut Call) -> Outcome {
     let partition = given_partition(call)?;
-    let from = call.options.number("start-offset")?;
+    let start_offset = call.options.number("start-offset")?;
     let producer = call.options.number("producer-id")?;
-    if from.or(producer).is_none() {
+    if start_offset.or(producer).is_none() {
         return fail(
             "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
         );
     }
     let needed = ["producer-epoch", "coordinator-epoch"];
-    if let Some(name) = needed.iter().find(|name| from.is_none() && !call.options.has(name)) {
+    if let Some(name) = needed
+        .iter()
+        .find(|name| start_offset.is_none() && !call.options.has(name))
+    {
         return fail(&format!("Missing required argument --{name}"));
     }
+
     let open = producers(call, &partition)?
         .into_iter()
         .filter_map(|(id, state)| Some((id as i64, state.open_from?)));
-    let Some((_, start)) = open
-        .into_iter()
-        .find(|(id, start)| from.map_or(Some(*id) == producer, |from| from == start.cast_signed()))
-    else {
-        let from = from.unwrap_or(-1);
+    let Some((_, start)) = open.into_iter().find(|(id, start)| {
+        start_offset.map_or(Some(*id) == producer, |start_offset| {
+            start_offset == start.cast_signed()
+        })
+    }) else {
+        let start_offset = start_offset.unwrap_or(-1);
         return fail(&format!(
-            "Could not find any open transactions starting at offset {from} on partition {partition}"
+            "Could not find any open transactions starting at offset {start_offset} on partition {partition}"
         ));
     };
+
     call.authorize(AdminApi::AbortTransaction, "")?;
     let mut fields = Fields::default();
     fields.set("start.offset", &start);
@@ -286,18 +292,19 @@ fn find_hanging(call: &Call) -> Outcome {
     if topic.as_ref().is_some_and(|topic| call.partitions(topic).is_empty()) {
         return fail_to("describe 1 topics", "This server does not host this topic-partition.");
     }
-    let minutes = call.options.number("max-transaction-timeout")?.unwrap_or(15);
-    let only = call.options.number("partition")?;
+
+    let max_timeout_minutes = call.options.number("max-transaction-timeout")?.unwrap_or(15);
+    let only_partition = call.options.number("partition")?;
     let mut rows = Vec::new();
     for partition in topic
         .map_or_else(|| call.topics(), |topic| vec![topic])
         .iter()
         .flat_map(|topic| call.partitions(topic))
     {
-        let Some((id, state)) = call
-            .state(&partition)
-            .filter(|_| only.is_none_or(|only| only == partition.index))
-        else {
+        if only_partition.is_some_and(|index| index != partition.index) {
+            continue;
+        }
+        let Some((id, state)) = call.state(&partition) else {
             continue;
         };
         if broker.is_some_and(|broker| {
@@ -307,13 +314,15 @@ fn find_hanging(call: &Call) -> Outcome {
             continue;
         }
         for (producer, state) in producers(call, &partition)? {
-            let last = millis(state.last_timestamp_us);
-            let mut known = call.world().transactions();
-            let idle_ms = millis(call.world().now()) - last;
-            let is_known = known.any(|(_, own)| own.producer_id == producer && own.partitions.contains(&id));
-            if let Some(start) = state
-                .open_from
-                .filter(|_| !is_known && idle_ms > minutes.saturating_mul(60_000))
+            let last_write_ms = millis(state.last_timestamp_us);
+            let mut transactions = call.world().transactions();
+            let idle_ms = millis(call.world().now()) - last_write_ms;
+            let is_known = transactions
+                .any(|(_, transaction)| transaction.producer_id == producer && transaction.partitions.contains(&id));
+            let is_overdue = idle_ms > max_timeout_minutes.saturating_mul(60_000);
+            if !is_known
+                && is_overdue
+                && let Some(start) = state.open_from
             {
                 let epoch = coordinator_epoch(&state);
                 rows.push(row(&[
@@ -323,7 +332,7 @@ fn find_hanging(call: &Call) -> Outcome {
                     &state.epoch,
                     &epoch,
                     &start,
-                    &last,
+                    &last_write_ms,
                     &(idle_ms / 60_000),
                 ]));
             }

@@ -30,6 +30,7 @@ const HIGHEST: [i8; 4] = [7, PREFIXED, 15, ALLOW];
 /// The maximum length in bytes of a resource name, principal or host. Every node keeps every ACL in its metadata.
 const LONGEST: usize = 1_000;
 
+/// Returns the wire code of a resource type. The codes of real types begin after [`ANY`].
 fn type_code(resource_type: ResourceType) -> i8 {
     resource_type as i8 + 2
 }
@@ -61,18 +62,19 @@ fn admit(api: AdminApi, cx: &Context) -> Result<(), AdminOutcome> {
 
 /// Whether the filter matches the ACL (`AclBindingFilter.matches`).
 fn fits(filter: &DeleteAclsFilter, acl: &Acl) -> bool {
-    let is = |wanted: i8, own: i8| wanted == ANY || wanted == own;
-    let has = |wanted: &Option<StrBytes>, own: &str| wanted.as_deref().is_none_or(|wanted| wanted == own);
+    let code_matches = |wanted: i8, actual: i8| wanted == ANY || wanted == actual;
+    let text_matches =
+        |wanted: &Option<StrBytes>, actual: &str| wanted.as_deref().is_none_or(|wanted| wanted == actual);
     let pattern = PatternType::ALL
         .into_iter()
         .find(|kind| *kind as i8 + ANY == filter.pattern_type_filter);
     let name = filter.resource_name_filter.as_deref().unwrap_or(&acl.name);
     pattern.is_some_and(|pattern| pattern.selects(name, acl))
-        && is(filter.resource_type_filter, type_code(acl.resource_type))
-        && is(filter.operation, operation_code(acl.operation))
-        && is(filter.permission_type, permission_code(acl))
-        && has(&filter.principal_filter, &acl.principal)
-        && has(&filter.host_filter, &acl.host)
+        && code_matches(filter.resource_type_filter, type_code(acl.resource_type))
+        && code_matches(filter.operation, operation_code(acl.operation))
+        && code_matches(filter.permission_type, permission_code(acl))
+        && text_matches(&filter.principal_filter, &acl.principal)
+        && text_matches(&filter.host_filter, &acl.host)
 }
 
 fn altering(acl: &Acl, is_added: bool) -> ForwardedRequest {
@@ -89,9 +91,10 @@ fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), Admin
         filter.permission_type,
     ];
     let is_known = (numbers.into_iter().zip(highest)).all(|(number, highest)| (ANY..=highest).contains(&number));
-    is_known
-        .then_some(())
-        .ok_or_else(|| invalid("The filter has an unknown type or operation."))
+    if !is_known {
+        return Err(invalid("The filter has an unknown type or operation."));
+    }
+    Ok(())
 }
 
 pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> TranslatedRequest<DescribeAclsResponse> {
@@ -145,27 +148,36 @@ fn new_acl(wanted: &AclCreation) -> Option<Acl> {
         host: shared(&wanted.host),
         ..Acl::allow("", operation, resource_type, &wanted.resource_name)
     };
-    let is_valid = (pattern_code(&acl), permission_code(&acl))
-        == (wanted.resource_pattern_type, wanted.permission_type)
-        && [&acl.name, &acl.principal, &acl.host]
-            .iter()
-            .all(|text| (1..=LONGEST).contains(&text.len()))
-        && acl.principal.contains(':')
-        && (resource_type != ResourceType::Cluster || *acl.name == *Acl::CLUSTER);
-    is_valid.then_some(acl)
+    // An unknown code would have turned into `LITERAL` or `ALLOW` above.
+    let has_known_codes =
+        pattern_code(&acl) == wanted.resource_pattern_type && permission_code(&acl) == wanted.permission_type;
+    let has_valid_texts = [&acl.name, &acl.principal, &acl.host]
+        .iter()
+        .all(|text| (1..=LONGEST).contains(&text.len()))
+        && acl.principal.contains(':');
+    let has_valid_name = resource_type != ResourceType::Cluster || *acl.name == *Acl::CLUSTER;
+    (has_known_codes && has_valid_texts && has_valid_name).then_some(acl)
 }
 
 pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> TranslatedRequest<CreateAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
-    let wrong = || invalid("An ACL has an invalid field.");
+    let invalid_field = || invalid("An ACL has an invalid field.");
     // A code that is only valid in a filter fails the whole request.
-    let is_filter = |own: &AclCreation| {
-        own.resource_pattern_type < LITERAL || own.resource_type.min(own.operation).min(own.permission_type) <= ANY
+    let is_filter = |creation: &AclCreation| {
+        creation.resource_pattern_type < LITERAL
+            || creation
+                .resource_type
+                .min(creation.operation)
+                .min(creation.permission_type)
+                <= ANY
     };
     let has_filter = request.creations.iter().any(is_filter);
     let changes = request.creations.iter().map(|wanted| {
         admitted.clone()?;
-        let acl = new_acl(wanted).filter(|_| !has_filter).ok_or_else(wrong)?;
+        if has_filter {
+            return Err(invalid_field());
+        }
+        let acl = new_acl(wanted).ok_or_else(invalid_field)?;
         Ok(altering(&acl, true))
     });
     forward_all(changes, false, |outcomes, _| {
@@ -181,10 +193,10 @@ pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Translated
 pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> TranslatedRequest<DeleteAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
     // Each ACL is reported only under the first filter that matches, so the response never lists more ACLs than exist.
-    let mut left = cx.world.authorizer().acls.to_vec();
+    let mut unmatched = cx.world.authorizer().acls.to_vec();
     let found = |filter| {
         admitted.clone().and(check_filter(filter, HIGHEST))?;
-        Ok(Vec::from_iter(left.extract_if(.., |acl| fits(filter, acl))))
+        Ok(Vec::from_iter(unmatched.extract_if(.., |acl| fits(filter, acl))))
     };
     let found: Vec<Result<_, AdminOutcome>> = request.filters.iter().map(found).collect();
     let changes = Vec::from_iter(found.iter().flatten().flatten().map(|acl| Ok(altering(acl, false))));

@@ -89,7 +89,10 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
         ("DYNAMIC_BROKER_CONFIG", format!("brokers/{id}")),
         ("DYNAMIC_DEFAULT_BROKER_CONFIG", "brokers/".to_owned()),
     ];
-    let stored = &stored[usize::from(id.is_empty())..];
+    // The cluster-wide defaults have only the second source.
+    let stored = if id.is_empty() { &stored[1..] } else { &stored[..] };
+
+    // Add the configs that the engine lacks: those of the table, and unknown names that were stored.
     let mut others = Vec::from_iter(table().map(|own| (own.name, own.default)));
     for (name, _) in stored.iter().flat_map(|(_, resource)| image.configs.of(resource)) {
         if definition(name).is_none() && others.iter().all(|(other, _)| *other != name) {
@@ -97,16 +100,18 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
         }
     }
     for (name, default) in others {
-        let set = stored
+        let dynamic_values = stored
             .iter()
             .map(|(source, resource)| (*source, image.configs.get(resource, name)));
-        let all = set.chain([("DEFAULT_CONFIG", Some(default).filter(|value| *value != "null"))]);
+        let all = dynamic_values.chain([("DEFAULT_CONFIG", Some(default).filter(|value| *value != "null"))]);
         let synonyms = all.filter_map(|(source, value)| Some((source, name.to_owned(), value?.to_owned())));
         configs.push(DescribedConfig {
             synonyms: synonyms.collect(),
             ..without_value(name)
         });
     }
+
+    // Synonyms are in order of precedence: dynamic, static, default. The first one gives the value.
     for config in &mut configs {
         let name = &config.name;
         let synonyms = &mut config.synonyms;
@@ -121,6 +126,7 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
             _ => *config = without_value(name),
         }
     }
+
     configs.retain(|config| match id {
         "" => config.source().starts_with("DYNAMIC"),
         _ => !config.is_default() || !UNLISTED.iter().any(|end| config.name.ends_with(end)),
@@ -132,33 +138,38 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
 /// controller does the remaining checks.
 pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context) -> Result<(), AdminOutcome> {
     let set = changes.iter().filter(|(_, change)| *change != ConfigChange::Delete);
-    let those = |is_wrong: &dyn Fn(&str) -> bool| {
+    let names_where = |is_wrong: &dyn Fn(&str) -> bool| {
         let names = Vec::from_iter(set.clone().map(|(name, _)| &**name).filter(|name| is_wrong(name)));
         (!names.is_empty()).then(|| names.join(", "))
     };
-    let is_of_store = |name: &str| {
+    let needs_listener = |name: &str| {
         ["ssl.key.", "ssl.keystore.", "ssl.truststore."]
             .iter()
             .any(|start| name.starts_with(start))
     };
-    let of_security = Vec::from_iter(table().filter(|own| own.is_dynamic).map(|own| own.name));
-    let is_of_one =
-        |name: &str| of_security.contains(&name) || name.starts_with("listener.name.") && name.contains(".ssl.");
-    if let Some(names) = those(&|name| definition(name).is_some_and(|(_, is_dynamic)| !is_dynamic)) {
+    let per_broker = Vec::from_iter(table().filter(|config| config.is_dynamic).map(|config| config.name));
+    let needs_broker_id =
+        |name: &str| per_broker.contains(&name) || name.starts_with("listener.name.") && name.contains(".ssl.");
+    if let Some(names) = names_where(&|name| definition(name).is_some_and(|(_, is_dynamic)| !is_dynamic)) {
         return Err(outcome_of(AdminRefusal::of_static_configs(&names)));
-    } else if let Some(names) = those(&is_of_store) {
+    } else if let Some(names) = names_where(&needs_listener) {
         let start = "These security configs can be dynamically updated only per-listener using the listener prefix";
         return Err(invalid(&format!("{start}: [{names}]")));
-    } else if let Some(names) = those(&is_of_one).filter(|_| id.is_empty()) {
+    } else if id.is_empty()
+        && let Some(names) = names_where(&needs_broker_id)
+    {
         let start = "Cannot update these configs at default cluster level, broker id must be specified";
         return Err(invalid(&format!("{start}: [{names}]")));
     }
+
     let image = cx.world.metadata();
     let setup = cx.world.setup();
-    let now = ConfigSources { image, setup }.of_broker(id);
+    let current = ConfigSources { image, setup }.of_broker(id);
     for (name, change) in changes {
-        if let (ConfigChange::Set(value), Some(now)) = (change, now.iter().find(|own| *own.name == **name)) {
-            check_thread_count(name, value, &now.value).map_err(outcome_of)?;
+        if let (ConfigChange::Set(value), Some(current)) =
+            (change, current.iter().find(|config| *config.name == **name))
+        {
+            check_thread_count(name, value, &current.value).map_err(outcome_of)?;
         }
     }
     Ok(())

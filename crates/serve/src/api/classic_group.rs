@@ -23,6 +23,7 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> TranslatedReq
         group: shared(&request.group_id),
         member: shared(&request.member_id),
         session_timeout_us: micros(request.session_timeout_ms),
+        // Version 0 has no rebalance timeout.
         rebalance_timeout_us: micros(if cx.version == 0 {
             request.session_timeout_ms
         } else {
@@ -42,6 +43,7 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> TranslatedReq
                 .with_error_code(joined.error as i16)
                 .with_member_id(text(&joined.member));
             let Some(protocol) = &joined.protocol else {
+                // The name can be null only from version 7 on.
                 return Ok(response.with_protocol_name((cx.version < 7).then(Default::default)));
             };
             let response = response
@@ -71,6 +73,7 @@ pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> TranslatedReq
         (Some(kind), Some(name)) => cx.group(&request.group_id).is_some_and(|group| {
             group.has_other_protocol(&request.member_id, request.generation_id.cast_unsigned(), kind, name)
         }),
+        // From version 5 on, a request must name its protocol.
         _ => cx.version >= 5,
     };
     if is_inconsistent {
@@ -114,6 +117,7 @@ pub(super) fn heartbeat(request: HeartbeatRequest, _: &mut Context) -> Translate
 }
 
 pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> TranslatedRequest<LeaveGroupResponse> {
+    // Before version 3, a request is for one member, and its response has only one error code.
     let members = if cx.version < 3 {
         vec![MemberIdentity::default().with_member_id(request.member_id)]
     } else {

@@ -139,6 +139,7 @@ pub(super) fn describe(
 }
 
 fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> DescribeConfigsResourceResult {
+    // The config types in the order of their wire codes, which begin at 1. 0 means unknown.
     const TYPES: [&str; 9] = [
         "BOOLEAN", "STRING", "INT", "SHORT", "LONG", "DOUBLE", "LIST", "CLASS", "PASSWORD",
     ];
@@ -150,16 +151,13 @@ fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> Describ
     let (type_name, is_dynamic) = definition.unwrap_or_default();
     let is_sensitive = kind == BROKER && broker_configs::is_sensitive(&config.name);
     let shown = |value: &str| (value != "null" && !is_sensitive).then(|| text(value));
-    let synonyms = config
-        .synonyms
-        .iter()
-        .filter(|_| with_synonyms)
-        .map(|(source, name, value)| {
-            DescribeConfigsSynonym::default()
-                .with_source(source_code(source))
-                .with_name(text(name))
-                .with_value(shown(value))
-        });
+    let listed_synonyms = if with_synonyms { &config.synonyms[..] } else { &[] };
+    let synonyms = listed_synonyms.iter().map(|(source, name, value)| {
+        DescribeConfigsSynonym::default()
+            .with_source(source_code(source))
+            .with_name(text(name))
+            .with_value(shown(value))
+    });
     DescribeConfigsResourceResult::default()
         .with_name(text(&config.name))
         .with_value(shown(&config.value))
@@ -195,6 +193,12 @@ fn documentation(name: &str) -> StrBytes {
         .into()
 }
 
+/// The wire codes of the operations of IncrementalAlterConfigs.
+const SET: i8 = 0;
+const DELETE: i8 = 1;
+const APPEND: i8 = 2;
+const SUBTRACT: i8 = 3;
+
 /// The requested changes to one resource: its type, its name, and the name, operation and value of each config.
 type ResourceChanges<'r> = (i8, &'r str, Vec<(&'r str, i8, Option<&'r str>)>);
 
@@ -207,29 +211,30 @@ fn alteration((kind, name, configs): &ResourceChanges, replaces_all: bool, cx: &
     }
     for &(name, operation, value) in configs {
         let change = match (operation, value) {
-            (1, _) => ConfigChange::Delete,
+            (DELETE, _) => ConfigChange::Delete,
             (_, None) => return Err(invalid(&format!("Null value not supported for : {name}"))),
             // No client can read a sensitive value back, and it must not reach the journal.
-            (0, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
+            (SET, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
                 ConfigChange::Set("(hidden)".into())
             }
-            (0, Some(value))
+            (SET, Some(value))
                 if *kind == GROUP
                     && value.starts_with("by_duration:")
                     && Setting::AUTO_OFFSET_RESET.canonical(value).is_err() =>
             {
                 return Err((ResponseError::InvalidConfig.code(), None));
             }
-            (0, Some(value)) => ConfigChange::Set(shared(value)),
-            (2 | 3, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
+            (SET, Some(value)) => ConfigChange::Set(shared(value)),
+            (APPEND | SUBTRACT, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
                 return Err((ResponseError::InvalidConfig.code(), None));
             }
-            (2, Some(items)) => ConfigChange::Append(shared(items)),
-            (3, Some(items)) => ConfigChange::Subtract(shared(items)),
+            (APPEND, Some(items)) => ConfigChange::Append(shared(items)),
+            (SUBTRACT, Some(items)) => ConfigChange::Subtract(shared(items)),
             _ => return Err(invalid(&format!("Unknown operation {operation}"))),
         };
         changes.push((shared(name), change));
     }
+
     match *kind {
         TOPIC if name.is_empty() => return Err(invalid("Default topic resources are not allowed.")),
         GROUP if name.is_empty() => return Err(invalid("Default group resources are not allowed.")),
@@ -261,7 +266,7 @@ pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> Translate
         let configs = own
             .configs
             .iter()
-            .map(|config| (&*config.name, 0, config.value.as_deref()));
+            .map(|config| (&*config.name, SET, config.value.as_deref()));
         (own.resource_type, &*own.resource_name, configs.collect())
     });
     let changes = alterations(&Vec::from_iter(wanted), true, cx);

@@ -28,10 +28,13 @@ struct Subscribed {
 
 /// Compiles a regex that must match a whole name. Returns `None` for an empty pattern.
 pub(super) fn whole_match(pattern: &str) -> Result<Option<Regex>, regex::Error> {
+    if pattern.is_empty() {
+        return Ok(None);
+    }
     let build = |pattern: &str| RegexBuilder::new(pattern).size_limit(1 << 20).build();
     // Compile the bare pattern first, because the added parentheses could make an invalid pattern valid.
-    let whole = || build(pattern).and_then(|_| build(&format!("^(?:{pattern})$")));
-    (!pattern.is_empty()).then(whole).transpose()
+    build(pattern)?;
+    build(&format!("^(?:{pattern})$")).map(Some)
 }
 
 /// Resolves the member's subscription to topic ids. Returns `None` if the coordinator needs no update, and an error for
@@ -43,34 +46,41 @@ fn subscription(
     // A regex silently skips the topics that the client may not describe.
     let topics = cx.world.metadata().topics.values().map(|topic| &*topic.name);
     let hidden = BTreeSet::from_iter(topics.filter(|name| cx.authorize(AdminApi::DescribeTopics, name).is_err()));
-    let all = &mut cx.state.subscriptions.0;
+    let by_member = &mut cx.state.subscriptions.0;
     let member = request.member_id.as_str();
-    let is_said = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
-    if request.member_epoch < 0 || !(is_said || all.contains_key(member)) {
-        all.remove(member);
+    let has_subscription = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
+    // A negative epoch means that the member leaves.
+    if request.member_epoch < 0 || !(has_subscription || by_member.contains_key(member)) {
+        by_member.remove(member);
         return Ok(None);
     }
-    if all.len() >= MAX_MEMBERS && !all.contains_key(member) {
-        all.pop_first();
+    if by_member.len() >= MAX_MEMBERS && !by_member.contains_key(member) {
+        by_member.pop_first();
     }
-    let own = all.entry(member.to_owned()).or_default();
+    let subscribed = by_member.entry(member.to_owned()).or_default();
     if let Some(names) = &request.subscribed_topic_names {
-        own.names = names.iter().map(|name| name.to_string()).collect();
+        subscribed.names = names.iter().map(|name| name.to_string()).collect();
     }
     if let Some(pattern) = &request.subscribed_topic_regex {
-        own.pattern = whole_match(pattern)?;
+        subscribed.pattern = whole_match(pattern)?;
     }
-    let fits =
-        |name: &str| own.pattern.as_ref().is_some_and(|pattern| pattern.is_match(name)) && !hidden.contains(name);
+
+    let matches_pattern = |name: &str| {
+        subscribed
+            .pattern
+            .as_ref()
+            .is_some_and(|pattern| pattern.is_match(name))
+            && !hidden.contains(name)
+    };
     let topics = cx
         .world
         .metadata()
         .topics
         .iter()
-        .filter(|(_, topic)| own.names.contains(&*topic.name) || fits(&topic.name));
+        .filter(|(_, topic)| subscribed.names.contains(&*topic.name) || matches_pattern(&topic.name));
     let ids: Arc<[TopicId]> = topics.map(|(id, _)| *id).collect();
-    let has_changed = std::mem::replace(&mut own.last_sent_ids, ids.clone()) != ids;
-    Ok((is_said || has_changed).then_some(ids))
+    let has_changed = std::mem::replace(&mut subscribed.last_sent_ids, ids.clone()) != ids;
+    Ok((has_subscription || has_changed).then_some(ids))
 }
 
 /// Returns the error message for a malformed heartbeat, or `None` if it is valid
@@ -123,6 +133,7 @@ pub(super) fn heartbeat(
             );
         }
     };
+
     let named = |name: &str| ServerAssignor::ALL.into_iter().find(|assignor| assignor.name() == name);
     let assignor = request.server_assignor.as_deref().map(named);
     if assignor == Some(None) {
@@ -134,6 +145,7 @@ pub(super) fn heartbeat(
             ),
         );
     }
+
     let owned = request.topic_partitions.map(|topics| {
         cx.partitions(
             topics
@@ -156,8 +168,8 @@ pub(super) fn heartbeat(
     TranslatedRequest::new(
         [ExternalRequest::ConsumerGroupHeartbeat(Box::new(heartbeat))],
         move |mut responses, cx| {
-            let beat = next!(responses, ConsumerGroupHeartbeat);
-            let assignment = beat.assignment.map(|partitions| {
+            let reply = next!(responses, ConsumerGroupHeartbeat);
+            let assignment = reply.assignment.map(|partitions| {
                 let topics = by_topic(&partitions).into_iter();
                 let topics = topics.map(|(topic, indexes)| {
                     TopicPartitions::default()
@@ -167,11 +179,11 @@ pub(super) fn heartbeat(
                 Assignment::default().with_topic_partitions(topics.collect())
             });
             Ok(ConsumerGroupHeartbeatResponse::default()
-                .with_error_code(beat.error as i16)
-                .with_error_message((joins && beat.error == ErrorCode::GroupIdNotFound).then(|| IS_CLASSIC.into()))
-                .with_member_id((beat.error == ErrorCode::None).then(|| text(&beat.member)))
-                .with_member_epoch(beat.member_epoch)
-                .with_heartbeat_interval_ms((beat.heartbeat_interval_us / 1_000) as i32)
+                .with_error_code(reply.error as i16)
+                .with_error_message((joins && reply.error == ErrorCode::GroupIdNotFound).then(|| IS_CLASSIC.into()))
+                .with_member_id((reply.error == ErrorCode::None).then(|| text(&reply.member)))
+                .with_member_epoch(reply.member_epoch)
+                .with_heartbeat_interval_ms((reply.heartbeat_interval_us / 1_000) as i32)
                 .with_assignment(assignment))
         },
     )

@@ -32,30 +32,32 @@ fn write(message: &impl Encodable) -> Bytes {
 }
 
 pub(super) fn subscription(bytes: &Bytes, is_consumer: bool, cx: &Context) -> Subscription {
-    let said: ConsumerProtocolSubscription = if is_consumer { read(bytes) } else { Default::default() };
+    let decoded: ConsumerProtocolSubscription = if is_consumer { read(bytes) } else { Default::default() };
     Subscription {
-        topics: said.topics.iter().filter_map(|name| cx.topic(name)).collect(),
+        topics: decoded.topics.iter().filter_map(|name| cx.topic(name)).collect(),
         owned: cx
             .partitions(
-                said.owned_partitions
+                decoded
+                    .owned_partitions
                     .iter()
-                    .map(|own| (cx.topic(&own.topic), &own.partitions)),
+                    .map(|entry| (cx.topic(&entry.topic), &entry.partitions)),
             )
             .into(),
-        assigned_in: optional(said.generation_id),
-        generation: optional(said.generation_id),
+        assigned_in: optional(decoded.generation_id),
+        generation: optional(decoded.generation_id),
         bytes: Some(bytes[..].into()),
     }
 }
 
 pub(super) fn assignment(bytes: &Bytes, cx: &Context) -> Assignment {
-    let said: ConsumerProtocolAssignment = read(bytes);
+    let decoded: ConsumerProtocolAssignment = read(bytes);
     Assignment {
         partitions: cx
             .partitions(
-                said.assigned_partitions
+                decoded
+                    .assigned_partitions
                     .iter()
-                    .map(|own| (cx.topic(&own.topic), &own.partitions)),
+                    .map(|entry| (cx.topic(&entry.topic), &entry.partitions)),
             )
             .into(),
         bytes: Some(bytes[..].into()),

@@ -42,7 +42,9 @@ impl ConnectionState {
     }
 
     pub(super) fn note_client_id(&mut self, id: Option<&str>) {
-        if let Some(id) = id.filter(|_| self.client_id.is_empty()) {
+        if self.client_id.is_empty()
+            && let Some(id) = id
+        {
             // The id is printed on a terminal, so drop control characters and limit its length.
             self.client_id = id
                 .chars()
@@ -166,6 +168,7 @@ pub(super) fn shared(text: &str) -> Arc<str> {
     text.into()
 }
 
+/// Converts a duration from the wire. A negative one becomes 0.
 pub(super) fn micros(millis: i32) -> Micros {
     Micros::try_from(millis).unwrap_or(0) * 1_000
 }

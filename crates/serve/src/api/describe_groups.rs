@@ -48,11 +48,11 @@ pub(super) fn describing(groups: &[GroupId]) -> Vec<ExternalRequest> {
 /// Turns a group whose type is not `kind` into `GroupIdNotFound`, because each describe API finds only its own type of
 /// group.
 fn of_type(found: Result<Box<GroupDescription>, ErrorCode>, kind: &str) -> Result<Box<GroupDescription>, ErrorCode> {
-    found.and_then(|group| {
-        (group.group_type() == kind)
-            .then_some(group)
-            .ok_or(ErrorCode::GroupIdNotFound)
-    })
+    let group = found?;
+    if group.group_type() != kind {
+        return Err(ErrorCode::GroupIdNotFound);
+    }
+    Ok(group)
 }
 
 pub(super) fn client_id(member: &MemberDescription, cx: &Context) -> StrBytes {
@@ -103,20 +103,27 @@ pub(super) fn describe_classic(
 /// Fills in the description of a classic group. The assignor and the subscriptions are reported only while the group is
 /// stable.
 fn classic(group: &GroupDescription, mut described: DescribedGroup, cx: &Context) -> DescribedGroup {
-    let assignor = group.assignor.as_deref().filter(|_| group.state == "Stable");
+    let assignor = if group.state == "Stable" {
+        group.assignor.as_deref()
+    } else {
+        None
+    };
     for member in &group.members {
-        let mut own = DescribedGroupMember::default()
+        let mut described_member = DescribedGroupMember::default()
             .with_member_id(text(&member.member))
             .with_group_instance_id(member.instance.as_deref().map(text));
-        if let Some(subscription) = member.subscription.as_ref().filter(|_| assignor.is_some()) {
-            own.member_metadata = subscription_bytes(subscription, cx);
-            own.member_assignment = assignment_bytes(&member.assignment, cx);
+        if assignor.is_some()
+            && let Some(subscription) = &member.subscription
+        {
+            described_member.member_metadata = subscription_bytes(subscription, cx);
+            described_member.member_assignment = assignment_bytes(&member.assignment, cx);
         } else if group.state == "PreparingRebalance" && !member.assignment.partitions.is_empty() {
             // Kafka keeps the old assignment until the next one comes. It shows who holds up the rebalance.
-            own.member_assignment = assignment_bytes(&member.assignment, cx);
+            described_member.member_assignment = assignment_bytes(&member.assignment, cx);
         }
         described.members.push(
-            own.with_client_id(client_id(member, cx))
+            described_member
+                .with_client_id(client_id(member, cx))
                 .with_client_host(CLIENT_HOST.into()),
         );
     }
@@ -186,6 +193,9 @@ pub(super) fn describe_consumer(
     })
 }
 
+/// The wire code for a member that uses the consumer protocol, as opposed to the classic one.
+const CONSUMER_MEMBER_TYPE: i8 = 1;
+
 fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member {
     let assignment = |partitions: &[PartitionId]| {
         let topics = by_topic(partitions).into_iter().map(|(topic, indexes)| {
@@ -210,7 +220,7 @@ fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member
         .with_subscribed_topic_names(topics.map(|topic| cx.topic_name(*topic)).collect())
         .with_assignment(assignment(&member.assignment.partitions))
         .with_target_assignment(assignment(&target))
-        .with_member_type(1)
+        .with_member_type(CONSUMER_MEMBER_TYPE)
 }
 
 pub(super) fn delete(mut request: DeleteGroupsRequest, _: &mut Context) -> TranslatedRequest<DeleteGroupsResponse> {

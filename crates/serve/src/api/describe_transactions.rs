@@ -112,23 +112,23 @@ pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> Transla
             return Ok(response.with_error_code(ErrorCode::InvalidRegularExpression as i16));
         };
         let now_ms = cx.millis(Some(cx.world.now().cast_signed()));
-        let passing = own_transactions(cx).filter(|(id, own)| {
-            (states.is_empty() || states.iter().any(|state| **state == *own.state.name()))
-                && (ids.is_empty() || ids.contains(&own.producer_id.cast_signed().into()))
-                && (request.duration_filter < 0 || now_ms - start_ms(own, cx) > request.duration_filter)
+        let matching = own_transactions(cx).filter(|(id, transaction)| {
+            (states.is_empty() || states.iter().any(|state| **state == *transaction.state.name()))
+                && (ids.is_empty() || ids.contains(&transaction.producer_id.cast_signed().into()))
+                && (request.duration_filter < 0 || now_ms - start_ms(transaction, cx) > request.duration_filter)
                 && pattern.as_ref().is_none_or(|pattern| pattern.is_match(id))
                 && cx.authorize(AdminApi::DescribeTransactions, id).is_ok()
         });
-        let passing = passing.map(|(id, own)| {
+        let matching = matching.map(|(id, transaction)| {
             listed::TransactionState::default()
                 .with_transactional_id(text(id).into())
-                .with_producer_id(own.producer_id.cast_signed().into())
-                .with_transaction_state(own.state.name().into())
+                .with_producer_id(transaction.producer_id.cast_signed().into())
+                .with_transaction_state(transaction.state.name().into())
         });
         let known = [&TransactionState::ALL.map(TransactionState::name)[..], &PASSING_STATES].concat();
         let unknown = states.iter().filter(|state| !known.contains(&state.as_str()));
         Ok(response
-            .with_transaction_states(passing.collect())
+            .with_transaction_states(matching.collect())
             .with_unknown_state_filters(unknown.cloned().collect()))
     })
 }
@@ -138,14 +138,14 @@ pub(super) fn write_markers(
     cx: &mut Context,
 ) -> TranslatedRequest<WriteTxnMarkersResponse> {
     let allowed = cx.authorize(AdminApi::AbortTransaction, "");
-    let requests = request.markers.iter().map(|own| {
+    let requests = request.markers.iter().map(|requested| {
         let marker = Marker {
-            producer_id: own.producer_id.0.cast_unsigned(),
-            epoch: own.producer_epoch.cast_unsigned(),
-            commit: own.transaction_result,
-            coordinator_epoch: own.coordinator_epoch.try_into().unwrap_or(0),
+            producer_id: requested.producer_id.0.cast_unsigned(),
+            epoch: requested.producer_epoch.cast_unsigned(),
+            commit: requested.transaction_result,
+            coordinator_epoch: requested.coordinator_epoch.try_into().unwrap_or(0),
         };
-        let topics = own.topics.iter();
+        let topics = requested.topics.iter();
         ExternalRequest::WriteTxnMarkers(WriteMarkersRequest {
             marker,
             bumps_epoch: false,
@@ -154,9 +154,9 @@ pub(super) fn write_markers(
     });
     TranslatedRequest::new(Vec::from_iter(requests), move |mut responses, cx| {
         let mut response = WriteTxnMarkersResponse::default();
-        for own in request.markers {
+        for requested in request.markers {
             let written = next!(responses, WriteTxnMarkers);
-            let topics = own.topics.into_iter().map(|topic| {
+            let topics = requested.topics.into_iter().map(|topic| {
                 let partitions = topic.partition_indexes.iter().map(|&index| {
                     let id = cx.partition(cx.topic(&topic.name), index);
                     let result = written.iter().find(|result| result.partition == id);
@@ -169,7 +169,7 @@ pub(super) fn write_markers(
                     .with_partitions(partitions.collect())
                     .with_name(topic.name)
             });
-            let result = WritableTxnMarkerResult::default().with_producer_id(own.producer_id);
+            let result = WritableTxnMarkerResult::default().with_producer_id(requested.producer_id);
             response.markers.push(result.with_topics(topics.collect()));
         }
         Ok(response)

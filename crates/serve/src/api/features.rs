@@ -72,22 +72,23 @@ fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<External
     let mut by_type: BTreeMap<usize, BTreeMap<String, u8>> = BTreeMap::new();
     for update in &request.feature_updates {
         // The wire codes of the upgrade types begin at 1.
-        let number = if cx.version == 0 {
+        let type_code = if cx.version == 0 {
             1 + i8::from(update.allow_downgrade)
         } else {
             update.upgrade_type
         };
-        let (Ok(number @ 1..=3), Ok(level)) = (usize::try_from(number), u8::try_from(update.max_version_level)) else {
+        let (Ok(type_code @ 1..=3), Ok(level)) = (usize::try_from(type_code), u8::try_from(update.max_version_level))
+        else {
             let why = format!("The level or the type of the update of {} is invalid.", update.feature);
             return Err(AdminRefusal::new(ErrorCode::InvalidUpdateVersion, why));
         };
         by_type
-            .entry(number)
+            .entry(type_code)
             .or_default()
             .insert(update.feature.to_string(), level);
     }
-    let update = |(number, wanted): (usize, BTreeMap<String, u8>)| {
-        let kind = UpgradeType::ALL[number - 1];
+    let update = |(type_code, wanted): (usize, BTreeMap<String, u8>)| {
+        let kind = UpgradeType::ALL[type_code - 1];
         if let Some((_, why)) = cx
             .world
             .refused_features(kind, &wanted)
@@ -106,29 +107,34 @@ fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<External
 }
 
 pub(super) fn update(request: UpdateFeaturesRequest, cx: &mut Context) -> TranslatedRequest<UpdateFeaturesResponse> {
-    let refused = |(error, message)| {
+    let response_with = |(error, message)| {
         UpdateFeaturesResponse::default()
             .with_error_code(error)
             .with_error_message(message)
     };
     let updates = match updates(&request, cx) {
         Ok(updates) => updates,
-        Err(refusal) => return TranslatedRequest::answered(refused(on_wire(Err(refusal)))),
+        Err(refusal) => return TranslatedRequest::answered(response_with(on_wire(Err(refusal)))),
     };
     let count = updates.len();
     TranslatedRequest::new(updates, move |mut responses, cx| {
         for _ in 0..count {
             let (error, message) = outcome(&mut responses)?;
             if error != 0 {
-                return Ok(refused((error, message)));
+                return Ok(response_with((error, message)));
             }
         }
-        let done = request.feature_updates.into_iter().filter(|_| cx.version < 2);
-        let done = done.map(|own| {
+        // Version 2 has no result for each feature.
+        let reported = if cx.version < 2 {
+            request.feature_updates
+        } else {
+            Vec::new()
+        };
+        let results = reported.into_iter().map(|update| {
             UpdatableFeatureResult::default()
-                .with_feature(own.feature)
+                .with_feature(update.feature)
                 .with_error_message(None)
         });
-        Ok(refused((0, None)).with_results(done.collect()))
+        Ok(response_with((0, None)).with_results(results.collect()))
     })
 }

@@ -43,6 +43,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         .iter_mut()
         .map(|own| ((&own.topic, own.topic_id), &mut own.partitions));
     keep_last_of_all(lists, |own| own.partition);
+
     // Only a follower sets a replica id, and a real client is never a follower.
     let is_replica = request.replica_id.0 >= 0 || request.replica_state.replica_id.0 >= 0;
     // Derive the id from the time, so that it is unlikely to match a session of an earlier connection.
@@ -51,11 +52,12 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         Ok(id) => id,
         Err(error) => return TranslatedRequest::answered(FetchResponse::default().with_error_code(error.code())),
     };
-    let has_ids = cx.version >= 13;
-    let bytes = |bytes: i32| optional(bytes).unwrap_or(0);
+
+    let has_topic_ids = cx.version >= 13;
+    let non_negative = |bytes: i32| optional(bytes).unwrap_or(0);
     let mut partitions = Vec::new();
     for topic in &request.topics {
-        let id = if has_ids {
+        let id = if has_topic_ids {
             cx.topic_by_uuid(topic.topic_id)
         } else {
             cx.topic(&topic.topic)
@@ -67,7 +69,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
             current_leader_epoch: optional(wanted.current_leader_epoch),
             last_fetched_epoch: optional(wanted.last_fetched_epoch),
             log_start: 0,
-            max_bytes: bytes(wanted.partition_max_bytes),
+            max_bytes: non_negative(wanted.partition_max_bytes),
             is_idle: false,
         }));
     }
@@ -76,26 +78,32 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         rack: Some(shared(&request.rack_id)).filter(|rack| !rack.is_empty()),
         isolation,
         max_wait_us: if is_replica { 0 } else { micros(request.max_wait_ms) },
-        min_bytes: bytes(request.min_bytes),
-        max_bytes: bytes(request.max_bytes).min(ServeLimits::FETCH_BYTES),
+        min_bytes: non_negative(request.min_bytes),
+        max_bytes: non_negative(request.max_bytes).min(ServeLimits::FETCH_BYTES),
         partitions: partitions.into(),
         is_incremental: false,
     };
+
     TranslatedRequest::new([ExternalRequest::Fetch(fetch)], move |mut responses, cx| {
         let fetched = next!(responses, Fetch);
         let mut response =
             FetchResponse::default().with_throttle_time_ms(fetched.throttle_ms.try_into().unwrap_or(i32::MAX));
         let mut results = fetched.partitions.iter();
-        for topic in request.topics.into_iter().filter(|_| !fetched.partitions.is_empty()) {
-            let is_gone = has_ids
+        // A throttled fetch has no partitions, and then the response lists no topics.
+        let topics = if fetched.partitions.is_empty() {
+            Vec::new()
+        } else {
+            request.topics
+        };
+        for topic in topics {
+            let is_gone = has_topic_ids
                 && cx
                     .topic_by_uuid(topic.topic_id)
                     .is_none_or(|id| cx.world.metadata().is_deleted(id));
-            let own = topic.partitions.iter().zip(&mut results);
-            let own = own.map(|(wanted, fetched)| {
+            let partitions = topic.partitions.iter().zip(&mut results).map(|(wanted, fetched)| {
                 Ok(partition_data(fetched, is_gone, is_replica, cx)?.with_partition_index(wanted.partition))
             });
-            let partitions = own.collect::<Result<_, String>>()?;
+            let partitions = partitions.collect::<Result<_, String>>()?;
             response.responses.push(
                 FetchableTopicResponse::default()
                     .with_topic(topic.topic)
@@ -110,6 +118,8 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
     })
 }
 
+/// Translates the result for one partition. `is_gone` says that the request names its topic by an unknown or deleted
+/// id, and `is_replica` that the client claims to be a follower.
 fn partition_data(
     fetched: &FetchedPartition,
     is_gone: bool,
@@ -129,6 +139,7 @@ fn partition_data(
     if data.error_code != 0 {
         return Ok(data);
     }
+
     let mut records = Vec::new();
     for entry in &fetched.entries {
         write_entry(entry, cx.world, &mut cx.storage.payloads, &mut records)?;
@@ -179,7 +190,7 @@ pub(super) fn list_offsets(
         .topics
         .iter_mut()
         .map(|own| (own.name.clone(), &mut own.partitions));
-    let twice = keep_last_of_all(lists, |own| own.partition_index);
+    let duplicates = keep_last_of_all(lists, |own| own.partition_index);
     let mut partitions = Vec::new();
     for topic in &request.topics {
         let id = cx.topic(&topic.name);
@@ -204,7 +215,7 @@ pub(super) fn list_offsets(
         let topics = request.topics.into_iter().map(|topic| {
             let partitions = topic.partitions.iter().zip(&mut results).map(|(wanted, listed)| {
                 let result = ListOffsetsPartitionResponse::default().with_partition_index(wanted.partition_index);
-                if twice.contains(&(topic.name.clone(), wanted.partition_index)) {
+                if duplicates.contains(&(topic.name.clone(), wanted.partition_index)) {
                     return result.with_error_code(ResponseError::InvalidRequest.code());
                 } else if cx.version < first_version_with(wanted.timestamp) {
                     return result.with_error_code(ResponseError::UnsupportedVersion.code());
@@ -220,7 +231,11 @@ pub(super) fn list_offsets(
                         -1
                     })
                     .with_timestamp(cx.millis(listed.timestamp))
-                    .with_leader_epoch(or_minus_one(listed.leader_epoch.filter(|_| cx.version >= 4)))
+                    .with_leader_epoch(if cx.version >= 4 {
+                        or_minus_one(listed.leader_epoch)
+                    } else {
+                        -1
+                    })
             });
             ListOffsetsTopicResponse::default()
                 .with_partitions(partitions.collect())

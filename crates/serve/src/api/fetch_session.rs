@@ -58,8 +58,10 @@ impl FetchSessions {
                 (ids.find(|id| !self.0.contains_key(id)).unwrap_or(1), Session::default())
             }
             (_, None) => return Err(ResponseError::FetchSessionIdNotFound),
-            (epoch, Some(own)) if epoch != own.next_epoch => return Err(ResponseError::InvalidFetchSessionEpoch),
-            (_, Some(own)) => (request.session_id, own),
+            (epoch, Some(existing)) if epoch != existing.next_epoch => {
+                return Err(ResponseError::InvalidFetchSessionEpoch);
+            }
+            (_, Some(existing)) => (request.session_id, existing),
         };
         if !self.has_capacity_for(&session, request) {
             return match request.session_epoch {
@@ -170,11 +172,12 @@ impl Session {
             self.last_turn += 1;
             cached.fetch_order = self.last_turn;
         }
-        let told = (data.error_code == 0).then_some((data.high_watermark, data.log_start_offset));
-        let has_changed = std::mem::replace(&mut cached.sent_offsets, told) != told;
+        // An error clears the cached offsets, so the next response includes the partition again.
+        let offsets = (data.error_code == 0).then_some((data.high_watermark, data.log_start_offset));
+        let has_changed = std::mem::replace(&mut cached.sent_offsets, offsets) != offsets;
         has_records
             || has_changed
-            || told.is_none()
+            || offsets.is_none()
             || data.preferred_read_replica.0 >= 0
             || data.diverging_epoch.epoch >= 0
     }

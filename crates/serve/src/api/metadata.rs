@@ -31,6 +31,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
     // In version 0, an empty list asks for all topics.
     let mut wanted = request.topics.filter(|topics| cx.version > 0 || !topics.is_empty());
     let has_id = |topic: &MetadataRequestTopic| !topic.topic_id.is_nil();
+    // Before version 12, a topic can be requested only by name.
     if let Some(topics) =
         wanted.take_if(|topics| cx.version < 12 && topics.iter().any(|own| has_id(own) || own.name.is_none()))
     {
@@ -45,12 +46,15 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
     // If any topic in the request has an id, Kafka ignores the topics that have only a name.
     let has_ids = wanted.iter().flatten().any(has_id);
     let mut seen = BTreeSet::new();
-    wanted.iter_mut().for_each(|topics| {
+    if let Some(topics) = &mut wanted {
         topics.retain(|topic| has_id(topic) == has_ids && seen.insert((topic.name.clone(), topic.topic_id)));
-    });
+    }
+
     let named = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
     let missing = named.filter(|name| request.allow_auto_topic_creation && cx.topic(name).is_none());
-    let asked = ExternalRequest::TopicMetadata(missing.map(|name| shared(name)).collect());
+    let metadata_request = ExternalRequest::TopicMetadata(missing.map(|name| shared(name)).collect());
+
+    // An injected error applies only if the request covers its topic, or any topic if it names none.
     let is_asked = |name: &str| {
         let mut names = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
         wanted.as_ref().map_or(cx.world.metadata().topic(name).is_some(), |_| {
@@ -61,7 +65,8 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
     let is_for = |error: &InjectedError| error.topic.as_deref().map_or(names_topics, is_asked);
     let injected = cx.errors.take(messages::ApiKey::Metadata, &cx.state.client_id, is_for);
     let error = injected.clone();
-    let call = TranslatedRequest::new([asked], move |mut responses, cx| {
+
+    let call = TranslatedRequest::new([metadata_request], move |mut responses, cx| {
         let image = next!(responses, TopicMetadata);
         let broker = |id: BrokerId| {
             let rack = image.brokers.get(&id).and_then(|state| state.rack.as_deref()).map(text);
@@ -96,16 +101,20 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
     TranslatedRequest { injected, ..call }
 }
 
+/// Puts an injected error into the metadata of a topic, or of one of its partitions.
 fn inject(error: &InjectedError, topic: &mut MetadataResponseTopic) {
     let name = topic.name.as_ref().map(|name| name.as_str());
-    match error.partition {
-        _ if error.topic.as_deref().is_some_and(|wanted| name != Some(wanted)) => {}
-        None => (topic.error_code, topic.partitions) = (error.code, Vec::new()),
-        Some(index) => {
-            if let Some(own) = topic.partitions.get_mut(usize::from(index)) {
-                (own.error_code, own.leader_id) = (error.code, (-1).into());
-            }
-        }
+    if error.topic.as_deref().is_some_and(|wanted| name != Some(wanted)) {
+        return;
+    }
+    let Some(index) = error.partition else {
+        topic.error_code = error.code;
+        topic.partitions = Vec::new();
+        return;
+    };
+    if let Some(partition) = topic.partitions.get_mut(usize::from(index)) {
+        partition.error_code = error.code;
+        partition.leader_id = (-1).into();
     }
 }
 
@@ -215,15 +224,17 @@ pub(super) fn describe_topic_partitions(
 ) -> TranslatedRequest<DescribeTopicPartitionsResponse> {
     TranslatedRequest::from_image(move |image, cx| {
         let mut names: BTreeSet<&str> = request.topics.iter().map(|topic| topic.name.as_str()).collect();
-        let (first, start) =
+        let (first_topic, first_index) =
             (request.cursor.as_ref()).map_or(("", 0), |own| (own.topic_name.as_str(), own.partition_index));
-        let is_invalid = start < 0 || request.cursor.is_some() && !names.is_empty() && !names.contains(first);
-        if names.is_empty() && !is_invalid {
+        let is_cursor_invalid =
+            first_index < 0 || request.cursor.is_some() && !names.is_empty() && !names.contains(first_topic);
+        if names.is_empty() && !is_cursor_invalid {
             names.extend(image.topics.values().map(|topic| &*topic.name));
         }
+
         let topic = |name: &str| {
             let topic = DescribeTopicPartitionsResponseTopic::default().with_name(Some(text(name).into()));
-            if is_invalid {
+            if is_cursor_invalid {
                 return topic.with_error_code(ResponseError::InvalidRequest.code());
             }
             let Some((id, _)) = image.topic(name) else {
@@ -247,18 +258,24 @@ pub(super) fn describe_topic_partitions(
                 .with_is_internal(is_internal_topic(name))
                 .with_partitions(partitions.collect())
         };
+
         let mut response = DescribeTopicPartitionsResponse::default();
         let mut capacity = request.response_partition_limit.clamp(1, MAX_DESCRIBED) as usize;
-        for name in names.into_iter().filter(|name| is_invalid || *name >= first) {
+        for name in names
+            .into_iter()
+            .filter(|name| is_cursor_invalid || *name >= first_topic)
+        {
             let mut topic = topic(name);
             topic
                 .partitions
-                .retain(|own| name != first || own.partition_index >= start);
+                .retain(|own| name != first_topic || own.partition_index >= first_index);
             if let Some(next) = topic.partitions.get(capacity) {
                 let cursor = Cursor::default().with_topic_name(text(name).into());
                 response.next_cursor = Some(cursor.with_partition_index(next.partition_index));
                 topic.partitions.truncate(capacity);
-                response.topics.extend((capacity > 0).then_some(topic));
+                if capacity > 0 {
+                    response.topics.push(topic);
+                }
                 break;
             }
             capacity -= topic.partitions.len();
@@ -273,6 +290,7 @@ pub(super) fn describe_cluster(
     _: &mut Context,
 ) -> TranslatedRequest<DescribeClusterResponse> {
     TranslatedRequest::from_image(move |image, cx| {
+        // Endpoint type 1 is a broker, and 2 a controller.
         if request.endpoint_type != 1 {
             let error = match request.endpoint_type {
                 2 => ResponseError::MismatchedEndpointType,
@@ -305,6 +323,7 @@ pub(super) fn find_coordinator(
     request: FindCoordinatorRequest,
     cx: &mut Context,
 ) -> TranslatedRequest<FindCoordinatorResponse> {
+    // Before version 4, a request has one key. Key type 0 is a group, and 1 a transactional id.
     let keys = if cx.version < 4 {
         vec![request.key]
     } else {

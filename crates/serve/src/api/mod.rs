@@ -205,19 +205,22 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
         (cx.state.authentication).admit(ApiKey::SaslAuthenticate, frame.len(), cx.world.now())?;
         return Ok(sasl::bare(&frame, cx));
     }
-    let mut start = frame.get(..8).ok_or("the request is shorter than a header")?;
-    let number = start.get_i16();
-    let version = start.get_i16();
-    let correlation_id = start.get_i32();
-    let key = ApiKey::try_from(number).map_err(|()| format!("Kafka has no request with the key {number}"))?;
+
+    let mut header_start = frame.get(..8).ok_or("the request is shorter than a header")?;
+    let api_key = header_start.get_i16();
+    let version = header_start.get_i16();
+    let correlation_id = header_start.get_i32();
+    let key = ApiKey::try_from(api_key).map_err(|()| format!("Kafka has no request with the key {api_key}"))?;
     if cx.users.must_authenticate() {
         cx.state.authentication.admit(key, frame.len(), cx.world.now())?;
     }
+
     let header_version = key.request_header_version(version);
     let header: RequestHeader = guard::decode(&mut frame, header_version, header_version >= 2)
         .map_err(|why| format!("the header of {key:?} is damaged: {why}"))?;
     cx.state.note_client_id(header.client_id.as_deref());
     cx.version = version;
+
     match dispatch(key, frame, correlation_id, cx) {
         Some(Err(why)) => Err(format!("{key:?} version {version} is refused: {why}")),
         Some(Ok(mut call)) => {
@@ -238,6 +241,7 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
     }
 }
 
+/// Decodes the body of a request, translates it, and makes its callback encode the response as a frame.
 fn framed<Q: Request<Response: 'static>>(
     translate: fn(Q, &mut Context) -> TranslatedRequest<Q::Response>,
     mut body: Bytes,

@@ -76,15 +76,15 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
     for topic in request.topics {
         let id = cx.topic(&topic.name);
         offsets.begin_topic();
-        let partitions = topic.partitions.iter().map(|own| {
+        let partitions = topic.partitions.iter().map(|partition| {
             let error = offsets.add(
-                cx.partition(id, own.partition_index),
-                own.committed_offset,
-                own.committed_leader_epoch,
-                own.committed_metadata.as_deref(),
+                cx.partition(id, partition.partition_index),
+                partition.committed_offset,
+                partition.committed_leader_epoch,
+                partition.committed_metadata.as_deref(),
             );
             OffsetCommitResponsePartition::default()
-                .with_partition_index(own.partition_index)
+                .with_partition_index(partition.partition_index)
                 .with_error_code(error)
         });
         response.topics.push(
@@ -105,14 +105,22 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
         && (cx.group(&request.group_id)).is_some_and(|group| {
             group.uses_consumer_protocol() && group.members().any(|(_, id, _)| *id == commit.member)
         });
-    let requests = offsets.into_requests(commit).filter(|_| !is_too_old);
-    TranslatedRequest::new(requests.map(ExternalRequest::OffsetCommit), move |mut responses, cx| {
+    let requests: Vec<_> = if is_too_old {
+        Vec::new()
+    } else {
+        offsets
+            .into_requests(commit)
+            .map(ExternalRequest::OffsetCommit)
+            .collect()
+    };
+    TranslatedRequest::new(requests, move |mut responses, cx| {
         let mut error = if is_too_old {
             ErrorCode::UnsupportedVersion as i16
         } else {
             0
         };
         for topic in &mut response.topics {
+            // There is a response for each topic, or only one, whose error then applies to all topics.
             if responses.len() > 0 && !is_too_old {
                 error = match next!(responses, OffsetCommit).error {
                     ErrorCode::IllegalGeneration if cx.version >= 9 && cx.group(&request.group_id).is_none() => {
@@ -121,8 +129,11 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
                     error => error,
                 } as i16;
             }
-            let passed = topic.partitions.iter_mut().filter(|own| own.error_code == 0);
-            passed.for_each(|own| own.error_code = error);
+            let passed = topic
+                .partitions
+                .iter_mut()
+                .filter(|partition| partition.error_code == 0);
+            passed.for_each(|partition| partition.error_code = error);
         }
         Ok(response)
     })
@@ -132,6 +143,7 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
 type RequestedPartitions = Option<Vec<(TopicName, Vec<i32>)>>;
 
 pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> TranslatedRequest<OffsetFetchResponse> {
+    // Before version 8, a request is for one group.
     let groups: Vec<(GroupId, ErrorCode, RequestedPartitions)> = if cx.version < 8 {
         vec![(
             request.group_id,
@@ -145,15 +157,15 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Translated
         groups
             .map(|group| {
                 let is_named = group.member_id.is_some() || group.member_epoch >= 0;
-                let of_member = cx
-                    .group(&group.group_id)
-                    .filter(|_| is_named)
-                    .map_or(ErrorCode::None, |own| {
-                        own.check_fetching_member(group.member_id.as_deref().unwrap_or_default(), group.member_epoch)
-                    });
+                let member_error = if is_named && let Some(coordinated) = cx.group(&group.group_id) {
+                    coordinated
+                        .check_fetching_member(group.member_id.as_deref().unwrap_or_default(), group.member_epoch)
+                } else {
+                    ErrorCode::None
+                };
                 (
                     group.group_id,
-                    of_member,
+                    member_error,
                     group
                         .topics
                         .map(|all| all.into_iter().map(|own| (own.name, own.partition_indexes)).collect()),
@@ -164,12 +176,14 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Translated
     let requests = Vec::from_iter(groups.iter().map(|(id, ..)| ExternalRequest::OffsetFetch(shared(id))));
     TranslatedRequest::new(requests, move |mut responses, cx| {
         let mut response = OffsetFetchResponse::default();
-        for (id, of_member, wanted) in groups {
+        for (id, member_error, wanted) in groups {
             let mut found = next!(responses, OffsetFetch);
             if found.error == ErrorCode::None {
-                found.error = of_member;
+                found.error = member_error;
             }
-            found.unstable.retain(|_| request.require_stable);
+            if !request.require_stable {
+                found.unstable.clear();
+            }
             // Version 1 has errors only for partitions.
             let has_topics = found.error == ErrorCode::None || cx.version < 2;
             let topics = if has_topics {
@@ -193,6 +207,7 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Translated
     })
 }
 
+/// Returns the committed offsets of the `wanted` partitions. A partition without a commit gets -1.
 fn offsets_of(
     found: &wire::OffsetFetchResponse,
     wanted: RequestedPartitions,
@@ -234,6 +249,7 @@ fn offsets_of(
     wanted.into_iter().map(topic).collect()
 }
 
+/// Converts a topic to the response format before version 8.
 fn in_old_form(topic: OffsetFetchResponseTopics) -> OffsetFetchResponseTopic {
     let partitions = topic.partitions.into_iter().map(|own| {
         OffsetFetchResponsePartition::default()
@@ -273,6 +289,7 @@ pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Translat
         let mut topics = request.topics.into_iter();
         for ids in ids {
             let error = next!(responses, OffsetDelete);
+            // Any other error is about the group, and fails the whole request.
             if !matches!(
                 error,
                 ErrorCode::None | ErrorCode::GroupSubscribedToTopic | ErrorCode::TopicAuthorizationFailed

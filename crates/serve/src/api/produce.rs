@@ -32,8 +32,8 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
         batches: Vec::new(),
     };
     let mut response = ProduceResponse::default();
-    let mut unpacking = DecompressionBudget::default();
-    let mut refused = None;
+    let mut budget = DecompressionBudget::default();
+    let mut last_refusal = None;
     let transactional_id = request.transactional_id.as_ref().map(|id| id.as_str());
     for topic in &request.topic_data {
         let has_id = cx.version >= WITH_TOPIC_IDS;
@@ -62,7 +62,7 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
                     ResponseError::UnknownTopicOrPartition,
                     "There is no such topic or partition.",
                 )),
-                _ => unpacking
+                _ => budget
                     .read(bytes)
                     .and_then(|batch| add(&mut produce, (partition, batch, bytes), transactional_id, cx)),
             };
@@ -70,35 +70,38 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
                 .with_index(data.index)
                 .with_base_offset(-1);
             if let Err(BatchRefusal { error, message }) = admitted {
-                (result.error_code, result.error_message) = (error.code(), Some(message.clone().into()));
-                refused = Some(message);
+                result.error_code = error.code();
+                result.error_message = Some(message.clone().into());
+                last_refusal = Some(message);
             }
             results.partition_responses.push(result);
         }
         response.responses.push(results);
     }
+
     let mut call = TranslatedRequest::new([ExternalRequest::Produce(produce)], move |mut responses, cx| {
         let produced = next!(responses, Produce);
         let all = response
             .responses
             .iter_mut()
             .flat_map(|topic| &mut topic.partition_responses);
-        for (result, own) in all.filter(|result| result.error_code == 0).zip(&produced.partitions) {
-            fill(result, own, cx);
+        // Only the batches that were not refused above have reached the broker, in the same order.
+        for (result, appended) in all.filter(|result| result.error_code == 0).zip(&produced.partitions) {
+            fill(result, appended, cx);
             let record_errors = produced
                 .record_errors
                 .iter()
-                .filter(|(partition, _)| *partition == own.partition);
+                .filter(|(partition, _)| *partition == appended.partition);
             // The only other per-record error is an invalid timestamp, which has its own error code. So `InvalidRecord`
             // means a missing key.
             let name = || {
                 format!(
                     "{}-{}",
-                    cx.world.names().topic(own.partition.topic),
-                    own.partition.index
+                    cx.world.names().topic(appended.partition.topic),
+                    appended.partition.index
                 )
             };
-            let message = (own.error == ErrorCode::InvalidRecord).then(|| key_is_required(name()).into());
+            let message = (appended.error == ErrorCode::InvalidRecord).then(|| key_is_required(name()).into());
             let error = BatchIndexAndErrorMessage::default().with_batch_index_error_message(message);
             result.record_errors = record_errors
                 .map(|(_, index)| error.clone().with_batch_index(index.cast_signed()))
@@ -106,9 +109,9 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
         }
         Ok(response.with_throttle_time_ms(produced.throttle_ms.try_into().unwrap_or(i32::MAX)))
     });
-    call.then_close = refused
-        .filter(|_| acks == Some(Acks::None))
-        .map(|why| format!("a write with acks=0 has failed: {why}"));
+    if acks == Some(Acks::None) {
+        call.then_close = last_refusal.map(|why| format!("a write with acks=0 has failed: {why}"));
+    }
     call
 }
 
@@ -119,7 +122,8 @@ fn add(
     transactional_id: Option<&str>,
     cx: &mut Context,
 ) -> Result<(), BatchRefusal> {
-    let transaction = match (batch.sequence.filter(|_| batch.is_transactional), transactional_id) {
+    let transactional_sequence = if batch.is_transactional { batch.sequence } else { None };
+    let transaction = match (transactional_sequence, transactional_id) {
         (None, _) => None,
         (Some(_), None) => {
             return Err(BatchRefusal::new(
@@ -153,17 +157,18 @@ fn add(
     Ok(())
 }
 
-fn fill(result: &mut PartitionProduceResponse, own: &ProducedPartition, cx: &Context) {
-    result.error_code = super::transactions::compatible_error_code(own.error, cx.version >= 11, true);
+/// Copies the broker's result for one partition into the response.
+fn fill(result: &mut PartitionProduceResponse, produced: &ProducedPartition, cx: &Context) {
+    result.error_code = super::transactions::compatible_error_code(produced.error, cx.version >= 11, true);
     let replica = cx
         .world
         .broker_of(cx.state.endpoint.broker)
-        .and_then(|broker| broker.replica(own.partition));
+        .and_then(|broker| broker.replica(produced.partition));
     let log = replica.map(Replica::log);
     result.log_start_offset = log.map_or(-1, |log| log.start().cast_signed());
-    if own.error == ErrorCode::None {
-        let entry = log.and_then(|log| log.entries_from(own.base_offset).next());
-        result.base_offset = own.base_offset.cast_signed();
+    if produced.error == ErrorCode::None {
+        let entry = log.and_then(|log| log.entries_from(produced.base_offset).next());
+        result.base_offset = produced.base_offset.cast_signed();
         result.log_append_time_ms = cx.millis(entry.and_then(|entry| entry.batch.log_append_time()));
     }
 }

@@ -62,6 +62,7 @@ fn entities(resource: &str) -> Option<Vec<described::EntityData>> {
     parts.as_chunks().0.iter().map(entity).collect()
 }
 
+/// Returns the quotas of the entities that match the filters of the request.
 fn matching(
     request: &DescribeClientQuotasRequest,
     image: &MetadataImage,
@@ -93,8 +94,12 @@ fn matching(
             let value = described::ValueData::default().with_key(text(&config.name));
             Some(value.with_value(config.value.as_ref()?.parse().ok()?))
         }));
-        (fits && !values.is_empty() && (!request.strict || entity.len() == filters.len()))
-            .then(|| described::EntryData::default().with_entity(entity).with_values(values))
+        // A strict request excludes entities that have a type without a filter.
+        let has_allowed_types = !request.strict || entity.len() == filters.len();
+        if !fits || !has_allowed_types || values.is_empty() {
+            return None;
+        }
+        Some(described::EntryData::default().with_entity(entity).with_values(values))
     });
     Ok(entries.collect())
 }
@@ -113,6 +118,7 @@ pub(super) fn describe(
     })
 }
 
+/// Validates the changes to the quotas of one entity, and returns them as a change of its configs.
 fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, AdminRefusal> {
     cx.authorize(AdminApi::AlterClusterConfigs, "")?;
     check_types(
@@ -134,6 +140,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
             None => {}
         }
     }
+
     let mut keys = BTreeSet::new();
     if parts.is_empty() {
         return invalid("Invalid empty client quota entity");
@@ -144,6 +151,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
     {
         return invalid(format!("The key {} is not a quota, or is given twice.", op.key));
     }
+
     // These quotas are integers in Kafka, although they are doubles on the wire.
     let is_wrong = |op: &asked::OpData| match op.key.as_str() {
         _ if op.remove => false,
@@ -174,11 +182,14 @@ pub(super) fn alter(
     let key = |entry: &asked::EntryData| {
         BTreeSet::from_iter((entry.entity.iter()).map(|own| (own.entity_type.clone(), own.entity_name.clone())))
     };
-    let twice = keep_last(&mut request.entries, key);
-    let changes = request.entries.iter().map(|entry| match twice.contains(&key(entry)) {
-        true => Err((ErrorCode::InvalidRequest as i16, None)),
-        false => change(entry, cx).map_err(outcome_of),
-    });
+    let duplicates = keep_last(&mut request.entries, key);
+    let changes = request
+        .entries
+        .iter()
+        .map(|entry| match duplicates.contains(&key(entry)) {
+            true => Err((ErrorCode::InvalidRequest as i16, None)),
+            false => change(entry, cx).map_err(outcome_of),
+        });
     forward_all(Vec::from_iter(changes), request.validate_only, move |outcomes, _| {
         let mut response = AlterClientQuotasResponse::default();
         for (entry, (error, message)) in request.entries.into_iter().zip(outcomes) {

@@ -13,11 +13,15 @@ pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> Tran
         true => cx.state.authentication.begin(&request.mechanism, cx.version == 0),
         false => Err(ErrorCode::IllegalSaslState),
     };
-    let mechanisms = Authentication::mechanisms().filter(|_| begun != Err(ErrorCode::IllegalSaslState));
+    let mechanisms = if begun == Err(ErrorCode::IllegalSaslState) {
+        Vec::new()
+    } else {
+        Authentication::mechanisms().map(Into::into).collect()
+    };
     TranslatedRequest::answered(
         SaslHandshakeResponse::default()
             .with_error_code(super::context::code(&begun))
-            .with_mechanisms(mechanisms.map(Into::into).collect()),
+            .with_mechanisms(mechanisms),
     )
 }
 
@@ -27,7 +31,8 @@ fn session_us(cx: &Context) -> Micros {
 }
 
 fn step(message: &[u8], cx: &mut Context) -> Result<String, String> {
-    let ends_us = Some(session_us(cx)).filter(|us| *us > 0).map(|us| cx.world.now() + us);
+    let lifetime_us = session_us(cx);
+    let ends_us = (lifetime_us > 0).then(|| cx.world.now() + lifetime_us);
     cx.state.authentication.step(message, cx.users, ends_us)
 }
 

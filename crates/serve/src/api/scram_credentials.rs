@@ -31,14 +31,14 @@ pub(super) fn describe(
         if let Err(error) = cx.authorize(AdminApi::DescribeUserScramCredentials, "") {
             return Ok(response.with_error_code(error as i16));
         }
-        let mut times: BTreeMap<&str, u32> = BTreeMap::new();
+        let mut mentions: BTreeMap<&str, u32> = BTreeMap::new();
         for user in request.users.iter().flatten() {
-            *times.entry(&user.name).or_default() += 1;
+            *mentions.entry(&user.name).or_default() += 1;
         }
-        if times.is_empty() {
-            times.extend(cx.users.scram.keys().map(|user| (user.as_str(), 1)));
+        if mentions.is_empty() {
+            mentions.extend(cx.users.scram.keys().map(|user| (user.as_str(), 1)));
         }
-        for (user, times) in times {
+        for (user, mentions) in mentions {
             let result = DescribeUserScramCredentialsResult::default().with_user(text(user));
             let refused = |error: ErrorCode, what: &str| {
                 let message = format!("{what}: {user}");
@@ -50,7 +50,7 @@ pub(super) fn describe(
                     .with_iterations(own.iterations.cast_signed())
             };
             response.results.push(match cx.users.scram.get(user) {
-                _ if times > 1 => refused(
+                _ if mentions > 1 => refused(
                     ErrorCode::DuplicateResource,
                     "Cannot describe SCRAM credentials for the same user twice in a single request",
                 ),
@@ -90,19 +90,21 @@ pub(super) fn alter(
     })
 }
 
+/// Validates and applies the change to the credentials of one user.
 fn change(user: &str, changes: &[Change], cx: &mut Context) -> Result<(), AdminRefusal> {
     let unacceptable = |why| Err(AdminRefusal::new(ErrorCode::UnacceptableCredential, why));
     cx.authorize(AdminApi::AlterUserScramCredentials, "")?;
     if user.is_empty() {
         return unacceptable("Username must not be empty");
     }
-    let &[(number, new)] = changes else {
+    let &[(mechanism_code, new)] = changes else {
         let why = "A user credential cannot be altered twice in the same request";
         return Err(AdminRefusal::new(ErrorCode::DuplicateResource, why));
     };
-    let mechanism = Scram::ALL.into_iter().find(|own| *own as i8 == number);
+    let mechanism = Scram::ALL.into_iter().find(|own| *own as i8 == mechanism_code);
     let mechanism =
         mechanism.ok_or_else(|| AdminRefusal::new(ErrorCode::UnsupportedSaslMechanism, "Unknown SCRAM mechanism"))?;
+
     let users = &mut cx.users.scram;
     let Some(new) = new else {
         let old = users.get_mut(user).and_then(|own| own.remove(&mechanism));
@@ -112,6 +114,7 @@ fn change(user: &str, changes: &[Change], cx: &mut Context) -> Result<(), AdminR
             .map(drop)
             .ok_or_else(|| AdminRefusal::new(ErrorCode::ResourceNotFound, why));
     };
+
     let iterations = u32::try_from(new.iterations).unwrap_or(0);
     if iterations < Credential::MIN_ITERATIONS.get() {
         return unacceptable("Too few iterations");

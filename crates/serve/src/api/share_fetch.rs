@@ -75,6 +75,8 @@ const RECORD_LIMIT: i8 = 1;
 /// The leader id and epoch that give no hint of the current leader, so that the client refreshes its metadata.
 const NO_LEADER: (i32, i32) = (-1, -1);
 
+/// Translates a ShareFetch, or a ShareAcknowledge in that form if `is_fetch` is false. `finish` converts the response
+/// to the type that the client expects.
 fn exchange<R: 'static>(
     request: &ShareFetchRequest,
     is_fetch: bool,
@@ -124,26 +126,31 @@ fn for_broker(
     let (group, id) = names
         .filter(|(group, id)| !group.is_empty() && (1..=LONGEST_MEMBER_ID).contains(&id.len()))
         .ok_or(ResponseError::InvalidRequest)?;
-    let mut said: BTreeMap<Key, Vec<&AcknowledgementBatch>> = BTreeMap::new();
+    let mut listed: BTreeMap<Key, Vec<&AcknowledgementBatch>> = BTreeMap::new();
     for topic in &request.topics {
         for own in &topic.partitions {
-            let batches = said.entry((topic.topic_id, own.partition_index)).or_default();
+            let batches = listed.entry((topic.topic_id, own.partition_index)).or_default();
             batches.extend(&own.acknowledgement_batches);
         }
     }
+
     let member = member(group, id);
     let epoch = request.share_session_epoch;
     match epoch {
         INITIAL_EPOCH if !is_fetch => return Err(ResponseError::InvalidShareSessionEpoch),
-        INITIAL_EPOCH if said.values().any(|own| !own.is_empty()) => return Err(ResponseError::InvalidRequest),
+        INITIAL_EPOCH if listed.values().any(|own| !own.is_empty()) => return Err(ResponseError::InvalidRequest),
         _ => {}
     }
-    let added = Vec::from_iter(said.keys().copied().filter(|_| is_fetch));
+    let added = if is_fetch {
+        Vec::from_iter(listed.keys().copied())
+    } else {
+        Vec::new()
+    };
     let forgotten = request.forgotten_topics_data.iter();
     let forgotten = forgotten.flat_map(|topic| topic.partitions.iter().map(|index| (topic.topic_id, *index)));
     let session = (cx.state.share_sessions).advance(member, epoch, &added, &Vec::from_iter(forgotten))?;
 
-    let mut results: BTreeMap<Key, PartitionData> = said.keys().map(|key| (*key, PartitionData::default())).collect();
+    let mut results: BTreeMap<Key, PartitionData> = listed.keys().map(|key| (*key, PartitionData::default())).collect();
     let mut partitions = Vec::new();
     let mut add = |key: Key, batches: &[&AcknowledgementBatch], fetch: bool| {
         let partition = find(key, cx);
@@ -159,12 +166,16 @@ fn for_broker(
             fetch,
         }));
     };
-    for key in session.into_iter().filter(|_| is_fetch) {
-        add(key, &said.remove(&key).unwrap_or_default(), true);
+    // A fetch reads from all partitions of its session. The other listed partitions only have acknowledgements.
+    if is_fetch {
+        for key in session {
+            add(key, &listed.remove(&key).unwrap_or_default(), true);
+        }
     }
-    for (key, batches) in said {
+    for (key, batches) in listed {
         add(key, &batches, false);
     }
+
     let fetch = wire::ShareFetchRequest {
         group: shared(group),
         member,

@@ -52,24 +52,24 @@ pub(super) fn heartbeat(
     TranslatedRequest::new(
         [ExternalRequest::ShareGroupHeartbeat(heartbeat)],
         move |mut responses, cx| {
-            let beat = next!(responses, ShareGroupHeartbeat);
-            if beat.error != ErrorCode::None {
+            let reply = next!(responses, ShareGroupHeartbeat);
+            if reply.error != ErrorCode::None {
                 let message =
-                    (beat.error == ErrorCode::GroupIdNotFound).then(|| "The group is not a share group.".into());
-                return Ok(response.with_error_code(beat.error as i16).with_error_message(message));
+                    (reply.error == ErrorCode::GroupIdNotFound).then(|| "The group is not a share group.".into());
+                return Ok(response.with_error_code(reply.error as i16).with_error_message(message));
             }
             let response = response.with_member_id(Some(request.member_id));
             if request.member_epoch == LEAVE_EPOCH {
                 return Ok(response.with_member_epoch(LEAVE_EPOCH));
             }
-            let topics = by_topic(&beat.assignment).into_iter().map(|(topic, indexes)| {
+            let topics = by_topic(&reply.assignment).into_iter().map(|(topic, indexes)| {
                 TopicPartitions::default()
                     .with_topic_id(cx.uuid(topic))
                     .with_partitions(indexes)
             });
             Ok(response
-                .with_member_epoch(beat.epoch)
-                .with_heartbeat_interval_ms((beat.interval_us / 1_000) as i32)
+                .with_member_epoch(reply.epoch)
+                .with_heartbeat_interval_ms((reply.interval_us / 1_000) as i32)
                 .with_assignment(Some(Assignment::default().with_topic_partitions(topics.collect()))))
         },
     )

@@ -50,6 +50,7 @@ pub(super) fn on_wire(result: Result<(), AdminRefusal>) -> AdminOutcome {
 
 const NAME_TWICE: &str = "Duplicate topic name.";
 
+/// Validates a requested topic, and returns the request that creates it. A count of -1 asks for the default.
 fn creation(topic: &mut WantedTopic, cx: &Context) -> AdminChange {
     let misplaced = |message: &str| Err(refusal(ResponseError::InvalidReplicaAssignment, message));
     if let Some(index) = keep_last(&mut topic.assignments, |own| own.partition_index).first() {
@@ -78,11 +79,11 @@ fn creation(topic: &mut WantedTopic, cx: &Context) -> AdminChange {
 }
 
 pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> TranslatedRequest<CreateTopicsResponse> {
-    let twice = keep_last(&mut request.topics, |topic| topic.name.clone());
+    let duplicates = keep_last(&mut request.topics, |topic| topic.name.clone());
     let creations = request
         .topics
         .iter_mut()
-        .map(|topic| match twice.contains(&topic.name) {
+        .map(|topic| match duplicates.contains(&topic.name) {
             true => Err(invalid(NAME_TWICE)),
             false => check_timeout(request.timeout_ms).and_then(|()| creation(topic, cx)),
         });
@@ -152,12 +153,12 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Translat
     let named = request.topic_names.into_iter();
     let mut topics = request.topics;
     topics.extend(named.map(|name| DeleteTopicState::default().with_name(Some(name))));
-    let twice = keep_last(&mut topics, |topic| (topic.name.clone(), topic.topic_id));
+    let duplicates = keep_last(&mut topics, |topic| (topic.name.clone(), topic.topic_id));
     let mut results = Vec::new();
     let mut deletions = Vec::new();
     let mut index_by_name = BTreeMap::new();
     for topic in topics {
-        let is_twice = twice.contains(&(topic.name.clone(), topic.topic_id));
+        let is_twice = duplicates.contains(&(topic.name.clone(), topic.topic_id));
         let id = match &topic.name {
             Some(name) => cx.topic(name),
             None => (cx.topic_by_uuid(topic.topic_id)).filter(|id| cx.world.metadata().topics.contains_key(id)),
@@ -173,6 +174,7 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Translat
                 None => Err((ResponseError::UnknownTopicId.code(), None)),
             }),
         };
+        // A topic that is given both by name and by id gets one result, which is an error.
         if let Ok(ForwardedRequest::DeleteTopic(name)) = &deletion
             && let Some(index) = index_by_name.insert(name.clone(), deletions.len())
         {
@@ -197,9 +199,9 @@ pub(super) fn create_partitions(
     mut request: CreatePartitionsRequest,
     cx: &mut Context,
 ) -> TranslatedRequest<CreatePartitionsResponse> {
-    let twice = keep_last(&mut request.topics, |topic| topic.name.clone());
+    let duplicates = keep_last(&mut request.topics, |topic| topic.name.clone());
     let changes = request.topics.iter().map(|topic| {
-        if twice.contains(&topic.name) {
+        if duplicates.contains(&topic.name) {
             return Err(invalid(NAME_TWICE));
         }
         check_timeout(request.timeout_ms)?;
@@ -243,6 +245,7 @@ pub(super) fn delete_records(
         .iter()
         .flat_map(|topic| topic.partitions.iter().map(move |own| (topic, own)));
     let deletions = all.map(|(topic, own)| {
+        // The offset -1 stands for the high watermark.
         let before = (own.offset != -1).then_some(own.offset.cast_unsigned());
         ExternalRequest::DeleteRecords((cx.partition(cx.topic(&topic.name), own.partition_index), before))
     });
@@ -304,6 +307,7 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> T
             for (name, indexes) in topics {
                 let mut result = ReplicaElectionResult::default().with_topic(name);
                 for (index, (error, message)) in indexes.into_iter().zip(&mut outcomes) {
+                    // An election for all partitions leaves out those that needed none.
                     if !is_for_all || error != ErrorCode::ElectionNotNeeded as i16 {
                         result.partition_result.push(
                             PartitionResult::default()
@@ -340,8 +344,8 @@ pub(super) fn reassign(
             .with_allow_replication_factor_change(request.allow_replication_factor_change);
         (response.error_code, response.error_message) = check_timeout(request.timeout_ms).err().unwrap_or_default();
         if let Err(error) = cx.authorize(AdminApi::AlterPartitionReassignments, "") {
-            (response.error_code, response.error_message) =
-                (error as i16, Some(missing_permission_message("ALTER").into()));
+            response.error_code = error as i16;
+            response.error_message = Some(missing_permission_message("ALTER").into());
         }
         for topic in request.topics {
             let mut result = ReassignableTopicResponse::default().with_name(topic.name);

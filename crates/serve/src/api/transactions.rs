@@ -61,13 +61,14 @@ pub(super) fn init_producer_id(
             .with_producer_id(producer_id)
             .with_producer_epoch(epoch)
     };
+    // A producer sends both its current id and epoch, or neither.
     if (request.producer_id.0 == -1) != (request.producer_epoch == -1) {
         return TranslatedRequest::answered(answer(ErrorCode::InvalidRequest, 0, 0, cx));
     }
     let Some(id) = request.transactional_id else {
         return TranslatedRequest::new([ExternalRequest::InitProducerId], move |mut responses, cx| {
-            let given = next!(responses, InitProducerId);
-            Ok(answer(given.error, given.producer_id, given.epoch, cx))
+            let reply = next!(responses, InitProducerId);
+            Ok(answer(reply.error, reply.producer_id, reply.epoch, cx))
         });
     };
     let current = request
@@ -82,8 +83,8 @@ pub(super) fn init_producer_id(
         current,
     };
     TranslatedRequest::new([ExternalRequest::InitTransactions(init)], move |mut responses, cx| {
-        let given = next!(responses, InitTransactions);
-        Ok(answer(given.error, given.producer_id, given.epoch, cx))
+        let reply = next!(responses, InitTransactions);
+        Ok(answer(reply.error, reply.producer_id, reply.epoch, cx))
     })
 }
 
@@ -183,15 +184,15 @@ pub(super) fn commit_offsets(
     for topic in request.topics {
         let id = cx.topic(&topic.name);
         offsets.begin_topic();
-        let partitions = topic.partitions.iter().map(|own| {
+        let partitions = topic.partitions.iter().map(|partition| {
             let error = offsets.add(
-                cx.partition(id, own.partition_index),
-                own.committed_offset,
-                own.committed_leader_epoch,
-                own.committed_metadata.as_deref(),
+                cx.partition(id, partition.partition_index),
+                partition.committed_offset,
+                partition.committed_leader_epoch,
+                partition.committed_metadata.as_deref(),
             );
             TxnOffsetCommitResponsePartition::default()
-                .with_partition_index(own.partition_index)
+                .with_partition_index(partition.partition_index)
                 .with_error_code(error)
         });
         response.topics.push(
@@ -220,6 +221,7 @@ pub(super) fn commit_offsets(
     TranslatedRequest::new(requests, move |mut responses, cx| {
         let mut error = 0;
         for topic in &mut response.topics {
+            // There is a response for each topic, or only one, whose error then applies to all topics.
             if responses.len() > 0 {
                 error = match next!(responses, TxnOffsetCommit) {
                     // A producer does not know the errors of KIP-848.
@@ -227,8 +229,11 @@ pub(super) fn commit_offsets(
                     error => compatible_error_code(error, cx.version >= 4, false),
                 };
             }
-            let passed = topic.partitions.iter_mut().filter(|own| own.error_code == 0);
-            passed.for_each(|own| own.error_code = error);
+            let passed = topic
+                .partitions
+                .iter_mut()
+                .filter(|partition| partition.error_code == 0);
+            passed.for_each(|partition| partition.error_code = error);
         }
         Ok(response)
     })

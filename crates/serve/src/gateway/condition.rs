@@ -73,6 +73,7 @@ impl Gateway {
     }
 }
 
+/// Fails with the description from `instead` unless `is_true`.
 fn holds(is_true: bool, instead: impl FnOnce() -> String) -> Result<(), String> {
     if is_true { Ok(()) } else { Err(instead()) }
 }
@@ -145,6 +146,7 @@ fn no_lag(group: &str, topic: Option<&str>, world: &World) -> Result<(), String>
     partitions.into_iter().try_for_each(|partition| {
         let log = leader(partition, world)?.log();
         let committed = group.committed(partition);
+        // Without a commit, the whole log counts as unread.
         let from: Offset = committed.unwrap_or(0).max(log.start());
         let mut unread = log.entries_from(from);
         let is_read = from >= log.end() || unread.all(|entry| entry.batch.is_control() || log.is_aborted(entry));

@@ -70,7 +70,8 @@ impl Buf for Guard {
     }
 
     fn advance(&mut self, count: usize) {
-        (self.reads_left, self.held_back) = (self.reads_left.saturating_sub(1), 0);
+        self.reads_left = self.reads_left.saturating_sub(1);
+        self.held_back = 0;
         self.bytes.advance(count);
     }
 
@@ -83,6 +84,7 @@ impl Buf for Guard {
         })
     }
 
+    /// The decoder reads a varint byte by byte. So a long one is capped as a whole, and then handed out from `varint`.
     fn try_get_u8(&mut self) -> Result<u8, TryGetError> {
         if self.varint.is_empty() {
             let first = *self.chunk().first().ok_or_else(|| self.lacks(1))?;

@@ -119,12 +119,12 @@ impl ErrorInjection {
 pub(crate) struct InjectedErrors(Vec<(ErrorInjection, ApiKey, InjectedError)>);
 
 impl InjectedErrors {
-    pub(super) fn add(&mut self, order: ErrorInjection) -> Result<(), String> {
-        let (key, injected) = order.check()?;
+    pub(super) fn add(&mut self, injection: ErrorInjection) -> Result<(), String> {
+        let (key, injected) = injection.check()?;
         if self.0.len() >= MAX_WAITING {
             return Err(format!("{MAX_WAITING} errors wait already"));
         }
-        self.0.push((order, key, injected));
+        self.0.push((injection, key, injected));
         Ok(())
     }
 
@@ -136,16 +136,16 @@ impl InjectedErrors {
         client_id: &str,
         is_for: impl Fn(&InjectedError) -> bool,
     ) -> Option<InjectedError> {
-        let (order, _, injected) = self.0.iter_mut().find(|(order, own, injected)| {
-            *own == key && order.client_id.as_ref().is_none_or(|id| id == client_id) && is_for(injected)
+        let (injection, _, injected) = self.0.iter_mut().find(|(injection, api, injected)| {
+            *api == key && injection.client_id.as_ref().is_none_or(|id| id == client_id) && is_for(injected)
         })?;
-        order.times -= 1;
+        injection.times -= 1;
         let injected = injected.clone();
-        self.0.retain(|(order, ..)| order.times > 0);
+        self.0.retain(|(injection, ..)| injection.times > 0);
         Some(injected)
     }
 
     pub(crate) fn waiting(&self) -> Vec<ErrorInjection> {
-        self.0.iter().map(|(order, ..)| order.clone()).collect()
+        self.0.iter().map(|(injection, ..)| injection.clone()).collect()
     }
 }

@@ -120,7 +120,8 @@ impl Gateway {
     /// scenario.
     #[must_use]
     pub fn with_users(mut self, users: Users) -> Self {
-        (self.start.1, self.users) = (users.clone(), users);
+        self.start.1 = users.clone();
+        self.users = users;
         self
     }
 
@@ -153,8 +154,8 @@ impl Gateway {
     ///
     /// # Errors
     /// If a field is invalid (the message begins with its name), or too many injections are pending.
-    pub fn inject_error(&mut self, order: ErrorInjection) -> Result<(), ServeError> {
-        self.errors.add(order).map_err(ServeError::InvalidInput)
+    pub fn inject_error(&mut self, injection: ErrorInjection) -> Result<(), ServeError> {
+        self.errors.add(injection).map_err(ServeError::InvalidInput)
     }
 
     /// The simulated cluster.
@@ -202,6 +203,7 @@ impl Gateway {
             Ok(translated) => translated,
             Err(why) => return self.close(socket, Some(why)),
         };
+
         let broker = connection.state.endpoint.broker;
         let client_id = connection.state.client_id.clone();
         let is_first = !std::mem::replace(&mut connection.is_in_world, true);
@@ -221,6 +223,7 @@ impl Gateway {
                 .calls
                 .push_back(InFlightCall::new(awaited, translated.answer)),
         }
+
         if is_first {
             self.inject(ExternalInput::Open {
                 socket,
@@ -233,7 +236,8 @@ impl Gateway {
         }
         match translated.injected {
             Some(error) => self.inject(ExternalInput::Failing(socket, translated.requests, error)),
-            None => (translated.requests.into_iter()).for_each(|own| self.inject(ExternalInput::Request(socket, own))),
+            None => (translated.requests.into_iter())
+                .for_each(|request| self.inject(ExternalInput::Request(socket, request))),
         }
         if let Some(why) = translated.then_close {
             self.close(socket, Some(why));
@@ -282,10 +286,14 @@ impl Gateway {
         self.world.run_until(self.world.now());
         let before = not_done(&self.world);
         self.record(JournalInput::Action(action.to_owned()));
-        match self.world.last_not_done().filter(|_| not_done(&self.world) > before) {
-            Some(last) if !last.is_stored => Err(ActionError::NotNow(last.why.to_string())),
-            _ => Ok(()),
+        // `last_not_done` may be left over from an earlier action, so it counts only if the number has grown.
+        if not_done(&self.world) > before
+            && let Some(last) = self.world.last_not_done()
+            && !last.is_stored
+        {
+            return Err(ActionError::NotNow(last.why.to_string()));
         }
+        Ok(())
     }
 
     /// Tells the gateway the resident memory of the process, which counts against the memory limit.
@@ -380,11 +388,9 @@ impl Gateway {
             Ok(frame) => self.outgoing.push((socket, Outgoing::Response(frame))),
             Err(why) => return self.close(socket, Some(format!("Partitura cannot answer: {why}"))),
         }
-        if let Some(why) = connection
-            .state
-            .authentication
-            .failure()
-            .filter(|_| connection.calls.is_empty())
+        // A client that failed to authenticate gets its last response before the connection closes.
+        if connection.calls.is_empty()
+            && let Some(why) = connection.state.authentication.failure()
         {
             let why = why.to_owned();
             self.close(socket, Some(why));
@@ -404,9 +410,11 @@ fn time_to_start(mut world: World) -> Micros {
     };
     // Stop before the script's first action, so that an early fault does not happen unseen during startup.
     let first_action = setup.commands.iter().map(|(at_us, _)| *at_us).min();
-    let latest_us = first_action
-        .filter(|_| !setup.script_waits_for_write)
-        .unwrap_or(Micros::MAX);
+    let latest_us = if setup.script_waits_for_write {
+        Micros::MAX
+    } else {
+        first_action.unwrap_or(Micros::MAX)
+    };
     while !is_ready(&world) && world.now() + 1_000 < latest_us.min(LONGEST_START_US) {
         world.run_until(world.now() + 1_000);
     }

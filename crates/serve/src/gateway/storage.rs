@@ -54,7 +54,9 @@ impl Storage {
             }),
         };
         self.refusal = stored.as_ref().err().map(|refusal| refusal.message.clone());
-        self.refused_records += if stored.is_err() { records as u64 } else { 0 };
+        if stored.is_err() {
+            self.refused_records += records as u64;
+        }
         stored
     }
 }

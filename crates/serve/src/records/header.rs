@@ -56,6 +56,7 @@ impl BatchHeader {
         let magic = fields.get_u8();
         let checksum = fields.get_u32();
         let rest = batch.len() - Self::LOG_OVERHEAD;
+        // The length is plausible, but the batch ends before the bytes do.
         if (Self::BYTES - Self::LOG_OVERHEAD..rest).contains(&length) {
             return Err(HeaderError::SeveralBatches);
         }
@@ -83,8 +84,8 @@ impl BatchHeader {
         out.put_i64(self.base_offset);
         out.put_u32((Self::BYTES - Self::LOG_OVERHEAD + records.len()) as u32);
         out.put_i32(self.leader_epoch);
-        out.put_u8(2);
-        out.put_u32(0);
+        out.put_u8(2); // The magic byte.
+        out.put_u32(0); // The checksum, which is filled in below.
         out.put_u16(self.attributes);
         out.put_i32(self.last_offset_delta);
         out.put_i64(self.base_timestamp_ms);

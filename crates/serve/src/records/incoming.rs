@@ -116,7 +116,7 @@ impl DecompressionBudget {
                 record.ok_or_else(|| BatchRefusal::invalid(&format!("Record {index} of the batch is damaged.")))?;
             let bare = ExternalRecord::new(record.key, record.value, record.timestamp_delta_ms);
             let headers = record.headers().filter(|(name, _)| !HEADERS_OF_ATTEMPT.contains(name));
-            records.push(headers.fold(bare, |own, (name, value)| own.with_header(name, value)));
+            records.push(headers.fold(bare, |external, (name, value)| external.with_header(name, value)));
         }
         if !plain.is_empty() {
             return Err(BatchRefusal::invalid("The batch has bytes after its last record."));

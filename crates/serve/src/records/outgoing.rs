@@ -25,7 +25,8 @@ pub(crate) fn write_entry(
         Some(payload) => real(batch, payload.id, payloads)?,
         None => simulated(batch, world.dictionary(), payloads, millis)?,
     };
-    (header.base_offset, header.leader_epoch) = (entry.base_offset.cast_signed(), entry.leader_epoch.cast_signed());
+    header.base_offset = entry.base_offset.cast_signed();
+    header.leader_epoch = entry.leader_epoch.cast_signed();
     if let Some(appended) = batch.log_append_time() {
         header.attributes |= BatchHeader::LOG_APPEND_TIME;
         header.max_timestamp_ms = millis(appended);
@@ -49,12 +50,13 @@ fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchH
     }
     let codec = header.codec().ok_or_else(damaged)?;
     let plain = unpack(codec, packed, ServeLimits::UNPACKED_BYTES).map_err(|_| damaged())?;
-    let mut left = (0..batch.records().len())
+    let mut remaining_deltas = (0..batch.records().len())
         .map(|index| i64::from(batch.offset_delta(index)))
         .peekable();
-    let kept = RecordBytes::all(&plain).filter(|record| left.next_if_eq(&record.offset_delta).is_some());
+    let kept = RecordBytes::all(&plain).filter(|record| remaining_deltas.next_if_eq(&record.offset_delta).is_some());
     let kept: Vec<&[u8]> = kept.map(|record| record.whole).collect();
-    (header.attributes, header.records) = (header.attributes & !BatchHeader::CODEC, kept.len() as i32);
+    header.attributes &= !BatchHeader::CODEC;
+    header.records = kept.len() as i32;
     Ok((header, kept.concat()))
 }
 
@@ -82,9 +84,9 @@ fn simulated(
             batch.offset_delta(index),
             millis(batch.create_time_at(index)) - base_timestamp_ms,
         );
-        let letter = batch.dead_letter_headers().get(index);
-        let of_letter = letter.map(DeadLetterHeaders::entries);
-        let headers = match &of_letter {
+        let dead_letter = batch.dead_letter_headers().get(index);
+        let dead_letter_entries = dead_letter.map(DeadLetterHeaders::entries);
+        let headers = match &dead_letter_entries {
             Some(entries) => Vec::from_iter(
                 entries
                     .iter()
@@ -93,7 +95,7 @@ fn simulated(
             None => headers_of(record, dictionary),
         };
 
-        if let Some(source) = letter.and_then(|letter| letter.copied_from) {
+        if let Some(source) = dead_letter.and_then(|dead_letter| dead_letter.copied_from) {
             let copy = |_: &BatchHeader, original: RecordBytes| {
                 write_record(deltas, (original.key, original.value), &headers, &mut records);
             };
@@ -117,8 +119,10 @@ fn simulated(
         let value = [&[0, 0][..], &marker.coordinator_epoch.to_be_bytes()].concat();
         write_record((0, 0), (Some(&key), Some(&value)), &[], &mut records);
     }
+
     let flag = |is_set: bool, attribute: u16| if is_set { attribute } else { 0 };
-    let numbered = batch.sequence().filter(|_| !batch.is_control());
+    // A marker has a producer id and an epoch, but no sequence number.
+    let numbered = if batch.is_control() { None } else { batch.sequence() };
     let header = BatchHeader {
         base_offset: 0,
         leader_epoch: 0,

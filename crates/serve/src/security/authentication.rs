@@ -91,7 +91,8 @@ impl Authentication {
             self.fail("its SASL mechanism is not PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512");
             return Err(ErrorCode::UnsupportedSaslMechanism);
         }
-        (self.stage, self.is_bare) = (Stage::Begun(scram), is_bare);
+        self.stage = Stage::Begun(scram);
+        self.is_bare = is_bare;
         Ok(())
     }
 
@@ -110,13 +111,16 @@ impl Authentication {
             .inspect_err(|why| self.fail(why))?;
         self.stage = stage;
         if user.is_some() {
-            (self.user, self.has_unreported_result) = (user, true);
+            self.user = user;
+            self.has_unreported_result = true;
         }
         Ok(answer)
     }
 
     fn fail(&mut self, why: &str) {
-        (self.stage, self.user, self.has_unreported_result) = (Stage::Failed(why.to_owned()), None, true);
+        self.stage = Stage::Failed(why.to_owned());
+        self.user = None;
+        self.has_unreported_result = true;
     }
 }
 
@@ -132,15 +136,16 @@ fn next(
         format!("Authentication failed during authentication due to invalid credentials with SASL mechanism {name}")
     };
     match stage {
+        // A PLAIN message has an authorization id, a user and a password, separated by NUL.
         Stage::Begun(None) => match message.split('\0').collect::<Vec<_>>()[..] {
             [_, "", _] => Err("Authentication failed: username not specified".to_owned()),
             [_, _, ""] => Err("Authentication failed: password not specified".to_owned()),
-            [acts_as, user, password] if users.has_password(user, password) => match acts_as {
-                _ if acts_as.is_empty() || acts_as == user => {
-                    Ok((Stage::Done(ends_us), Some(user.into()), String::new()))
+            [acts_as, user, password] if users.has_password(user, password) => {
+                if !acts_as.is_empty() && acts_as != user {
+                    return Err(OTHER_USER.to_owned());
                 }
-                _ => Err(OTHER_USER.to_owned()),
-            },
+                Ok((Stage::Done(ends_us), Some(user.into()), String::new()))
+            }
             [_, _, _] => Err("Authentication failed: Invalid username or password".to_owned()),
             ref parts => Err(format!(
                 "Invalid SASL/PLAIN response: expected 3 tokens, got {}",

@@ -128,17 +128,21 @@ impl Challenge {
     pub(super) fn verify(&self, client_final: &str) -> Option<String> {
         let (without_proof, proof) = client_final.rsplit_once(",p=")?;
         let nonce = without_proof.split(',').nth(1)?.strip_prefix("r=")?;
-        let own = &self.credential;
+        let credential = &self.credential;
         let proof = STANDARD.decode(proof).ok()?;
-        let signed = [&self.client_first, &self.message, without_proof].join(",");
-        let signature = own.mechanism.sign(&own.stored_key, signed.as_bytes());
-        let client_key = Vec::from_iter(proof.iter().zip(&signature).map(|(a, b)| a ^ b));
+        let auth_message = [&self.client_first, &self.message, without_proof].join(",");
+        let client_signature = credential
+            .mechanism
+            .sign(&credential.stored_key, auth_message.as_bytes());
+        let client_key = Vec::from_iter(proof.iter().zip(&client_signature).map(|(a, b)| a ^ b));
         // Kafka allows text before the nonce, because older librdkafka repeats the client nonce.
         let is_proved = nonce.ends_with(&self.nonce)
-            && proof.len() == signature.len()
-            && own.mechanism.hash(&client_key) == own.stored_key;
-        let own_signature = own.mechanism.sign(&own.server_key, signed.as_bytes());
-        is_proved.then(|| format!("v={}", STANDARD.encode(own_signature)))
+            && proof.len() == client_signature.len()
+            && credential.mechanism.hash(&client_key) == credential.stored_key;
+        let server_signature = credential
+            .mechanism
+            .sign(&credential.server_key, auth_message.as_bytes());
+        is_proved.then(|| format!("v={}", STANDARD.encode(server_signature)))
     }
 }
 

@@ -44,7 +44,10 @@ impl ApiAccess {
         }
         let is_own = value(header::ORIGIN.as_str()).is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
             && value("sec-fetch-site").is_none_or(|site| matches!(site, "same-origin" | "none"));
-        is_own.then_some(()).ok_or("another web page must not use this server")
+        if !is_own {
+            return Err("another web page must not use this server");
+        }
+        Ok(())
     }
 
     /// Whether the peer may cause faults: only from this machine, or with the token. Reading is open to all, as in a

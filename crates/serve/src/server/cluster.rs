@@ -65,6 +65,8 @@ impl Cluster {
         now_us().saturating_sub(self.gateway.world().setup().start_ms.cast_unsigned() * 1_000)
     }
 
+    /// Runs the event loop, and returns the final verdict. After `Stop`, it goes on for at most [`DRAIN_US`], while
+    /// sockets are open or messages wait.
     pub(super) async fn run(mut self, mut inbox: Receiver<ClusterMessage>) -> ServeVerdict {
         let mut end_us = None;
         while end_us.is_none_or(|end_us| now_us() < end_us && !(self.sockets.is_empty() && inbox.is_empty())) {
@@ -75,10 +77,11 @@ impl Cluster {
                 .unwrap_or(Micros::MAX)
                 .saturating_sub(LOOKAHEAD_US / 2);
             let wait = Duration::from_micros(next_us.saturating_sub(self.wall_us()).min(ROUND_US));
-            let order = tokio::time::timeout(wait, inbox.recv()).await.ok().flatten();
+            let message = tokio::time::timeout(wait, inbox.recv()).await.ok().flatten();
+
             let target_us = self.wall_us().min(self.gateway.world().now() + MAX_STEP_US);
             self.gateway.advance_to(target_us);
-            match order {
+            match message {
                 Some(ClusterMessage::Connected(id, endpoint, handle))
                     if self.sockets.len() < ServeLimits::CONNECTIONS =>
                 {
@@ -95,6 +98,7 @@ impl Cluster {
                 Some(ClusterMessage::Stop) => end_us = Some(now_us() + DRAIN_US),
                 None => {}
             }
+
             // A reset restarts virtual time, so `target_us` may be stale.
             self.gateway
                 .play_events_until(target_us.min(self.wall_us()) + LOOKAHEAD_US);
@@ -134,7 +138,9 @@ impl Cluster {
             self.print_notice(self.told_refusal.clone().as_deref().unwrap_or("writes are taken again"));
         }
         if now_us() >= self.next_round_us {
-            (self.next_round_us, self.notices) = (now_us() + ROUND_US, 0);
+            self.next_round_us = now_us() + ROUND_US;
+            self.notices = 0;
+            // If the system does not report its memory, the limit never applies.
             let used = memory_stats::memory_stats().map_or(0, |stats| stats.physical_mem as u64);
             self.gateway.set_memory(used);
             // Flush regularly, so that a killed server leaves a journal that can be replayed.

@@ -22,8 +22,8 @@ impl Control {
         call: impl FnOnce(&mut Gateway, &Ports) -> R + Send + 'static,
     ) -> Option<R> {
         let (reply, answer) = oneshot::channel();
-        let order = ClusterMessage::Call(Box::new(|gateway, ports| _ = reply.send(call(gateway, ports))));
-        self.0.send(order).await.ok()?;
+        let message = ClusterMessage::Call(Box::new(|gateway, ports| _ = reply.send(call(gateway, ports))));
+        self.0.send(message).await.ok()?;
         answer.await.ok()
     }
 

@@ -164,10 +164,13 @@ fn confirmation(injection: &ErrorInjection) -> serde_json::Value {
 
 async fn inject_error(State(api): State<Arc<Api>>, body: String) -> Response {
     let inject = move |gateway: &mut Gateway, _: &Ports| {
-        let taken = read(&body)
+        let accepted = read(&body)
             .map_err(ServeError::InvalidInput)
-            .and_then(|order: ErrorInjection| gateway.inject_error(order.clone()).map(|()| order));
-        or_failure(StatusCode::BAD_REQUEST, taken.map(|injection| confirmation(&injection)))
+            .and_then(|injection: ErrorInjection| gateway.inject_error(injection.clone()).map(|()| injection));
+        or_failure(
+            StatusCode::BAD_REQUEST,
+            accepted.map(|injection| confirmation(&injection)),
+        )
     };
     api.ask(inject).await
 }

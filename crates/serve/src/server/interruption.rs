@@ -31,7 +31,9 @@ impl Interruption {
     /// Forwards SIGTERM to the command under test, so that it can stop its own child processes.
     pub(super) fn pass_on(self, command: &Child) {
         use nix::sys::signal::{Signal, kill};
-        if let Some(id) = command.id().filter(|_| self == Self::Terminate) {
+        if self == Self::Terminate
+            && let Some(id) = command.id()
+        {
             _ = kill(nix::unistd::Pid::from_raw(id.cast_signed()), Signal::SIGTERM);
         }
     }

@@ -163,11 +163,11 @@ impl Server {
         let now_ms = cluster::now_us().cast_signed() / 1_000;
         let gateway =
             Gateway::new(options.scenario, now_ms, options.journal, options.limits)?.with_users(options.users);
-        let (orders, inbox) = mpsc::channel(64);
+        let (sender, inbox) = mpsc::channel(64);
         let brokers = gateway.world().setup().brokers;
-        let control = Control(orders.clone());
+        let control = Control(sender.clone());
         let hosts = (options.host, options.advertised_host.clone());
-        let shared = socket::SharedSocketState::new(orders, tls);
+        let shared = socket::SharedSocketState::new(sender, tls);
         let ports = Ports::open(hosts, options.port, brokers, shared).await?;
 
         let listener = ports.open_for_http(options.http_port).await?;
@@ -175,12 +175,12 @@ impl Server {
             .local_addr()
             .map_err(ServeError::io("read the HTTP port"))?
             .port();
-        let visitors = api_access::ApiAccess::new(options.advertised_host, options.token)?;
+        let access = api_access::ApiAccess::new(options.advertised_host, options.token)?;
         let url = format!("http://{}", ports.address(http_port));
         let token = if options.host.is_loopback() {
             String::new()
         } else {
-            format!(";token={}", visitors.token())
+            format!(";token={}", access.token())
         };
         let authority = authority.flatten();
         let ready = ServerAddresses {
@@ -190,7 +190,7 @@ impl Server {
             authority: authority.as_ref().map(|file| file.path().to_owned()),
         };
 
-        let api = http::router(control.clone(), visitors, options.page);
+        let api = http::router(control.clone(), access, options.page);
         tokio::spawn(axum::serve(listener, api.into_make_service_with_connect_info::<SocketAddr>()).into_future());
         Ok(Self {
             ready,

@@ -110,7 +110,7 @@ impl Ports {
                         .collect();
                     return Ok(this);
                 }
-                Err(message) if tries == 0 => return Err(message),
+                Err(error) if tries == 0 => return Err(error),
                 Err(_) => tokio::task::yield_now().await,
             }
         }
@@ -162,10 +162,10 @@ impl Ports {
         for (index, broker) in (0..self.ports.len()).zip((1..).map(BrokerId)) {
             let world = gateway.world();
             // A powered-off machine does not refuse connections, so its port stays open.
-            let is_there =
+            let should_listen =
                 world.is_alive(broker.into()) || world.process_state(broker.into()) == ProcessState::PoweredOff;
             let port = self.port(broker);
-            self.ports[index] = match (std::mem::replace(&mut self.ports[index], Port::Closed), is_there) {
+            self.ports[index] = match (std::mem::replace(&mut self.ports[index], Port::Closed), should_listen) {
                 (Port::Open(task), true) => Port::Open(task),
                 (Port::Open(task), false) => {
                     task.abort();
@@ -177,9 +177,10 @@ impl Ports {
                 (before, true) => match listen((self.host, port).into()) {
                     Ok(listener) => self.accept(listener, broker),
                     Err(error) => {
-                        notices.extend(
-                            matches!(before, Port::Closed).then(|| format!("port {port} cannot be opened: {error}")),
-                        );
+                        // Report it once, although each round tries again.
+                        if matches!(before, Port::Closed) {
+                            notices.push(format!("port {port} cannot be opened: {error}"));
+                        }
                         Port::Taken
                     }
                 },
@@ -199,10 +200,10 @@ impl Ports {
                     .await
                     .and_then(|(stream, peer)| Ok((stream.local_addr()?, stream, peer)))
                 {
-                    Ok((own, stream, peer)) => {
+                    Ok((local_address, stream, peer)) => {
                         let host = advertised
                             .clone()
-                            .unwrap_or_else(|| own.ip().to_canonical().to_string());
+                            .unwrap_or_else(|| local_address.ip().to_canonical().to_string());
                         tokio::spawn(socket::serve(
                             stream,
                             peer,

@@ -24,16 +24,16 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The state that all connection tasks share.
 pub(super) struct SharedSocketState {
-    orders: Sender<ClusterMessage>,
+    to_cluster: Sender<ClusterMessage>,
     tls: Option<TlsAcceptor>,
     last_id: AtomicU32,
     pub(super) is_short_of_memory: AtomicBool,
 }
 
 impl SharedSocketState {
-    pub(super) fn new(orders: Sender<ClusterMessage>, tls: Option<TlsAcceptor>) -> Self {
+    pub(super) fn new(to_cluster: Sender<ClusterMessage>, tls: Option<TlsAcceptor>) -> Self {
         Self {
-            orders,
+            to_cluster,
             tls,
             last_id: AtomicU32::new(0),
             is_short_of_memory: AtomicBool::new(false),
@@ -70,6 +70,7 @@ impl SocketHandle {
     }
 }
 
+/// Serves one connection, and tells the cluster when it begins and ends.
 pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoint, shared: Arc<SharedSocketState>) {
     _ = stream.set_nodelay(true);
     let id = SocketId(shared.last_id.fetch_add(1, Ordering::Relaxed));
@@ -79,7 +80,7 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
     });
     let (responses, mut queue) = mpsc::unbounded_channel();
     _ = shared
-        .orders
+        .to_cluster
         .send(ClusterMessage::Connected(
             id,
             endpoint,
@@ -102,7 +103,7 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
             _ = queue.recv() => None,
         },
     };
-    _ = shared.orders.send(ClusterMessage::Ended(id, why)).await;
+    _ = shared.to_cluster.send(ClusterMessage::Ended(id, why)).await;
 }
 
 /// Returns the stream with a second handle to its socket. That handle detects a hang-up while the stream is not being
@@ -158,13 +159,18 @@ async fn read(
                 "it announces a request of {size} bytes, and at most {max_bytes} are taken now{hint}"
             ));
         }
+        // The hint about TLS fits only the first bytes of a connection.
         hint = "";
         // Allocate as the bytes arrive, instead of trusting the announced size.
         let mut frame = Vec::with_capacity(size.min(64 << 10));
         if (&mut stream).take(size as u64).read_to_end(&mut frame).await.ok()? < size {
             return None;
         }
-        shared.orders.send(ClusterMessage::Frame(id, frame.into())).await.ok()?;
+        shared
+            .to_cluster
+            .send(ClusterMessage::Frame(id, frame.into()))
+            .await
+            .ok()?;
     }
 }
 

@@ -39,16 +39,16 @@ impl TestCluster {
     /// # Errors
     /// The same as for [`crate::serve`].
     pub fn with_options(options: ServeOptions) -> Result<Self, ServeError> {
-        let (tell, started) = mpsc::channel();
+        let (report_start, started) = mpsc::channel();
         let (stop, stopped) = oneshot::channel();
         let runtime = super::runtime()?;
         let handle = runtime.handle().clone();
         let thread = std::thread::spawn(move || {
             runtime.block_on(async {
                 match Server::open(options).await {
-                    Err(why) => _ = tell.send(Err(why)),
+                    Err(why) => _ = report_start.send(Err(why)),
                     Ok(server) => {
-                        _ = tell.send(Ok((server.ready.clone(), server.control.clone())));
+                        _ = report_start.send(Ok((server.ready.clone(), server.control.clone())));
                         _ = server.run_until(stopped).await;
                     }
                 }
@@ -88,9 +88,9 @@ impl TestCluster {
     ///
     /// # Errors
     /// If the injection is invalid, or too many are pending.
-    pub fn inject_error(&self, order: ErrorInjection) -> Result<(), ServeError> {
+    pub fn inject_error(&self, injection: ErrorInjection) -> Result<(), ServeError> {
         let control = self.control.clone();
-        self.call(async move { control.ask(|gateway, _| gateway.inject_error(order)).await })?
+        self.call(async move { control.ask(|gateway, _| gateway.inject_error(injection)).await })?
     }
 
     /// Waits until a condition holds.

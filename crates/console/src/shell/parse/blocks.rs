@@ -77,21 +77,21 @@ fn if_program(text: &str) -> Result<Program, ShellParseError> {
 
 impl Parser<'_> {
     /// Consumes the text up to the `close` that matches an already consumed `open`, and returns it without that
-    /// `close`. `counts` recognises both delimiters.
+    /// `close`. `is_delimiter` recognises both delimiters.
     fn balanced(
         &mut self,
         open: &str,
         close: &str,
-        counts: fn(&str, &str, &str) -> bool,
+        is_delimiter: fn(&str, &str, &str) -> bool,
     ) -> Result<String, ShellParseError> {
         let text = self.ahead().collect::<String>();
         let mut depth = 1;
-        let at = find_unquoted(&text, |before, rest| {
-            depth += i32::from(counts(before, rest, open)) - i32::from(counts(before, rest, close));
+        let end = find_unquoted(&text, |before, rest| {
+            depth += i32::from(is_delimiter(before, rest, open)) - i32::from(is_delimiter(before, rest, close));
             depth == 0
         })?;
-        self.skip(text[..at].chars().count() + close.len());
-        Ok(text[..at].to_owned())
+        self.skip(text[..end].chars().count() + close.len());
+        Ok(text[..end].to_owned())
     }
 
     /// Consumes and returns the text up to the `)` that matches an already consumed `(`.
@@ -119,6 +119,7 @@ impl Parser<'_> {
         if self.take_keyword("if") {
             return if_program(&self.until_keyword("if", "fi")?).map(Some);
         }
+
         let Some(kind) = ["for", "while", "until"]
             .into_iter()
             .find(|word| self.take_keyword(word))
@@ -181,9 +182,16 @@ impl Parser<'_> {
             self.skip_spaces()?;
             let next = *self.rest.last().ok_or(ShellParseError::Incomplete)?;
             match next {
-                ';' | '\n' => (has_ended, _) = (true, self.rest.pop()),
-                '|' | '&' | '<' | '>' => (is_plain, _) = (false, self.rest.pop()),
+                ';' | '\n' => {
+                    has_ended = true;
+                    self.rest.pop();
+                }
+                '|' | '&' | '<' | '>' => {
+                    is_plain = false;
+                    self.rest.pop();
+                }
                 _ if has_ended && self.take_keyword("do") => return Ok(if is_plain { words } else { Vec::new() }),
+                // Besides `NAME in`, there are enough words for the caller to reject the loop, so drop the others.
                 _ if words.len() > MAX_NUMBERS + 2 => _ = self.read_words(true)?,
                 _ => words.extend(self.read_words(true)?.into_iter().flat_map(expand_range)),
             }

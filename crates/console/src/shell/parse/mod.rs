@@ -85,11 +85,14 @@ pub(crate) fn first_pipeline(
     };
     let mut stages = Vec::new();
     let mut stage = Stage::default();
-    let then = loop {
+    let list_operator = loop {
         parser.skip_spaces()?;
         parser.refuse_process_substitution()?;
-        let is_word = parser.placeholder_length().is_some();
-        match OPERATORS.into_iter().find(|operator| !is_word && parser.take(operator)) {
+        let is_placeholder = parser.placeholder_length().is_some();
+        match OPERATORS
+            .into_iter()
+            .find(|operator| !is_placeholder && parser.take(operator))
+        {
             Some("&&") => break ListOperator::IfSuccess,
             Some("||") => break ListOperator::IfFailure,
             Some("\n") if stage.is_empty() && !stages.is_empty() => {}
@@ -108,7 +111,10 @@ pub(crate) fn first_pipeline(
             Some("2>") if parser.take("&1") => stage.errors_to = Some("&1".to_owned()),
             Some("2>" | "2>>") => stage.errors_to = Some(parser.one_word()?),
             Some(">&2" | "1>&2") => {}
-            Some("&>") => (stage.to, stage.errors_to) = (Some((parser.one_word()?, false)), Some("&1".to_owned())),
+            Some("&>") => {
+                stage.to = Some((parser.one_word()?, false));
+                stage.errors_to = Some("&1".to_owned());
+            }
             Some(arrow) => stage.to = Some((parser.one_word()?, arrow == ">>")),
             None if parser.rest.is_empty() && stage.is_empty() && !stages.is_empty() => {
                 return Err(ShellParseError::Incomplete);
@@ -123,13 +129,14 @@ pub(crate) fn first_pipeline(
             None => parser.add_words_to(&mut stage)?,
         }
     };
+
     let rest: String = parser.rest.into_iter().rev().collect();
-    if then != ListOperator::Always && rest.trim().is_empty() {
+    if list_operator != ListOperator::Always && rest.trim().is_empty() {
         return Err(ShellParseError::Incomplete);
     }
     stages.push(stage);
     // The line break after `&&` ends no command.
-    Ok((stages, then, rest.trim_start_matches([' ', '\n']).to_owned()))
+    Ok((stages, list_operator, rest.trim_start_matches([' ', '\n']).to_owned()))
 }
 
 impl Parser<'_> {
@@ -144,7 +151,9 @@ impl Parser<'_> {
     /// Consumes the ASCII string `text` if it comes next, and returns whether it did.
     fn take(&mut self, text: &str) -> bool {
         let is_next = self.is_next(text);
-        self.skip(if is_next { text.len() } else { 0 });
+        if is_next {
+            self.skip(text.len());
+        }
         is_next
     }
 
@@ -189,6 +198,7 @@ impl Parser<'_> {
         word.ok_or(ShellParseError::Invalid("A name is missing after < or >."))
     }
 
+    /// Reads the next word, expands it, and adds the resulting words to `stage`.
     fn add_words_to(&mut self, stage: &mut Stage) -> Result<(), ShellParseError> {
         let raw: String = self
             .ahead()
@@ -196,7 +206,9 @@ impl Parser<'_> {
             .take(100)
             .collect();
         let is_assignment = raw.contains('=') && stage.words.iter().all(|word| word.contains('=') || word == "export");
+        // The value of an assignment is not split at spaces.
         let mut words = self.read_words(!is_assignment)?;
+
         // The variable is unset because a tutorial set it on an earlier page. Any host name works here.
         let follows_option = matches!(
             stage.words.last().map(String::as_str),
@@ -220,24 +232,30 @@ impl Parser<'_> {
     fn here_document(&mut self) -> Result<String, ShellParseError> {
         self.take("-");
         self.skip_spaces()?;
+        // A quoted delimiter turns off the expansion of variables.
         let is_literal = matches!(self.rest.last(), Some('\'' | '"' | '\\'));
-        let end = self.one_word()?;
+        let delimiter = self.one_word()?;
         let rest: String = self.ahead().collect();
-        let ends_line = |(at, _): &(usize, &str)| !rest[..*at].ends_with('\\');
-        let (at, _) = rest
+        let ends_line = |(line_end, _): &(usize, &str)| !rest[..*line_end].ends_with('\\');
+        let (line_end, _) = rest
             .match_indices('\n')
             .find(ends_line)
             .ok_or(ShellParseError::Incomplete)?;
-        let mut lines = rest[at + 1..].split_inclusive('\n');
+        let mut lines = rest[line_end + 1..].split_inclusive('\n');
         let mut text = String::new();
         loop {
             match lines.next().ok_or(ShellParseError::Incomplete)? {
-                last if last.trim() == end => break,
+                last if last.trim() == delimiter => break,
                 next => text.push_str(next),
             }
         }
         let text = if is_literal { text } else { self.expand(&text)? };
-        self.rest = rest[..=at].chars().chain(lines.flat_map(str::chars)).rev().collect();
+        // Parsing goes on with the rest of the command's line, and then the lines after the delimiter.
+        self.rest = rest[..=line_end]
+            .chars()
+            .chain(lines.flat_map(str::chars))
+            .rev()
+            .collect();
         Ok(text)
     }
 }

@@ -13,19 +13,20 @@ impl Parser<'_> {
     fn add(&mut self, text: &str) -> Result<(), ShellParseError> {
         let word = self.word.get_or_insert_default();
         word.push_str(text);
-        let is_short = word.len() <= MAX_BYTES;
-        is_short
-            .then_some(())
-            .ok_or(ShellParseError::Invalid("A word can have 2 MB."))
+        if word.len() > MAX_BYTES {
+            return Err(ShellParseError::Invalid("A word can have 2 MB."));
+        }
+        Ok(())
     }
 
     /// Returns the length in characters of a placeholder such as `<broker-host>`, if one comes next. A placeholder is
     /// not a redirection.
     pub(super) fn placeholder_length(&self) -> Option<usize> {
+        if !self.is_next("<") {
+            return None;
+        }
         let is_inside = |next: &char| next.is_alphanumeric() || "_-:, ".contains(*next);
-        let inside: String = self
-            .is_next("<")
-            .then(|| self.ahead().skip(1).take_while(is_inside).collect())?;
+        let inside: String = self.ahead().skip(1).take_while(is_inside).collect();
         // `<in 2>errors` and `< in >out` are redirections.
         let is_name = !inside.contains(' ') || inside.trim_matches(|next: char| !next.is_alphabetic()) == inside;
         let length = inside.chars().count();
@@ -44,7 +45,9 @@ impl Parser<'_> {
         // The kind of the open quote, and the characters that close it. Blogs use typographic quotes.
         let mut quote: Option<(char, &str)> = None;
         loop {
-            if let Some(length) = self.placeholder_length().filter(|_| quote.is_none()) {
+            if quote.is_none()
+                && let Some(length) = self.placeholder_length()
+            {
                 self.add(&self.ahead().take(length).collect::<String>())?;
                 self.skip(length);
                 continue;
@@ -61,6 +64,7 @@ impl Parser<'_> {
                         '‘' => ('\'', "’'"),
                         _ => ('"', "“”″\""),
                     });
+                    // Empty quotes still make a word.
                     self.add("")?;
                 }
                 _ if quote.is_some_and(|(_, ends)| ends.contains(next)) => quote = None,
@@ -80,7 +84,10 @@ impl Parser<'_> {
                         continue;
                     }
                     for (index, part) in value.split(char::is_whitespace).enumerate() {
-                        self.words.extend(self.word.take_if(|_| index > 0));
+                        // A space in the value ends the current word.
+                        if index > 0 {
+                            self.words.extend(self.word.take());
+                        }
                         if !part.is_empty() {
                             self.add(part)?;
                         }
@@ -90,9 +97,11 @@ impl Parser<'_> {
             }
         }
         self.words.extend(self.word.take());
-        quote.map_or(Ok(std::mem::take(&mut self.words)), |_| {
-            Err(ShellParseError::Incomplete)
-        })
+        let words = std::mem::take(&mut self.words);
+        if quote.is_some() {
+            return Err(ShellParseError::Incomplete);
+        }
+        Ok(words)
     }
 
     /// Expands the variables in a here-document. Discards the parser's remaining input.
@@ -133,15 +142,23 @@ impl Parser<'_> {
         }
         if mark == '%' {
             let name: String = self.ahead().take_while(|next| is_in_name(*next)).collect();
-            let value = self.variables.get(&name).filter(|_| self.take(&format!("{name}%")));
-            return Ok(value.map_or("%", String::as_str).to_owned());
+            if let Some(value) = self.variables.get(&name)
+                && self.take(&format!("{name}%"))
+            {
+                return Ok(value.clone());
+            }
+            return Ok("%".to_owned());
         }
         if self.take("((") {
-            let sum = self.until_bracket()?;
-            let value = evaluate(&sum, self.variables).filter(|_| self.take(")"));
-            let wrong =
-                ShellParseError::Invalid("$((…)) takes whole numbers and variables, with + - * / % between them.");
-            return value.map(|value| value.to_string()).ok_or(wrong);
+            let expression = self.until_bracket()?;
+            if let Some(value) = evaluate(&expression, self.variables)
+                && self.take(")")
+            {
+                return Ok(value.to_string());
+            }
+            return Err(ShellParseError::Invalid(
+                "$((…)) takes whole numbers and variables, with + - * / % between them.",
+            ));
         }
         if self.take("(") {
             let commands = self.until_bracket()?;
@@ -160,8 +177,10 @@ impl Parser<'_> {
         }
     }
 
+    /// Parses the variable after a `$`, and returns its value. An unset one is empty, and is added to `unset`.
     fn variable(&mut self) -> Result<String, ShellParseError> {
         let has_braces = self.take("{");
+        // PowerShell writes `$env:NAME`.
         self.take("env:");
         let mut name: String = self.rest.pop_if(|next| *next == '?').into_iter().collect();
         while let Some(next) = self.rest.pop_if(|next| name != "?" && is_in_name(*next)) {
@@ -177,7 +196,9 @@ impl Parser<'_> {
         if name.is_empty() {
             return Ok("$".to_owned());
         }
-        self.unset.extend(value.is_none().then_some(name));
+        if value.is_none() {
+            self.unset.push(name);
+        }
         Ok(value.unwrap_or_default())
     }
 }

@@ -51,14 +51,18 @@ pub(super) static TOOL: Tool = Tool {
 fn run(call: &mut Call) -> Outcome {
     let action = check(call)?;
     let patterns = patterns(call, action)?;
-    let changes = patterns
-        .iter()
-        .filter(|_| action != "list")
-        .map(|pattern| entries(call, pattern));
-    let changes = changes.collect::<Outcome<Vec<_>>>()?;
+    let changes: Vec<Vec<Acl>> = if action == "list" {
+        Vec::new()
+    } else {
+        patterns
+            .iter()
+            .map(|pattern| entries(call, pattern))
+            .collect::<Outcome<_>>()?
+    };
     if action == "add" && changes.iter().any(Vec::is_empty) {
         return usage("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.");
     }
+
     call.connect()?;
     if !call.is_secured() {
         call.note("The setting security.protocol=SASL_SSL gives the cluster users and ACLs.");
@@ -96,6 +100,7 @@ fn check(call: &Call) -> Outcome<&'static str> {
     for role in ["producer", "consumer"] {
         options.forbid(role, "operation deny-principal deny-host")?;
     }
+
     let is_for_producer = (has("cluster") || has("transactional-id")) && !has("producer");
     usage(if has("principal") && action != "list" {
         "The --principal option is only available if --list is set"
@@ -131,15 +136,18 @@ fn list(call: &Call, patterns: &[ResourcePatternFilter]) -> Outcome {
     call.need_permission(AdminApi::DescribeAcls, "")?;
     let mut acls = call.world().authorizer().acls.to_vec();
     acls.retain(|acl| patterns.is_empty() || patterns.iter().any(|pattern| pattern.selects(acl)));
-    let print = |mut acls: Vec<Acl>| {
+    let print_by_resource = |mut acls: Vec<Acl>| {
         while let Some(pattern) = acls.first().map(ResourcePatternFilter::of) {
-            let own: Vec<Acl> = acls.extract_if(.., |acl| pattern.selects(acl)).collect();
-            call.out(&format!("Current ACLs for resource `{pattern}`:\n{}", lines(&own)));
+            let of_resource: Vec<Acl> = acls.extract_if(.., |acl| pattern.selects(acl)).collect();
+            call.out(&format!(
+                "Current ACLs for resource `{pattern}`:\n{}",
+                lines(&of_resource)
+            ));
         }
     };
     for principal in &principals {
         call.out(&format!("ACLs for principal `{principal}`"));
-        print(
+        print_by_resource(
             acls.iter()
                 .filter(|acl| *acl.principal == **principal)
                 .cloned()
@@ -147,7 +155,7 @@ fn list(call: &Call, patterns: &[ResourcePatternFilter]) -> Outcome {
         );
     }
     if principals.is_empty() {
-        print(acls);
+        print_by_resource(acls);
     }
     Ok(())
 }

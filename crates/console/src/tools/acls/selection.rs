@@ -96,13 +96,15 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<ResourcePattern
             kind.name()
         ));
     }
+
     let mut patterns = Vec::new();
     for resource_type in ResourceType::ALL {
         let mut names = trimmed(call, resource_type.option());
         let mut kind = kind;
         let has_cluster = call.options.has("idempotent") || call.options.has("cluster") && kind == PatternType::Literal;
         if resource_type == ResourceType::Cluster && has_cluster {
-            (names, kind) = (vec![Acl::CLUSTER.to_owned()], PatternType::Literal);
+            names = vec![Acl::CLUSTER.to_owned()];
+            kind = PatternType::Literal;
         }
         if !operations(call, resource_type).is_empty() {
             patterns.extend(names.into_iter().map(|name| ResourcePatternFilter {

@@ -25,6 +25,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     if entity.has_quotas() {
         quotas::check_names(entities, &changes)?;
     }
+
     let has_password = entity.has_quotas() && changes.iter().any(|(name, _)| name.starts_with("SCRAM"));
     let api = if has_password {
         AdminApi::AlterUserScramCredentials
@@ -63,6 +64,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
                 .into(),
         );
     }
+
     for (config, value) in &mut changes.0 {
         let Some(text) = value else { continue };
         let refused = |thrown: JavaException| JavaException::api("InvalidConfiguration", &thrown.message).in_future();
@@ -78,18 +80,22 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     if entity.kind == "topics" {
         check_together(call, name, &changes).map_err(JavaException::in_future)?;
     }
+
     call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
     // Given both a user and a client, the tool reports the first `--entity-type`. With the shorthand options it prefers
     // a named entity.
-    let first = call.options.values("entity-type").into_iter().next();
-    let named = entities.iter().rev().min_by_key(|one| match &first {
-        Some(kind) => one.kind != *kind,
-        None => one.name.as_deref() == Some(""),
+    let first_type = call.options.values("entity-type").into_iter().next();
+    let reported = entities.iter().rev().min_by_key(|candidate| match &first_type {
+        Some(kind) => candidate.kind != *kind,
+        None => candidate.name.as_deref() == Some(""),
     });
-    let named = named.unwrap_or(entity);
-    call.out(&match named.name.as_deref().unwrap_or_default() {
-        "" => format!("Completed updating default config for {} in the cluster.", named.kind),
-        name => format!("Completed updating config for {} {name}.", named.singular()),
+    let reported = reported.unwrap_or(entity);
+    call.out(&match reported.name.as_deref().unwrap_or_default() {
+        "" => format!(
+            "Completed updating default config for {} in the cluster.",
+            reported.kind
+        ),
+        name => format!("Completed updating config for {} {name}.", reported.singular()),
     });
     if has_password && !call.is_secured() {
         call.note("This cluster asks for no password. The setting security.protocol=SASL_SSL changes that.");
@@ -155,6 +161,7 @@ fn changes(call: &Call) -> Outcome<Fields> {
     let mut changes = call.properties_in("add-config-file")?;
     let added = call.options.text("add-config")?;
     let mut is_in_list = false;
+    // A comma inside `[…]` belongs to the value.
     let ends_config = |next: char| {
         is_in_list = next == '[' || is_in_list && next != ']';
         next == ',' && !is_in_list
@@ -206,6 +213,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> 
         })
 }
 
+/// Validates changes to the configs of broker `id`, or to the defaults of all brokers if `id` is empty.
 fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
     if id.parse().is_ok_and(|id| {
         call.registered(id)
@@ -217,16 +225,19 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
             call: "incrementalAlterConfigs",
         });
     }
+
     let is_dynamic = |name: &str| listeners::definition(name).is_some();
-    let fixed = changes
+    let static_names = changes
         .iter()
         .filter(|(name, value)| value.is_some() && !is_dynamic(name));
-    let fixed = joined(fixed.map(|(name, _)| name), ", ");
-    if !fixed.is_empty() {
+    let static_names = joined(static_names.map(|(name, _)| name), ", ");
+    if !static_names.is_empty() {
         call.note("A real broker refuses only names that it knows. It stores a misspelt one, and says Completed.");
-        return Err(JavaException::from_refusal(AdminRefusal::of_static_configs(&fixed))
-            .in_future()
-            .into());
+        return Err(
+            JavaException::from_refusal(AdminRefusal::of_static_configs(&static_names))
+                .in_future()
+                .into(),
+        );
     }
     listeners::check_level(id, changes)?;
     for config in broker_configs(call, id) {
@@ -234,10 +245,14 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
         wire::check_thread_count(&config.name, wanted, &config.value)
             .map_err(|refusal| JavaException::from_refusal(refusal).in_future())?;
     }
+
     let has_elr = call.world().features().has(Feature::EligibleLeaders);
-    let minimum = changes
+    let min_isr_change = changes
         .iter()
-        .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name && has_elr);
-    let checked = minimum.map_or(Ok(()), |(_, value)| check_min_isr_with_elr(id, value.is_none()));
-    Ok(checked.map_err(|refusal| JavaException::from_refusal(refusal).in_future())?)
+        .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name);
+    if has_elr && let Some((_, value)) = min_isr_change {
+        check_min_isr_with_elr(id, value.is_none())
+            .map_err(|refusal| JavaException::from_refusal(refusal).in_future())?;
+    }
+    Ok(())
 }

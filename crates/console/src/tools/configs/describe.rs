@@ -15,16 +15,21 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         return quotas::describe(call, entities);
     }
     let is_all = call.options.has("all");
-    let configured = call
+    let configured_groups = call
         .image()
         .configs
         .all()
         .iter()
         .filter_map(|entry| entry.resource.strip_prefix("groups/"));
-    let (mut names, own) = match &*entity.kind {
+    let (mut names, dynamic_source) = match &*entity.kind {
         "topics" => (call.topics(), "DYNAMIC_TOPIC_CONFIG"),
         "groups" => (
-            sorted(configured.map(str::to_owned).chain(group_names(call.world())).collect()),
+            sorted(
+                configured_groups
+                    .map(str::to_owned)
+                    .chain(group_names(call.world()))
+                    .collect(),
+            ),
             "DYNAMIC_GROUP_CONFIG",
         ),
         "brokers" => (
@@ -42,10 +47,12 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         }
     };
     if entity.kind == "brokers" {
+        // The empty name stands for the defaults of all brokers.
         names.push(String::new());
     } else {
         names_by_hash(&mut names);
     }
+
     let kind = entity.singular();
     if let Some(name) = &entity.name {
         // A user who may not list the configs of groups does not learn which exist.
@@ -58,6 +65,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         }
         names = vec![name.clone()];
     }
+
     for name in &names {
         call.out(&match (&**name, is_all) {
             ("", _) => "Default configs for brokers in the cluster are:".to_owned(),
@@ -75,7 +83,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         };
         configs.retain(|config| match name.is_empty() {
             true => config.source() == "DYNAMIC_DEFAULT_BROKER_CONFIG",
-            false => is_all || config.source() == own,
+            false => is_all || config.source() == dynamic_source,
         });
         for config in sorted(configs) {
             let synonyms = joined(

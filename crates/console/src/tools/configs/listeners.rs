@@ -93,16 +93,17 @@ pub(super) fn value_to_store(name: &str, value: &str) -> Result<String, JavaExce
 /// Rejects configs that lack a required listener prefix or broker id (`DynamicBrokerConfig.validateConfigs`). `id` is
 /// empty for the cluster-wide default.
 pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), JavaException> {
-    let set = |is_wrong: fn(&str) -> bool| {
+    let names_where = |is_wrong: fn(&str) -> bool| {
         let wrong = changes.iter().filter(|(name, value)| value.is_some() && is_wrong(name));
-        Some(joined(wrong.map(|(name, _)| name), ", ")).filter(|names| !names.is_empty())
+        let names = joined(wrong.map(|(name, _)| name), ", ");
+        if names.is_empty() { None } else { Some(names) }
     };
-    let needs_listener = set(|name| {
+    let needs_listener = names_where(|name| {
         ["ssl.key.", "ssl.keystore.", "ssl.truststore."]
             .iter()
             .any(|start| name.starts_with(start))
     });
-    let needs_id = set(|name| {
+    let needs_id = names_where(|name| {
         let is_of_cluster = |base| {
             matches!(
                 base,
@@ -134,7 +135,10 @@ pub(super) fn stored(call: &Call, id: &str) -> Vec<DescribedConfig> {
         "DYNAMIC_BROKER_CONFIG"
     };
     let config = |(name, value): (&str, &str)| {
-        let definition = definition(name).filter(|_| is_for_security(name) || after_listener(name).is_some())?;
+        if !is_for_security(name) && after_listener(name).is_none() {
+            return None;
+        }
+        let definition = definition(name)?;
         let value = if is_sensitive(name) { "null" } else { value }.to_owned();
         let mut synonyms = vec![(source, name.to_owned(), value.clone())];
         if !definition.default.is_empty() && !id.is_empty() {

@@ -19,9 +19,12 @@ use tiny_sort::stable::sort_by_key;
 
 /// Returns the names of all group configs if `of_group` is set, and otherwise those of all topic configs.
 pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str> {
-    let of_groups = ConfigDefinition::of_groups().filter(move |_| of_group);
-    let of_topics = ConfigDefinition::of_topics().filter(move |_| !of_group);
-    of_groups.chain(of_topics).map(|definition| definition.name)
+    let definitions: Vec<ConfigDefinition> = if of_group {
+        ConfigDefinition::of_groups().collect()
+    } else {
+        ConfigDefinition::of_topics().collect()
+    };
+    definitions.into_iter().map(|definition| definition.name)
 }
 
 pub(super) static TOOL: Tool = Tool {
@@ -124,18 +127,18 @@ fn run(call: &mut Call) -> Outcome {
 fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
     let mut kinds = Vec::new();
     let mut names = Vec::new();
-    let mut short = Vec::new();
+    let mut shorthands = Vec::new();
     for (option, value) in &call.options.0 {
         let name = Some(value.clone().unwrap_or_default());
         match option.trim_end_matches("-defaults") {
             "entity-type" => kinds.extend(name),
             "entity-name" | "entity-default" => names.push(name),
-            "client-metrics" => short.push(Entity {
+            "client-metrics" => shorthands.push(Entity {
                 kind: "client-metrics".to_owned(),
                 name,
             }),
             kind @ ("topic" | "broker" | "broker-logger" | "group" | "client" | "user" | "ip") => {
-                short.push(Entity {
+                shorthands.push(Entity {
                     kind: format!("{kind}s"),
                     name,
                 });
@@ -143,8 +146,12 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
             _ => {}
         }
     }
-    let all: Vec<&String> = kinds.iter().chain(short.iter().map(|entity| &entity.kind)).collect();
-    if let Some(kind) = first_duplicate(&all) {
+
+    let all_kinds: Vec<&String> = kinds
+        .iter()
+        .chain(shorthands.iter().map(|entity| &entity.kind))
+        .collect();
+    if let Some(kind) = first_duplicate(&all_kinds) {
         return illegal(&format!("Duplicate entity type(s) specified: {kind}"));
     }
     if let Some(kind) = kinds.iter().find(|kind| !TYPES.split(", ").any(|known| known == *kind)) {
@@ -153,15 +160,17 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
              --bootstrap-controller argument"
         ));
     }
-    if !short.is_empty() && kinds.len() + names.len() > 0 {
+    if !shorthands.is_empty() && kinds.len() + names.len() > 0 {
         return illegal("--entity-{type,name,default} should not be used in conjunction with specific entity flags");
     }
+
+    // The nth name belongs to the nth `--entity-type`, which may also have none.
     names.resize(kinds.len(), None);
     let mut entities: Vec<Entity> = kinds
         .into_iter()
         .zip(names)
         .map(|(kind, name)| Entity { kind, name })
-        .chain(short)
+        .chain(shorthands)
         .collect();
     sort_by_key(&mut entities, |entity| entity.kind != "users");
     match &entities[..] {
@@ -173,6 +182,7 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
     if call.options.among("bootstrap-server bootstrap-controller").is_empty() {
         return illegal("Either --bootstrap-server or --bootstrap-controller must be specified.");
     }
+
     let Entity { kind, name } = &entities[0];
     match name.as_deref() {
         Some(id) if kind.starts_with("broker") && !id.is_empty() && id.parse::<i32>().is_err() => illegal(&format!(

@@ -50,7 +50,7 @@ pub(super) fn check_names(entities: &[Entity], changes: &Fields) -> Outcome {
     }
     match changes.iter().filter(|(name, _)| name.starts_with("SCRAM")).count() {
         0 => Ok(()),
-        some if some < changes.0.len() => illegal(
+        credentials if credentials < changes.0.len() => illegal(
             "Cannot alter both quota and SCRAM credential configs simultaneously for 'users' using --bootstrap-server.",
         ),
         _ if entities[0].name.as_deref() == Some("") => illegal(
@@ -129,12 +129,19 @@ pub(super) fn quota_to_store(name: &str, value: &str) -> Outcome<String> {
 /// `wanted` entities.
 fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
     let parts: Vec<&str> = resource.split('/').collect();
-    (parts.len() == 2 * wanted.len()).then_some(())?;
+    // The path has a type and a name for each entity.
+    if parts.len() != 2 * wanted.len() {
+        return None;
+    }
+
     let mut titles = Vec::new();
     let mut hash = 31_i32;
     for (part, entity) in parts.chunks(2).zip(wanted) {
         let name = part[1].replace("%2F", "/");
-        (part[0] == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name)).then_some(())?;
+        let is_wanted = part[0] == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name);
+        if !is_wanted {
+            return None;
+        }
         let kind = match part[0] {
             "users" => "user-principal",
             "clients" => "client-id",
@@ -154,26 +161,28 @@ fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
 fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
     let image = call.image();
     let setup = &call.world().setup().broker;
-    let own = image
+    let stored = image
         .configs
         .of(resource)
         .filter(|(name, _)| name.starts_with("SCRAM") == is_scram);
-    let shown = |(name, value): (&str, &str)| match value.split(',').next() {
+    let format_entry = |(name, value): (&str, &str)| match value.split(',').next() {
         _ if !is_scram => format!("{name}={}", as_double(value)),
         Some(iterations) if iterations.starts_with("iterations=") => format!("{name}={iterations}"),
         _ => format!("{name}=iterations=4096"),
     };
-    let mut values: Vec<String> = own.map(shown).collect();
+    let mut values: Vec<String> = stored.map(format_entry).collect();
     // The scenario's quotas apply to every client until they are changed.
-    let of_run = [
+    let scenario_quotas = [
         ("consumer_byte_rate", setup.consumer_byte_rate),
         ("producer_byte_rate", setup.producer_byte_rate),
     ];
-    for (name, rate) in of_run.iter().filter(|_| resource == ALL_IDS && !is_scram) {
-        let changed = image.client_quotas.iter().find(|(quota, _)| quota.name() == *name);
-        let rate = changed.map_or(*rate, |(_, rate)| *rate);
-        if rate > 0 && image.configs.get(resource, name).is_none() {
-            values.push(shown((name, &rate.to_string())));
+    if resource == ALL_IDS && !is_scram {
+        for (name, rate) in &scenario_quotas {
+            let changed = image.client_quotas.iter().find(|(quota, _)| quota.name() == *name);
+            let rate = changed.map_or(*rate, |(_, rate)| *rate);
+            if rate > 0 && image.configs.get(resource, name).is_none() {
+                values.push(format_entry((name, &rate.to_string())));
+            }
         }
     }
     sort_by_key(&mut values, |value| {
@@ -188,7 +197,10 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     let print = |what: &str, is_scram: bool| {
         let line = |resource: &&str| {
             let (title, hash) = matching(resource, entities)?;
-            let values = Some(values(call, resource, is_scram)).filter(|values| !values.is_empty())?;
+            let values = values(call, resource, is_scram);
+            if values.is_empty() {
+                return None;
+            }
             let hash = if is_scram {
                 java_hash(resource.trim_start_matches("users/"))
             } else {

@@ -54,56 +54,60 @@ impl FormattedRecord {
     ) -> Self {
         let batch = &entry.batch;
         let dictionary = call.world().dictionary();
-        let mut shown = Self {
+        let mut formatted = Self {
             partition: partition.map_or(0, |id| id.index),
             offset: entry.offset_at(index),
             ..Self::default()
         };
-        let Some(record) = batch
-            .records()
-            .get(index)
-            .filter(|_| batch.coordinator_records().is_empty())
-        else {
-            shown.timestamp = format!("CreateTime:{}", millis(batch.last_sent_us()));
-            shown.json = batch
+        let record = if batch.coordinator_records().is_empty() {
+            batch.records().get(index)
+        } else {
+            None
+        };
+        let Some(record) = record else {
+            formatted.timestamp = format!("CreateTime:{}", millis(batch.last_sent_us()));
+            formatted.json = batch
                 .coordinator_records()
                 .get(index)
                 .and_then(|record| offset_json(call, record))
                 .unwrap_or_default();
-            shown.value = Some("(binary)".to_owned());
-            return shown;
+            formatted.value = Some("(binary)".to_owned());
+            return formatted;
         };
+
         let log = partition
             .and_then(|id| call.image().topics.get(&id.topic))
             .map(|topic| call.image().configs.log_config(topic, None));
-        let kind = if log.is_some_and(|log| log.log_append_time) {
+        let timestamp_type = if log.is_some_and(|log| log.log_append_time) {
             "LogAppendTime"
         } else {
             "CreateTime"
         };
-        shown.timestamp = format!("{kind}:{}", START_MS + batch.timestamp_at(index) / 1_000);
-        let typed = record
+        formatted.timestamp = format!("{timestamp_type}:{}", START_MS + batch.timestamp_at(index) / 1_000);
+
+        let typed_headers = record
             .value
             .and_then(|value| dictionary.headers(value))
             .unwrap_or_default();
-        shown.headers = match batch.dead_letter_headers().get(index) {
+        formatted.headers = match batch.dead_letter_headers().get(index) {
             Some(headers) => headers.entries().map(|(name, value)| format!("{name}:{value}")).into(),
-            None => typed.lines().map(str::to_owned).collect(),
+            None => typed_headers.lines().map(str::to_owned).collect(),
         };
-        shown.headers.extend(
+        formatted.headers.extend(
             batch
                 .headers()
                 .get(index)
                 .into_iter()
                 .flat_map(|headers| retry_headers(call, headers)),
         );
-        shown.key = record.key.map(|key| dictionary.key_text(key).to_string());
-        shown.is_made_up = record.value.is_none();
-        shown.value = match record.value {
+
+        formatted.key = record.key.map(|key| dictionary.key_text(key).to_string());
+        formatted.is_made_up = record.value.is_none();
+        formatted.value = match record.value {
             None => Some(format!("{} #{}", dictionary.key_text(record.subject), record.sequence)),
             value => text(call, value),
         };
-        shown
+        formatted
     }
 }
 
@@ -172,9 +176,9 @@ impl Formatter {
         };
         for part in ["key", "value"] {
             let class = call.options.value(&format!("{part}-deserializer"))?;
-            class
-                .into_iter()
-                .for_each(|class| properties.set(format!("{part}.deserializer"), &class));
+            if let Some(class) = class {
+                properties.set(format!("{part}.deserializer"), &class);
+            }
         }
         Ok(Self {
             kind: kind.to_owned(),
@@ -192,6 +196,7 @@ impl Formatter {
             }
             _ => {}
         }
+
         if record.is_made_up && !std::mem::replace(&mut self.has_explained, true) {
             call.note(MADE_UP);
         }
@@ -217,6 +222,7 @@ impl Formatter {
             .map(|(_, text)| text)
             .collect();
         for (part, text) in [("key", &record.key), ("value", &record.value)] {
+            // Only the value is printed by default.
             if prints(part) || part == "value" && self.properties.get("print.value").is_none() {
                 let class = setting(&format!("{part}.deserializer"), "")
                     .rsplit('.')

@@ -75,18 +75,20 @@ fn run(call: &mut Call) -> Outcome {
             "Option",
         )?,
     )?;
+
     let group = group(call, &mut given)?;
     let mut fields = simulated(call, &given, CONSUMER_PROPERTIES)?;
     fields.0.retain(|(name, _)| name != Setting::GROUP_ID.name);
-    let of_classic = [
+    let classic_only = [
         Setting::PARTITION_ASSIGNMENT_STRATEGY.name,
         Setting::HEARTBEAT_INTERVAL_MS.name,
         Setting::SESSION_TIMEOUT_MS.name,
     ];
-    let of_classic = joined(of_classic.iter().filter(|name| fields.get(name).is_some()), ", ");
-    if fields.get(Setting::GROUP_PROTOCOL) == Some("consumer") && !of_classic.is_empty() {
-        return Err(JavaException::config(&format!("{of_classic} cannot be set when group.protocol=CONSUMER")).into());
+    let conflicting = joined(classic_only.iter().filter(|name| fields.get(name).is_some()), ", ");
+    if fields.get(Setting::GROUP_PROTOCOL) == Some("consumer") && !conflicting.is_empty() {
+        return Err(JavaException::config(&format!("{conflicting} cannot be set when group.protocol=CONSUMER")).into());
     }
+
     let client = format!(
         "Consumer clientId={}, groupId={group}",
         fields.get(Setting::CLIENT_ID).unwrap_or("console-consumer")
@@ -95,16 +97,17 @@ fn run(call: &mut Call) -> Outcome {
     if position.0.is_empty() && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
         call.err("The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See https://kafka.apache.org/documentation/#consumer_rebalance_protocol");
     }
+
     let max_messages = call
         .options
         .number("max-messages")
         .inspect_err(|_| call.err("Processed a total of 0 messages"))?;
-    max_messages
-        .into_iter()
-        .filter(|max_messages| *max_messages >= 0)
-        .for_each(|max_messages| fields.set("max.messages", &max_messages));
+    if let Some(max_messages @ 0..) = max_messages {
+        fields.set("max.messages", &max_messages);
+    }
     fields.0.extend(position.0);
     let timeout_ms = call.options.number("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
+
     if let Err(thrown) = subscribe(call, (&client, &group), &given, &mut fields)? {
         reading::log_end(call, &thrown.to_string());
         call.note(reading::STATUS_MISLEADS);
@@ -125,13 +128,19 @@ pub(super) fn subscribe(
     fields: &mut Fields,
 ) -> Outcome<Result<(), JavaException>> {
     let authenticated = call.authenticate(properties, client);
-    let named = call.options.value("topic")?;
-    let seen = authenticated.and_then(|()| named.map_or(Ok(()), |topic| authorize_metadata(call, client, &topic)));
-    if seen.is_err() {
-        return Ok(seen);
+    let named_topic = call.options.value("topic")?;
+    if let Err(thrown) = authenticated {
+        return Ok(Err(thrown));
     }
+    if let Some(topic) = named_topic
+        && let Err(thrown) = authorize_metadata(call, client, &topic)
+    {
+        return Ok(Err(thrown));
+    }
+
     let topics = topics(call, client)?;
     topics.iter().for_each(|topic| fields.set("topic", topic));
+
     let log_join = |thrown: &JavaException| {
         let line = format!("[{client}] JoinGroup failed due to fatal error: {}", thrown.message);
         call.log("ERROR", &line, "clients.consumer.internals.ConsumerCoordinator");
@@ -149,20 +158,23 @@ pub(super) fn subscribe(
         log_join(&thrown);
         return Ok(Err(thrown));
     }
+
     let unreadable = topics
         .iter()
         .find(|topic| !call.has_permission(AclOperation::Read, ResourceType::Topic, topic));
-    Ok(unreadable.map_or(Ok(()), |topic| {
+    if let Some(topic) = unreadable {
         let line = format!("[{client}] Not authorized to read from partition {topic}-0.");
         call.log("WARN", &line, "clients.consumer.internals.FetchCollector");
-        Err(not_authorized(topic))
-    }))
+        return Ok(Err(not_authorized(topic)));
+    }
+    Ok(Ok(()))
 }
 
 /// Returns the exception with which the coordinator would reject the first JoinGroup, if any.
 fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<JavaException> {
     let groups = &call.world().setup().broker.groups;
     let allowed = groups.min_session_timeout_us / 1_000..=groups.max_session_timeout_us / 1_000;
+    // A consumer with `--partition` joins no group.
     if fields.get("partition").is_some() {
         None
     } else if fields
@@ -231,10 +243,10 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
         }
         properties.set(Setting::AUTO_OFFSET_RESET, &"earliest");
     }
-    call.options
-        .value("isolation-level")?
-        .into_iter()
-        .for_each(|level| properties.set(Setting::ISOLATION_LEVEL, &level));
+    if let Some(level) = call.options.value("isolation-level")? {
+        properties.set(Setting::ISOLATION_LEVEL, &level);
+    }
+
     for (name, value) in &mut properties.0 {
         let is_protocol = name == Setting::GROUP_PROTOCOL.name;
         match value.as_deref().unwrap_or_default() {
@@ -246,6 +258,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
                 .into());
             }
             protocol if is_protocol => *value = Some(protocol.to_ascii_lowercase()),
+            // Only the first class counts, by its short name: `CooperativeStickyAssignor` becomes `cooperative-sticky`.
             class if name == Setting::PARTITION_ASSIGNMENT_STRATEGY.name => {
                 let name = class
                     .split(',')
@@ -261,6 +274,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
             _ => {}
         }
     }
+
     match (
         call.options.value("group")?,
         properties.get(Setting::GROUP_ID).map(str::to_owned),

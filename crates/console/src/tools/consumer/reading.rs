@@ -85,8 +85,8 @@ impl ConsoleReader {
         let Some(app) = self.consumer.and_then(|number| world.consumer_app(number)) else {
             return Ok(());
         };
-        let seen = self.count;
-        for part in app.printer().last.iter().filter(|part| part.before >= seen) {
+        let count_before = self.count;
+        for part in app.printer().last.iter().filter(|part| part.before >= count_before) {
             if part.before > self.count {
                 call.note(&format!(
                     "{} records came too fast to be shown.",
@@ -108,8 +108,10 @@ impl ConsoleReader {
                 }
             }
         }
-        if self.count > seen {
-            (self.last_us, self.has_explained) = (world.now(), true);
+        if self.count > count_before {
+            self.last_us = world.now();
+            // A consumer that has printed records needs no hint about `--from-beginning`.
+            self.has_explained = true;
         }
         Ok(())
     }
@@ -165,13 +167,17 @@ impl Job for ConsoleReader {
                 Ok(()) => {}
             }
         }
+
         let is_running = self.consumer.map_or(self.end.is_none(), |number| {
             call.world().is_alive(NodeId::Consumer(number))
         });
         if is_running {
             return Ok(());
         }
-        if let Some(partition) = self.without_offset(call).filter(|_| self.end.is_none()) {
+
+        if self.end.is_none()
+            && let Some(partition) = self.without_offset(call)
+        {
             let message = format!("Undefined offset with no reset policy for partitions: [{partition}]");
             log_end(
                 call,

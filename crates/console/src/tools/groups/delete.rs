@@ -23,7 +23,7 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Group
         let allowed = call.authorize(AdminApi::DescribeGroups, &name);
         let allowed = allowed.and_then(|()| call.authorize(AdminApi::DeleteGroups, &name));
         // `kafka-consumer-groups` also deletes share groups.
-        let why = match state(call.world(), &name, kind).or(state(call.world(), &name, GroupKind::Share)) {
+        let failure = match state(call.world(), &name, kind).or(state(call.world(), &name, GroupKind::Share)) {
             _ if allowed.is_err() => allowed.err(),
             Some("Empty") => call
                 .try_act(&Command::DeleteGroup { group: name.clone() })?
@@ -40,11 +40,12 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Group
             )),
             None => Some(JavaException::from_error(ErrorCode::GroupIdNotFound)),
         };
-        match why {
-            Some(why) => failures += &format!("\n* Group '{name}' could not be deleted due to: {why}"),
+        match failure {
+            Some(failure) => failures += &format!("\n* Group '{name}' could not be deleted due to: {failure}"),
             None => deleted.push(format!("'{name}'")),
         }
     }
+
     let kind = kind.word();
     let deleted = joined(deleted, ", ");
     if failures.is_empty() {
@@ -63,7 +64,9 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Group
 pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Outcome {
     let refusal = call.authorize(AdminApi::DeleteGroups, name).err();
     if kind == GroupKind::Share {
-        refusal.map_or(Ok(()), Err)?;
+        if let Some(thrown) = refusal {
+            return Err(thrown.into());
+        }
         return delete_share_offsets(call, name);
     }
     let mut rows = Vec::new();
@@ -71,7 +74,10 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
     let mut has_failed = false;
     let group = consumer_group(call.world(), name);
     for topic in sorted(call.options.values("topic")) {
-        if let (false, Err(thrown)) = (topic.contains(':'), call.authorize(AdminApi::DescribeTopics, &topic)) {
+        let authorized = call.authorize(AdminApi::DescribeTopics, &topic);
+        if !topic.contains(':')
+            && let Err(thrown) = authorized
+        {
             rows.push(row(&[&topic, &"-", &format!("Error: {thrown}")]));
             continue;
         }
@@ -90,7 +96,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
             );
         }
         for partition in partitions {
-            let why = match (group, call.state(&partition)) {
+            let failure = match (group, call.state(&partition)) {
                 _ if refusal.is_some() => Some(ErrorCode::GroupAuthorizationFailed),
                 _ if call.authorize(AdminApi::AlterOffsetsOfTopic, &partition.topic).is_err() => {
                     Some(ErrorCode::TopicAuthorizationFailed)
@@ -101,16 +107,17 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
                     .is_subscribed_to(id.topic)
                     .then_some(ErrorCode::GroupSubscribedToTopic),
             };
-            has_failed |= why.is_some();
-            if why.is_none() {
+            has_failed |= failure.is_some();
+            if failure.is_none() {
                 fields.add(&partition.to_string());
             }
-            let status = why.map_or("Successful".to_owned(), |why| {
-                format!("Error: {}", JavaException::from_error(why))
+            let status = failure.map_or("Successful".to_owned(), |failure| {
+                format!("Error: {}", JavaException::from_error(failure))
             });
             rows.push(row(&[&partition.topic, &partition.index, &status]));
         }
     }
+
     match group {
         _ if let Some(thrown) = refusal => error(call, &thrown.message),
         None => error(call, &JavaException::from_error(ErrorCode::GroupIdNotFound).message),
@@ -152,14 +159,16 @@ fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
     let mut fields = Fields::default();
     for topic in sorted(call.options.values("topic")) {
         call.authorize(AdminApi::AlterOffsetsOfTopic, &topic)?;
-        let own: Vec<_> = partitions(call, name)
+        let with_state: Vec<_> = partitions(call, name)
             .into_iter()
             .filter(|partition| partition.topic == topic)
             .collect();
-        own.iter().for_each(|partition| fields.add(&partition.to_string()));
+        with_state
+            .iter()
+            .for_each(|partition| fields.add(&partition.to_string()));
         let status = match call.partitions(&topic).len() {
             0 => "Error: This server does not host this topic-partition.",
-            _ if own.is_empty() => "Error: There is no offset information to delete.",
+            _ if with_state.is_empty() => "Error: There is no offset information to delete.",
             _ => "Successful",
         };
         rows.push(row(&[&topic, &status]));

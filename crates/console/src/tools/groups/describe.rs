@@ -66,10 +66,17 @@ pub(super) fn named(call: &Call, partitions: &[PartitionId]) -> Vec<TopicPartiti
 /// Formats an assignment as `audit:0,1;orders:2`, or as `-` if it is empty.
 pub(super) fn assignment(call: &Call, partitions: &[PartitionId]) -> String {
     let partitions = named(call, partitions);
-    let topic = |own: &[TopicPartition]| format!("{}:{}", own[0].topic, joined(own.iter().map(|one| one.index), ","));
-    or_dash(
-        Some(joined(partitions.chunk_by(|a, b| a.topic == b.topic).map(topic), ";")).filter(|text| !text.is_empty()),
-    )
+    if partitions.is_empty() {
+        return "-".to_owned();
+    }
+    let topic = |of_topic: &[TopicPartition]| {
+        format!(
+            "{}:{}",
+            of_topic[0].topic,
+            joined(of_topic.iter().map(|one| one.index), ",")
+        )
+    };
+    joined(partitions.chunk_by(|a, b| a.topic == b.topic).map(topic), ";")
 }
 
 /// Formats the table of offsets and lag, or returns `None` if it has no rows. Members with the most partitions come
@@ -88,15 +95,18 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
     let mut rows = Vec::new();
     for (partitions, owner) in &owners {
         for partition in named(call, partitions) {
-            let is_shown = call.authorize(AdminApi::DescribeTopics, &partition.topic).is_ok();
-            let Some((id, state)) = call.state(&partition).filter(|_| is_shown) else {
+            if call.authorize(AdminApi::DescribeTopics, &partition.topic).is_err() {
+                continue;
+            }
+            let Some((id, state)) = call.state(&partition) else {
                 continue;
             };
-            let end = state
-                .leader
-                .map(|_| call.list_offset(&partition, OffsetSpec::Latest))
-                .transpose()?
-                .flatten();
+            // Without a leader, the log end offset and the lag are unknown, and the tool does not wait for them.
+            let end = if state.leader.is_some() {
+                call.list_offset(&partition, OffsetSpec::Latest)?
+            } else {
+                None
+            };
             let offset = group.committed(id);
             let lag = end
                 .zip(offset)
@@ -118,11 +128,15 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
             rows.push([cells, owner.clone()].concat());
         }
     }
+    if rows.is_empty() {
+        return Ok(None);
+    }
+
     let epoch = if is_verbose { "LEADER-EPOCH=15|" } else { "" };
     let columns = format!(
         "GROUP:15|TOPIC:15|PARTITION=10|{epoch}CURRENT-OFFSET=15|LOG-END-OFFSET=15|LAG=15|CONSUMER-ID:15|HOST:15|CLIENT-ID"
     );
-    Ok(Some(spaced(&columns, &rows)).filter(|_| !rows.is_empty()))
+    Ok(Some(spaced(&columns, &rows)))
 }
 
 fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
@@ -135,11 +149,10 @@ fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
         }
         if is_verbose {
             let (epoch, target) = group.target_of(id).unzip();
-            let epochs = [or_dash(epoch), or_dash(group.assignment_epoch())];
             cells.extend(row(&[
-                &epochs[0],
+                &or_dash(epoch),
                 &assignment(call, &partitions),
-                &epochs[1],
+                &or_dash(group.assignment_epoch()),
                 &assignment(call, target.unwrap_or_default()),
             ]));
         }
@@ -159,9 +172,8 @@ fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
 
 fn state(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
     // A classic group reports its assignor only while it is stable.
-    let assignor = group
-        .assignor()
-        .filter(|_| group.uses_consumer_protocol() || group.state().name() == "Stable");
+    let reports_assignor = group.uses_consumer_protocol() || group.state().name() == "Stable";
+    let assignor = if reports_assignor { group.assignor() } else { None };
     let coordinator = coordinator_cell(call, group.id());
     let mut cells = row(&[group.id(), &coordinator, &or_dash(assignor), &group.state().name()]);
     if is_verbose {

@@ -17,7 +17,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
         let group = share_group(call.world(), name);
         let is_verbose = call.options.has("verbose");
         let members = group.map_or(&[][..], ShareGroup::members);
-        let (epoch, assigned) = group.map_or((0, 0), |group| (group.epoch(), group.assignment_epoch()));
+        let (epoch, assignment_epoch) = group.map_or((0, 0), |group| (group.epoch(), group.assignment_epoch()));
         let view = call.options.among("members state").pop();
         if view.is_some() && members.is_empty() {
             call.err(&format!("\nShare group '{name}' has no active members."));
@@ -25,17 +25,17 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
         // The columns with an epoch are only for `--verbose`.
         let (columns, mut rows) = match view {
             Some("members") => {
-                let first = members.iter().map(|one| one.member.node.number()).min().unwrap_or(1);
+                let first_number = members.iter().map(|one| one.member.node.number()).min().unwrap_or(1);
                 let rows = members.iter().map(|one| {
                     let id = uuid(&format!("{} {}", one.member.node, one.member.incarnation));
-                    let client = format!("consumer-{name}-{}", one.member.node.number() - first + 1);
+                    let client = format!("consumer-{name}-{}", one.member.node.number() - first_number + 1);
                     row(&[
                         name,
                         &id,
                         &HOST,
                         &client,
                         &one.assignment.len(),
-                        &assigned,
+                        &assignment_epoch,
                         &assignment(call, &one.assignment),
                     ])
                 });
@@ -51,7 +51,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
                     &coordinator_cell(call, name),
                     &state,
                     &epoch,
-                    &assigned,
+                    &assignment_epoch,
                     &members.len(),
                 ])],
             ),
@@ -95,14 +95,14 @@ pub(super) fn progress(call: &Call, name: &str, partition: &TopicPartition) -> O
 fn offsets(call: &Call, name: &str) -> Outcome<Vec<Vec<String>>> {
     let mut rows = Vec::new();
     for partition in partitions(call, name) {
-        let own = progress(call, name, &partition)?;
+        let share_offsets = progress(call, name, &partition)?;
         rows.push(row(&[
             &name,
             &partition.topic,
             &partition.index,
-            &or_dash(own.map(|own| own.leader_epoch)),
-            &or_dash(own.map(|own| own.start)),
-            &or_dash(own.map(|own| own.lag)),
+            &or_dash(share_offsets.map(|offsets| offsets.leader_epoch)),
+            &or_dash(share_offsets.map(|offsets| offsets.start)),
+            &or_dash(share_offsets.map(|offsets| offsets.lag)),
         ]));
     }
     Ok(rows)

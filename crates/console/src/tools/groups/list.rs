@@ -22,6 +22,7 @@ pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
         "Consumer, Classic",
         "Invalid types list '{}'. Valid types are: ",
     )?;
+
     let mut names = listed(call, kind);
     names_by_hash(&mut names);
     let mut rows = Vec::new();
@@ -31,10 +32,13 @@ pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
         let state = state(call.world(), name, kind).unwrap_or_default();
         if types.contains(&protocol) && states.contains(&state) {
             let mut cells = row(&[name, &protocol, &state]);
-            cells.drain(if call.options.has("type") { 0..0 } else { 1..2 });
+            if !call.options.has("type") {
+                cells.remove(1);
+            }
             rows.push(cells);
         }
     }
+
     let width = rows.iter().map(|row| row[0].len()).fold(15, usize::max) + 10;
     match &call.options.among("type state")[..] {
         [] => rows.iter().for_each(|row| call.out(&row[0])),

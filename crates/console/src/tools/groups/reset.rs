@@ -36,15 +36,18 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
             ),
         }
     }
+
     let mut rows = Vec::new();
     for (name, plan) in plans {
         let mut fields = Fields::default();
         let is_executed = call.options.has("execute");
-        let of_topics = plan.iter().map(|(one, _)| (AdminApi::AlterOffsetsOfTopic, &*one.topic));
-        let needs = [(AdminApi::AlterGroupOffsets, &**name)].into_iter().chain(of_topics);
-        let refusal = needs
-            .filter(|_| is_executed)
-            .find_map(|(api, name)| call.authorize(api, name).err());
+        let refusal = if is_executed {
+            let of_topics = plan.iter().map(|(one, _)| (AdminApi::AlterOffsetsOfTopic, &*one.topic));
+            let mut needs = [(AdminApi::AlterGroupOffsets, &**name)].into_iter().chain(of_topics);
+            needs.find_map(|(api, name)| call.authorize(api, name).err())
+        } else {
+            None
+        };
         for (partition, offset) in plan {
             fields.set(partition.to_string(), &offset);
             rows.push(row(&[name, &partition.topic, &partition.index, &offset]));
@@ -63,7 +66,9 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
             call.admin(what, name, fields)?;
         }
     }
+
     if call.options.has("export") {
+        // With a single `--group`, the CSV has no column for the group.
         let skipped = usize::from(call.options.values("group").len() == 1);
         rows.iter().for_each(|row| call.out(&row[skipped..].join(",")));
         call.out("");
@@ -169,11 +174,15 @@ fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64
                 if !topic.contains(':') {
                     call.authorize(AdminApi::DescribeTopics, &topic)?;
                 }
-                let listed = Some(listed_partitions(call, &topic)?).filter(|listed| !listed.is_empty());
-                partitions.extend(listed.ok_or_else(|| JavaException::from_error(ErrorCode::UnknownTopicOrPartition))?);
+                let listed = listed_partitions(call, &topic)?;
+                if listed.is_empty() {
+                    return Err(JavaException::from_error(ErrorCode::UnknownTopicOrPartition).into());
+                }
+                partitions.extend(listed);
             }
         }
     }
+
     for one in &partitions {
         let allowed = call.authorize(AdminApi::DescribeTopics, &one.topic);
         allowed.map_err(|thrown| thrown.in_future().in_runtime())?;
@@ -184,6 +193,7 @@ fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64
         )
         .into());
     }
+
     let missing = joined(
         partitions.iter().filter(|partition| call.state(partition).is_none()),
         ",",
@@ -195,6 +205,7 @@ fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64
         )
         .into());
     }
+
     let offline = joined(
         partitions
             .iter()
@@ -229,9 +240,9 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
     };
     let mut plan = Vec::new();
     for partition in partitions {
-        let at = |spec| Outcome::Ok(call.list_offset(&partition, spec)?.map(u64::cast_signed));
-        let first = at(OffsetSpec::Earliest)?.unwrap_or(0);
-        let end = at(OffsetSpec::Latest)?.unwrap_or(0);
+        let offset_at = |spec| Outcome::Ok(call.list_offset(&partition, spec)?.map(u64::cast_signed));
+        let log_start = offset_at(OffsetSpec::Earliest)?.unwrap_or(0);
+        let log_end = offset_at(OffsetSpec::Latest)?.unwrap_or(0);
         let current = match kind {
             GroupKind::Share => describe_share::progress(call, group, &partition)?.map(|own| own.start),
             GroupKind::Consumer => call
@@ -240,9 +251,9 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
         };
         let current = current.map(u64::cast_signed);
         let wanted = match scenario {
-            "to-earliest" => first,
-            "to-latest" => end,
-            "to-current" => current.unwrap_or(end),
+            "to-earliest" => log_start,
+            "to-latest" => log_end,
+            "to-current" => current.unwrap_or(log_end),
             "to-offset" => call.options.number(scenario)?.unwrap_or(0),
             "from-file" => file
                 .iter()
@@ -255,25 +266,26 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
                     .ok_or(Stop::Usage(message))?
                     .saturating_add(call.options.number(scenario)?.unwrap_or(0))
             }
-            _ => at(OffsetSpec::Since(clock::timestamp(since_ms(call, scenario)?)))?.unwrap_or_else(|| {
+            _ => offset_at(OffsetSpec::Since(clock::timestamp(since_ms(call, scenario)?)))?.unwrap_or_else(|| {
                 let TopicPartition { topic, index } = &partition;
                 call.out(&format!(
                     "\nWarn: Partition {index} from topic {topic} is empty. Falling back to latest known offset."
                 ));
-                if end > first {
+                if log_end > log_start {
                     call.screen
                         .note_once("\"Empty\" only means that the partition has no record from that time on.");
                 }
-                end
+                log_end
             }),
         };
-        let is_checked = scenario != "to-current";
-        let offset = if is_checked {
-            wanted.clamp(first, end.max(first))
+
+        let is_clamped = scenario != "to-current";
+        let offset = if is_clamped {
+            wanted.clamp(log_start, log_end.max(log_start))
         } else {
             wanted.max(0)
         };
-        if is_checked && offset != wanted {
+        if is_clamped && offset != wanted {
             let beyond = if wanted < offset {
                 "lower than earliest"
             } else {

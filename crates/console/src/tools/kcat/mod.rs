@@ -47,6 +47,7 @@ fn run(call: &mut Call) -> Outcome {
             "The console has no schema registry, and records are text. Leave out -s and -r.".to_owned(),
         ));
     }
+
     let of_properties = property(&flags, "bootstrap.servers").or(property(&flags, "metadata.broker.list"));
     let Some(servers) = flags.value('b').or(of_properties) else {
         return usage("Error: -b <broker,..> missing\n");
@@ -58,6 +59,7 @@ fn run(call: &mut Call) -> Outcome {
     if flags.has('F') || flags.has('X') {
         call.note("Of the properties, only bootstrap.servers, partitioner and the login have an effect here.");
     }
+
     let with_port = |server: &str| format!("{server}{}", if server.contains(':') { "" } else { ":9092" });
     let servers = joined(servers.split_terminator(',').map(with_port), ",");
     call.connect_to(&servers, BROKER_PORT, "kcat", "Failed to acquire metadata")?;
@@ -70,6 +72,7 @@ fn run(call: &mut Call) -> Outcome {
     for topic in flags.values('t').filter_map(|query| query.split(':').next()) {
         call.authorize(AdminApi::DescribeTopics, topic)?;
     }
+
     if flags.has('L') {
         metadata::print(call, topic, flags.has('J'));
         Ok(())
@@ -119,14 +122,16 @@ fn print_offset(call: &Call, query: &str) -> Outcome {
 fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
     let mut properties = Fields::default();
     let mut reader = Fields::default();
-    let mut each = Fields::default();
+    let mut record_defaults = Fields::default();
     properties.set(Setting::LINGER_MS, &5);
-    call.user.iter().for_each(|user| properties.set(USER, user));
+    if let Some(user) = &call.user {
+        properties.set(USER, user);
+    }
     properties.set(Setting::ENABLE_IDEMPOTENCE, &false);
-    flags
-        .value('z')
-        .iter()
-        .for_each(|codec| properties.set(Setting::COMPRESSION_TYPE, codec));
+    if let Some(codec) = flags.value('z') {
+        properties.set(Setting::COMPRESSION_TYPE, &codec);
+    }
+
     if let Some(separator) = flags.value('K') {
         reader.set("parse.key", &true);
         reader.set("ignore.error", &true);
@@ -135,24 +140,28 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
     if flags.has('Z') {
         reader.set("null.marker", &"");
     }
-    flags.value('k').iter().for_each(|key| each.set("key", key));
+    if let Some(key) = flags.value('k') {
+        record_defaults.set("key", &key);
+    }
     if flags.has('H') {
         let headers = flags.values('H').map(|header| header.replacen('=', ":", 1));
-        each.set("headers", &joined(headers, "\n"));
+        record_defaults.set("headers", &joined(headers, "\n"));
     }
     if let Some(index @ 0..) = flags.number::<i64>('p')? {
+        // Partition 0 is allowed even if the topic does not exist yet, because the first record may create it.
         if index > 0 && call.state(&TopicPartition::new(topic, index)).is_none() {
             return Err(Stop::Unsupported(format!("{topic} has no partition {index}.")));
         }
-        each.set("partition", &index);
+        record_defaults.set("partition", &index);
     }
+
     let name = property(flags, "partitioner").or(property(flags, "topic.partitioner"));
     let name = name.unwrap_or("consistent_random");
     let unknown = || Stop::Unsupported(format!("The partitioner {name} is not simulated."));
     let partitioner = PartitionerClass::parse(name).ok_or_else(unknown)?.by_key();
     call.options.0.push(("topic", Some(topic.to_owned())));
-    let mut sending = ConsoleProducerJob::new(call, properties, reader)?;
-    sending.add_to_each(each, partitioner);
+    let mut job = ConsoleProducerJob::new(call, properties, reader)?;
+    job.add_to_each(record_defaults, partitioner);
     if !flags.rest.is_empty() {
         let texts: Vec<String> = flags
             .rest
@@ -161,7 +170,7 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
             .collect::<Result<_, _>>()?;
         // Without -l each file is one record.
         let lines = || texts.iter().flat_map(|text| text.lines()).map(str::to_owned).collect();
-        sending.send_only(if flags.has('l') { lines() } else { texts.clone() });
+        job.send_only(if flags.has('l') { lines() } else { texts.clone() });
     }
-    Err(Stop::Runs(Box::new(sending)))
+    Err(Stop::Runs(Box::new(job)))
 }

@@ -28,7 +28,9 @@ struct KcatReader {
     /// The format string of `-f`; `None` for JSON.
     format: Option<String>,
     null: &'static str,
+    /// The number of records still to print, with `-c`.
     left: Option<u64>,
+    /// Whether to exit at the end of all partitions (`-e`).
     ends: bool,
     is_quiet: bool,
     has_explained: bool,
@@ -44,9 +46,9 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
     }
     if let Some(index @ 0..) = flags.number::<i64>('p')? {
         partitions.retain(|partition| partition.index == index);
-        partitions
-            .first()
-            .ok_or_else(|| Stop::Unsupported(format!("{topic} has no partition {index}.")))?;
+        if partitions.is_empty() {
+            return Err(Stop::Unsupported(format!("{topic} has no partition {index}.")));
+        }
     }
     let position = |partition: TopicPartition| {
         let next = first_offset(call, &partition, flags.value('o').unwrap_or("beginning"))?;
@@ -83,9 +85,8 @@ fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<
             .unwrap_or(end),
         (_, Ok(back @ ..0)) => end.saturating_sub(back.unsigned_abs()).max(start),
         // For an offset out of range, `auto.offset.reset` moves to the end.
-        (_, Ok(offset)) => Some(offset.cast_unsigned())
-            .filter(|at| (start..end).contains(at))
-            .unwrap_or(end),
+        (_, Ok(offset)) if !(start..end).contains(&offset.cast_unsigned()) => end,
+        (_, Ok(offset)) => offset.cast_unsigned(),
         _ => {
             return Err(Stop::Unsupported(
                 "This -o takes beginning, end, an offset, -N, or s@TIME.".to_owned(),
@@ -108,6 +109,7 @@ fn is_aborted(log: &Log, entry: &LogEntry) -> bool {
 }
 
 impl KcatReader {
+    /// Formats one record. Also returns whether its value is made up.
     fn text(&self, call: &Call, partition: &TopicPartition, entry: &LogEntry, record_index: usize) -> (String, bool) {
         let state = call.state(partition);
         let shown = FormattedRecord::from_entry(call, state.map(|(id, _)| id), entry, record_index);
@@ -120,10 +122,12 @@ impl KcatReader {
                 .iter()
                 .flat_map(|header| header.splitn(2, ':'))
                 .map(Value::from);
-            let headers = Some(joined(parts, ",")).filter(|list| !list.is_empty());
-            let headers = headers
-                .map(|list| format!(r#""headers":[{list}],"#))
-                .unwrap_or_default();
+            let list = joined(parts, ",");
+            let headers = if list.is_empty() {
+                String::new()
+            } else {
+                format!(r#""headers":[{list}],"#)
+            };
             let kind = if shown.timestamp.starts_with("Create") {
                 "create"
             } else {
@@ -143,7 +147,8 @@ impl KcatReader {
         let mut text = String::new();
         let mut characters = format.chars();
         while let Some(next) = characters.next() {
-            text += &match (next == '%').then(|| characters.next()).flatten() {
+            let specifier = if next == '%' { characters.next() } else { None };
+            text += &match specifier {
                 None => next.to_string(),
                 Some('t') => partition.topic.clone(),
                 Some('p') => index.to_string(),
@@ -171,7 +176,12 @@ impl KcatReader {
         let log = leader.log();
         let end = leader.readable_end(IsolationLevel::ReadCommitted);
         let from = self.positions[index].next.max(log.start());
-        for entry in log.entries_between(from, end).filter(|_| from < end) {
+        if from >= end {
+            self.positions[index].next = self.positions[index].next.max(end);
+            return Ok(true);
+        }
+
+        for entry in log.entries_between(from, end) {
             if printed >= RECORDS_PER_POLL {
                 return Ok(false);
             }
@@ -192,7 +202,8 @@ impl KcatReader {
                 }
             }
             printed += records;
-            (self.positions[index].next, self.positions[index].is_at_end) = (entry.end_offset(), false);
+            self.positions[index].next = entry.end_offset();
+            self.positions[index].is_at_end = false;
         }
         self.positions[index].next = self.positions[index].next.max(end);
         Ok(true)

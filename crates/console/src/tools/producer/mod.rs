@@ -89,14 +89,17 @@ fn run(call: &mut Call) -> Outcome {
             format!("Cannot add partition {partition} to transaction before completing a call to initTransactions");
         return Err(JavaException::new("java.lang.IllegalStateException", &message).into());
     }
+
     for (option, name) in SHORT {
-        if let (Err(Stop::Threw(thrown)), false) = (call.options.number(option), name == "acks") {
+        // `acks` can be `all`. The other options take numbers.
+        if name != "acks"
+            && let Err(Stop::Threw(thrown)) = call.options.number(option)
+        {
             return Err(fail(call, &thrown.message));
         }
-        call.options
-            .value(option)?
-            .into_iter()
-            .for_each(|value| given.set(name, &value));
+        if let Some(value) = call.options.value(option)? {
+            given.set(name, &value);
+        }
     }
     if given.get(Setting::COMPRESSION_TYPE).is_some() {
         given.0.retain(|(name, _)| name != Setting::COMPRESSION_TYPE.name);
@@ -108,6 +111,7 @@ fn run(call: &mut Call) -> Outcome {
             &call.options.value("compression-codec")?.unwrap_or("gzip".to_owned()),
         );
     }
+
     let fields = simulated(call, &given, PRODUCER_PROPERTIES)?;
     check(call, &fields, [1_000, 1_500])?;
     call.connect_as(CLIENT, "Failed to construct kafka producer")?;
@@ -136,9 +140,8 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
             "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";
         return Err(JavaException::config(message).into());
     }
-    if let Some(requests @ 6..) = fields
-        .number(Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION)
-        .filter(|_| is_idempotent(fields))
+    if is_idempotent(fields)
+        && let Some(requests @ 6..) = fields.number(Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION)
     {
         let message = format!(
             "To use the idempotent producer, max.in.flight.requests.per.connection must be set to at most 5. Current \
@@ -146,6 +149,7 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
         );
         return Err(JavaException::config(&message).into());
     }
+
     let min_delivery_timeout_ms = fields
         .number(Setting::LINGER_MS)
         .unwrap_or(linger_ms)

@@ -37,10 +37,14 @@ pub(in crate::tools) struct ConsoleProducerJob {
     status: Option<i32>,
     is_open: bool,
     is_busy: bool,
-    /// The next trace event to log, and the number of failed records already logged.
-    seen: (EventId, usize),
-    /// The partition of the producer's last event, and whether it has used up its retries there.
-    last: (String, bool),
+    /// The next trace event to log.
+    next_event: EventId,
+    /// The number of the simulated producer's failed records that are logged already.
+    logged_failures: usize,
+    /// The partition of the producer's last event.
+    last_partition: String,
+    /// Whether the last retried batch has no retries left.
+    is_out_of_retries: bool,
     /// The last correlation id, for the log of retries. Starts above 0, because a real producer first requests API
     /// versions, metadata and a producer id.
     correlation: u32,
@@ -66,8 +70,10 @@ impl ConsoleProducerJob {
             status: call.input.map(|_| 0),
             is_open: false,
             is_busy: false,
-            seen: (call.world().trace().count(), 0),
-            last: (String::new(), false),
+            next_event: call.world().trace().count(),
+            logged_failures: 0,
+            last_partition: String::new(),
+            is_out_of_retries: false,
             correlation: 5,
             failures: 0,
             refusal: None,
@@ -76,18 +82,22 @@ impl ConsoleProducerJob {
 
     /// Sets default fields for every record, and the partitioner for keyed records.
     pub(in crate::tools) fn add_to_each(&mut self, fields: Fields, partitioner: ByKey) {
-        (self.record_defaults, self.partitioner) = (fields, Some(partitioner));
+        self.record_defaults = fields;
+        self.partitioner = Some(partitioner);
     }
 
     /// Sends `lines` instead of standard input, and then exits.
     pub(in crate::tools) fn send_only(&mut self, lines: Vec<String>) {
-        (self.lines, self.status) = (lines.into(), Some(0));
+        self.lines = lines.into();
+        self.status = Some(0);
     }
 
     /// Fails if the producer cannot send to its topic at all: it is not authenticated or authorized, or the topic name
     /// is invalid.
     fn check(&self, call: &Call) -> Result<(), JavaException> {
-        self.refusal.clone().map_or(Ok(()), Err)?;
+        if let Some(thrown) = &self.refusal {
+            return Err(thrown.clone());
+        }
         authorize_send(call, CLIENT, &self.topic, &self.properties)?;
         if check_topic_name(&self.topic).is_err() {
             warn_of_topic(call, CLIENT, &self.topic, "INVALID_TOPIC_EXCEPTION");
@@ -104,6 +114,7 @@ impl ConsoleProducerJob {
         Ok(())
     }
 
+    /// Adds a record to `unsent`, or logs why it cannot be sent. The first record opens the simulated producer.
     fn send(&mut self, call: &mut Call, record: Fields) -> Outcome {
         if let Err(thrown) = self.check(call) {
             let [key, value] = ["key", "value"].map(|field| record.get(field).map(str::len));
@@ -119,17 +130,15 @@ impl ConsoleProducerJob {
         }
         self.is_busy = true;
         if !std::mem::replace(&mut self.is_first_unsent, false) {
+            // This field separates the records of one action.
             self.unsent.add("next");
         }
         let partitions = call.partitions(&self.topic).len() as u32;
-        let key = record
-            .get("key")
-            .or(self.record_defaults.get("key"))
-            .filter(|_| partitions > 0);
-        if let Some(index) = self
-            .partitioner
-            .zip(key)
-            .and_then(|(hash, key)| hash.hash()?.partition(key.as_bytes(), partitions))
+        if partitions > 0
+            && let Some(partitioner) = self.partitioner
+            && let Some(hash) = partitioner.hash()
+            && let Some(key) = record.get("key").or(self.record_defaults.get("key"))
+            && let Some(index) = hash.partition(key.as_bytes(), partitions)
         {
             self.unsent.set("partition", &index);
         }
@@ -181,16 +190,17 @@ impl ConsoleProducerJob {
         let retries = self.properties.number(Setting::RETRIES).unwrap_or(3);
         for event in world
             .trace()
-            .since(self.seen.0)
+            .since(self.next_event)
             .filter(|event| event.node == NodeId::System(System::Console))
         {
             if let Some(partition) = event.fact.partition() {
-                self.last.0 = world.names().partition(partition);
+                self.last_partition = world.names().partition(partition);
             }
             if let Fact::BatchRetried { error, attempt, .. } = event.fact {
-                let partition = &self.last.0;
+                let partition = &self.last_partition;
                 let left = (retries + 1).saturating_sub(attempt.into());
-                (self.correlation, self.last.1) = (self.correlation + 1, left == 0);
+                self.correlation += 1;
+                self.is_out_of_retries = left == 0;
                 let message = format!(
                     "[{CLIENT}] Got error produce response with correlation id {} on topic-partition {partition}, \
                      retrying ({left} attempts left). Error: {error}",
@@ -199,23 +209,27 @@ impl ConsoleProducerJob {
                 call.log("WARN", &message, "clients.producer.internals.Sender");
             }
         }
-        let producer = world.console_producer().filter(|_| self.is_open);
+
+        let producer = if self.is_open { world.console_producer() } else { None };
         let failed = producer.map_or(&[][..], |producer| producer.failed());
-        for (record, exception) in failed.iter().skip(self.seen.1) {
+        for (record, exception) in failed.iter().skip(self.logged_failures) {
             let key = record.key.map(|key| world.dictionary().key_bytes(key) as usize);
-            let value = record
-                .value
-                .filter(|_| !record.is_tombstone())
-                .map(|value| world.dictionary().value_text(value).len());
+            let value = if record.is_tombstone() {
+                None
+            } else {
+                record.value.map(|value| world.dictionary().value_text(value).len())
+            };
             self.log_failure(call, key, value, &self.exception(call, record, exception.code()));
         }
-        self.seen = (world.trace().count(), failed.len());
+        self.next_event = world.trace().count();
+        self.logged_failures = failed.len();
         self.is_busy = producer.is_some_and(ConsoleProducer::is_busy);
     }
 
+    /// Returns the exception that a real producer reports for a record that has failed with `error`.
     fn exception(&self, call: &Call, record: &Record, error: ErrorCode) -> JavaException {
-        let partition = &self.last.0;
-        let ms = |name: &str, default: u64| self.properties.number(name).unwrap_or(default);
+        let partition = &self.last_partition;
+        let property_ms = |name: &str, default: u64| self.properties.number(name).unwrap_or(default);
         let log = call
             .image()
             .topic(&self.topic)
@@ -240,21 +254,21 @@ impl ConsoleProducerJob {
                 &format!(
                     "Topic {} not present in metadata after {} ms.",
                     self.topic,
-                    ms(Setting::MAX_BLOCK_MS.name, 60_000)
+                    property_ms(Setting::MAX_BLOCK_MS.name, 60_000)
                 ),
             ),
-            ErrorCode::RequestTimedOut if !self.last.1 => JavaException::api(
+            ErrorCode::RequestTimedOut if !self.is_out_of_retries => JavaException::api(
                 "Timeout",
                 &format!(
                     "Expiring 1 record(s) for {partition}:{} ms has passed since batch creation. The request has not \
                      been sent, or no server response has been received yet.",
-                    ms(Setting::DELIVERY_TIMEOUT_MS.name, 120_000) + 1
+                    property_ms(Setting::DELIVERY_TIMEOUT_MS.name, 120_000) + 1
                 ),
             ),
             ErrorCode::MessageTooLarge
-                if let Some(own) = too_large(key_bytes, record.value_bytes, &self.properties) =>
+                if let Some(thrown) = too_large(key_bytes, record.value_bytes, &self.properties) =>
             {
-                own
+                thrown
             }
             _ => JavaException::from_error(error),
         }

@@ -2,7 +2,7 @@
 
 use super::TOOL;
 use crate::call::Call;
-use crate::options::{Options, specs};
+use crate::options::{Options, only_item, specs};
 use crate::thrown::{Outcome, Stop};
 
 const USAGE: &str = "usage: kafka-producer-perf-test
@@ -49,11 +49,11 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
             .split_once('=')
             .map_or((option, None), |(name, value)| (name, Some(value)));
         let known = || specs(TOOL.options).filter(|spec| spec.name != "version");
-        let mut longer = known().filter(|spec| spec.name.starts_with(option));
-        let only = longer.next().filter(|_| longer.next().is_none());
-        let Some(spec) = known().find(|spec| spec.name == option).or(only) else {
+        let abbreviated = only_item(known().filter(|spec| spec.name.starts_with(option)));
+        let Some(spec) = known().find(|spec| spec.name == option).or(abbreviated) else {
             return error(call, &format!("unrecognized arguments: '{word}'"));
         };
+
         let name = spec.name;
         let is_list = spec.value.ends_with('…');
         if let Some(other) = given
@@ -70,6 +70,7 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
             ));
         }
         given.0.retain(|(earlier, _)| *earlier != name);
+
         let mut values: Vec<&str> = value.into_iter().collect();
         while (is_list || values.is_empty() && !spec.value.is_empty())
             && let Some(next) = words.next_if(|next| !next.starts_with("--"))
@@ -85,6 +86,7 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
             .0
             .extend(values.into_iter().map(|value| (name, Some(value.to_owned()))));
     }
+
     if let Some(missing) = ["topic", "num-records", "throughput"]
         .into_iter()
         .find(|name| !given.has(name))

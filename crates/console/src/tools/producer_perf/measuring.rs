@@ -49,9 +49,12 @@ impl PerfTestJob {
 
     fn exception(&self, error: ErrorCode) -> JavaException {
         let value_bytes = self.fields.number("record.size").unwrap_or(0);
-        let own = too_large(None, value_bytes.try_into().unwrap_or(u32::MAX), &self.fields);
-        own.filter(|_| error == ErrorCode::MessageTooLarge)
-            .unwrap_or_else(|| JavaException::from_error(error))
+        if error == ErrorCode::MessageTooLarge
+            && let Some(thrown) = too_large(None, value_bytes.try_into().unwrap_or(u32::MAX), &self.fields)
+        {
+            return thrown;
+        }
+        JavaException::from_error(error)
     }
 
     fn print_end(&self, call: &Call, report: &PerfReport) {

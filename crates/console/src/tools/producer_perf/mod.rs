@@ -69,6 +69,7 @@ fn run(call: &mut Call) -> Outcome {
         || JavaException::config("Missing required configuration \"bootstrap.servers\" which has no default value.");
     let servers = given.get("bootstrap.servers").ok_or_else(missing)?;
     check(call, &fields, [5, 30_000])?;
+
     let mut client = format!(
         "Producer clientId={}",
         given.get(Setting::CLIENT_ID).unwrap_or("perf-producer-client")
@@ -82,6 +83,7 @@ fn run(call: &mut Call) -> Outcome {
         fields.set("transaction.duration.ms", &duration_ms.unwrap_or(3_000));
         client += &format!(", transactionalId={id}");
     }
+
     call.connect_to(servers, BROKER_PORT, &client, "Failed to construct kafka producer")?;
     fields.0.extend(payload.0);
     load(call, &mut fields)?;
@@ -92,6 +94,7 @@ fn run(call: &mut Call) -> Outcome {
     if call.partitions(&topic).is_empty() {
         ask_for_topic(call, &client, &topic)?;
     }
+
     if call.options.has("print-metrics") {
         call.note("The producer's metrics are not simulated, so --print-metrics prints nothing.");
     }
@@ -142,10 +145,9 @@ fn properties(call: &Call) -> Outcome<Fields> {
         ("bootstrap-server", "bootstrap.servers"),
         ("transactional-id", Setting::TRANSACTIONAL_ID.name),
     ] {
-        call.options
-            .value(option)?
-            .iter()
-            .for_each(|value| properties.set(name, value));
+        if let Some(value) = call.options.value(option)? {
+            properties.set(name, &value);
+        }
     }
     Ok(properties)
 }
@@ -168,9 +170,10 @@ fn payload(call: &Call) -> Outcome<Fields> {
             let line = "The link holds the payloads, so their file can have 20 KB. --record-size has no such limit.";
             return Err(Stop::Unsupported(line.to_owned()));
         }
-        let between = call.options.value("payload-delimiter")?.unwrap_or("\n".to_owned());
-        let between = regex_lite::Regex::new(&between).map_err(|error| JavaException::illegal(&error.to_string()))?;
-        between
+        let delimiter = call.options.value("payload-delimiter")?.unwrap_or("\n".to_owned());
+        let delimiter =
+            regex_lite::Regex::new(&delimiter).map_err(|error| JavaException::illegal(&error.to_string()))?;
+        delimiter
             .split(&text)
             .filter(|value| !value.is_empty())
             .for_each(|value| fields.set("value", &value));
@@ -190,21 +193,22 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
             "With --throughput 0 the tool waits for ever. -1 is as fast as possible.".to_owned(),
         ));
     }
+
     let world = call.world();
-    let in_an_hour = if throughput > 0.0 {
+    let max_in_an_hour = if throughput > 0.0 {
         (throughput * LONGEST_S).ceil() as u64
     } else {
         u64::MAX
     };
-    let with_text = if call.options.has("payload-monotonic") {
+    let max_with_text = if call.options.has("payload-monotonic") {
         PerfTest::MAX_TEXTS.into()
     } else {
         u64::MAX
     };
     let limits = [
         (PerfTest::MAX_RECORDS.into(), "a test in the console has no more"),
-        (with_text, "a test with --payload-monotonic has no more here"),
-        (in_an_hour, "a test in the console lasts at most an hour"),
+        (max_with_text, "a test with --payload-monotonic has no more here"),
+        (max_in_an_hour, "a test in the console lasts at most an hour"),
         (
             world
                 .setup()
@@ -225,6 +229,7 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
         ));
         records = max_records;
     }
+
     fields.set("num.records", &records);
     fields.set("throughput", &throughput);
     if let Some(kind) = call.options.value("key-distribution")?.filter(|kind| kind != "none") {

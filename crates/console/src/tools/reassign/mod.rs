@@ -68,9 +68,9 @@ fn run(call: &mut Call) -> Outcome {
         2 => return usage("Please don't specify both --bootstrap-server and --bootstrap-controller"),
         _ => {}
     }
-    for (_, needed, further) in ACTIONS.iter().filter(|(name, ..)| *name == action) {
-        options.require(needed)?;
-        let allowed = format!("{action} bootstrap-server command-config {needed} {further}");
+    for (_, required, optional) in ACTIONS.iter().filter(|(name, ..)| *name == action) {
+        options.require(required)?;
+        let allowed = format!("{action} bootstrap-server command-config {required} {optional}");
         if let Some((other, _)) = options
             .0
             .iter()
@@ -81,6 +81,7 @@ fn run(call: &mut Call) -> Outcome {
             ));
         }
     }
+
     call.connect()?;
     if action == "generate" {
         return plan::generate(call);
@@ -132,10 +133,8 @@ fn plural(count: usize) -> &'static str {
 }
 
 fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
-    let (throttle, of_folders) = (
-        call.options.number("throttle")?,
-        call.options.number("replica-alter-log-dirs-throttle")?,
-    );
+    let throttle = call.options.number("throttle")?;
+    let log_dirs_throttle = call.options.number("replica-alter-log-dirs-throttle")?;
     plan.check()?;
     if !call.options.has("additional") && !moving(call).is_empty() {
         call.out("Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.");
@@ -148,6 +147,7 @@ fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     }) {
         return Err(JavaException::failed(&format!("Unknown broker id {id}")).into());
     }
+
     let current = ReassignmentPlan::current(call, plan.partitions())?;
     let json = current.json(Some(call));
     call.out(&format!("Current partition replica assignment\n\n{json}\n\nSave this to use as the --reassignment-json-file option during rollback"));
@@ -156,10 +156,11 @@ fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
         throttle::set(call, plan, rate)?;
         call.out(&format!("The inter-broker throttle limit was set to {rate} B/s"));
     }
-    if let Some(rate) = of_folders.filter(|rate| *rate >= 0) {
+    if let Some(rate) = log_dirs_throttle.filter(|rate| *rate >= 0) {
         call.out(&format!("The replica-alter-dir throttle limit was set to {rate} B/s"));
         call.note("A simulated broker has one log directory, so that throttle is not kept.");
     }
+
     let mut errors = String::new();
     for ((partition, replicas), (_, before)) in plan.0.iter().zip(&current.0) {
         if let Err(thrown) = call.authorize(AdminApi::AlterPartitionReassignments, "") {
@@ -194,14 +195,14 @@ fn verify(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let moving = moving(call);
     call.out("Status of partition reassignment:");
     for (partition, replicas) in &plan.0 {
-        let now = call.state(partition).map(|(_, state)| call.ids(&state.replicas));
+        let current = call.state(partition).map(|(_, state)| call.ids(&state.replicas));
         let wanted = joined(replicas, ",");
-        call.out(&match now.unwrap_or_default() {
+        call.out(&match current.unwrap_or_default() {
             _ if moving.contains(partition) => format!("Reassignment of partition {partition} is still in progress."),
-            now if now == wanted => format!("Reassignment of partition {partition} is completed."),
-            now => {
+            current if current == wanted => format!("Reassignment of partition {partition} is completed."),
+            current => {
                 call.note(&format!("The status is 0, but {partition} is not where the plan wants it."));
-                format!("There is no active reassignment of partition {partition}, but replica set is {now} rather than {wanted}.")
+                format!("There is no active reassignment of partition {partition}, but replica set is {current} rather than {wanted}.")
             }
         });
     }

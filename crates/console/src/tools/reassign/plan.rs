@@ -23,10 +23,8 @@ impl ReassignmentPlan {
             let replicas = item["replicas"]
                 .as_array()
                 .and_then(|ids| ids.iter().map(serde_json::Value::as_i64).collect());
-            let (partition, replicas): (_, Vec<i64>) = (
-                json::partition(item)?,
-                replicas.ok_or_else(|| json::missing("replicas"))?,
-            );
+            let partition = json::partition(item)?;
+            let replicas: Vec<i64> = replicas.ok_or_else(|| json::missing("replicas"))?;
             if let Some(folders) = item["log_dirs"]
                 .as_array()
                 .filter(|folders| folders.len() != replicas.len())
@@ -135,14 +133,14 @@ pub(super) fn generate(call: &Call) -> Outcome {
     if let Some(id) = first_duplicate(&ids) {
         return Err(JavaException::failed(&format!("Broker list contains duplicate entries: [{id}]")).into());
     }
+
     let usable = |broker| UsableBroker {
         id: call.id(broker),
-        rack: call
-            .image()
-            .brokers
-            .get(&broker)
-            .and_then(|state| state.rack.clone())
-            .filter(|_| !call.options.has("disable-rack-aware")),
+        rack: if call.options.has("disable-rack-aware") {
+            None
+        } else {
+            call.image().brokers.get(&broker).and_then(|state| state.rack.clone())
+        },
         fenced: false,
     };
     let brokers: Vec<_> = call
@@ -151,6 +149,7 @@ pub(super) fn generate(call: &Call) -> Outcome {
         .map(usable)
         .filter(|broker| ids.contains(&broker.id.into()))
         .collect();
+
     let topics = json::items(&file, "topics")
         .iter()
         .map(json::topic)
@@ -161,6 +160,7 @@ pub(super) fn generate(call: &Call) -> Outcome {
         ))
         .into());
     }
+
     let mut current = ReassignmentPlan(Vec::new());
     let mut proposed = ReassignmentPlan(Vec::new());
     let mut random = JavaRandom::new(call.world().now().cast_signed());

@@ -41,19 +41,23 @@ pub(super) fn set(call: &mut Call, plan: &ReassignmentPlan, rate: i64) -> Outcom
                 .filter(|broker| state.adding.contains(broker) == is_added);
             brokers.map(|broker| call.id(*broker).into()).collect()
         };
-        let mut sides = [ids(false), ids(true)];
+        let mut sources = ids(false);
+        let mut destinations = ids(true);
         if let Some((_, replicas)) = plan.0.iter().find(|(planned, _)| *planned == partition) {
-            sides[0] = [ids(false), ids(true)].concat();
-            sides[1] = replicas.iter().copied().filter(|id| !sides[0].contains(id)).collect();
+            // The plan replaces a move that is under way, so the replicas that are being added become sources.
+            sources.extend(destinations);
+            destinations = replicas.iter().copied().filter(|id| !sources.contains(id)).collect();
         }
-        moves.push((partition, sides));
+        moves.push((partition, [sources, destinations]));
     }
+
+    // The sources are throttled as leaders, and the destinations as followers.
     for topic in sorted(moves.iter().map(|(partition, _)| &partition.topic).collect()) {
         let mut fields = Fields::default();
         for (side, name) in REPLICAS.into_iter().enumerate() {
-            let own = moves.iter().filter(|(partition, _)| partition.topic == *topic);
-            let replicas =
-                own.flat_map(|(partition, sides)| sides[side].iter().map(|id| format!("{}:{id}", partition.index)));
+            let of_topic = moves.iter().filter(|(partition, _)| partition.topic == *topic);
+            let replicas = of_topic
+                .flat_map(|(partition, sides)| sides[side].iter().map(|id| format!("{}:{id}", partition.index)));
             fields.set(name, &sorted(replicas.collect()).join(","));
         }
         alter(call, &format!("topics/{topic}"), fields)?;
@@ -105,7 +109,10 @@ pub(super) fn clear(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
             }
         }
     }
-    unknown.map_or(Ok(()), |thrown| Err(thrown.in_future().into()))
+    match unknown {
+        Some(thrown) => Err(thrown.in_future().into()),
+        None => Ok(()),
+    }
 }
 
 fn alter(call: &mut Call, resource: &str, changes: Fields) -> Outcome {

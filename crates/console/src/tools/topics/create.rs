@@ -29,6 +29,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
     if partitions.is_some_and(|partitions| partitions < 1) {
         return Err(JavaException::illegal("The partitions must be greater than 0").into());
     }
+
     call.need_controller("createTopics")?;
     if name.is_empty() {
         return Err(JavaException::api(
@@ -53,18 +54,22 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         };
         return Err(JavaException::api(exception, &refusal.message.unwrap_or_default()).into());
     }
+
     let mut fields = assignment_fields(call, &replicas)?;
     for (field, number) in [
         (Setting::PARTITIONS, partitions),
         (Setting::REPLICATION_FACTOR, replication_factor),
     ] {
-        number.into_iter().for_each(|number| fields.set(field, &number));
+        if let Some(number) = number {
+            fields.set(field, &number);
+        }
     }
     fields.0.extend(configs.0.clone());
     let replication_factor =
         replication_factor.unwrap_or(call.world().setup().broker.default_replication_factor.into());
     call.try_admin(AdminCall::CreateTopic, &name, fields)?
         .map_err(|error| refusal(call, error, replication_factor))?;
+
     call.out(&format!("Created topic {name}."));
     note_if_not_simulated(call, &format!("topics/{name}"), &configs);
     let replication_factor = replicas.first().map_or(replication_factor, |first| first.len() as i64);
@@ -86,16 +91,22 @@ pub(super) fn create(call: &mut Call) -> Outcome {
 pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
     let before = call.partitions(topic).len() as i64;
     let count = call.options.number("partitions")?.unwrap_or(0);
-    let all = assignment(call)?;
+    let full_assignment = assignment(call)?;
     call.authorize(AdminApi::CreatePartitions, topic)?;
-    let new = all.get(before as usize..).unwrap_or_default();
-    let by_hand: Vec<usize> = new.iter().map(Vec::len).collect();
-    check_new_partitions(topic, count, (!all.is_empty()).then_some(&by_hand), call.image())
-        .map_err(JavaException::from_refusal)?;
+    // `--replica-assignment` also lists the partitions that exist.
+    let new_assignment = full_assignment.get(before as usize..).unwrap_or_default();
+    let replica_counts: Vec<usize> = new_assignment.iter().map(Vec::len).collect();
+    check_new_partitions(
+        topic,
+        count,
+        (!full_assignment.is_empty()).then_some(&replica_counts),
+        call.image(),
+    )
+    .map_err(JavaException::from_refusal)?;
     let replication_factor = call
         .state(&call.partitions(topic)[0])
         .map_or(0, |(_, state)| state.replicas.len());
-    let mut fields = assignment_fields(call, new)?;
+    let mut fields = assignment_fields(call, new_assignment)?;
     fields.set("partitions", &count);
     let added = call.try_admin(AdminCall::CreatePartitions, topic, fields)?;
     Ok(added.map_err(|error| refusal(call, error, replication_factor as i64))?)

@@ -21,6 +21,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
         None => chosen(call, true)?,
     };
     topics_by_hash(&mut topics);
+
     let filters = call.options.among(FILTERS);
     let only_overrides = call.options.has("topics-with-overrides");
     let mut dead_leader = None;
@@ -28,30 +29,34 @@ pub(super) fn describe(call: &Call) -> Outcome {
         call.authorize(AdminApi::DescribeTopicConfigs, topic)?;
         let configs = topic_configs(call, topic);
         let partitions = call.partitions(topic);
-        let minimum = configs
+        let min_isr = configs
             .iter()
             .find(|config| config.name == Setting::MIN_INSYNC_REPLICAS.name);
-        let minimum = minimum.and_then(|config| config.value.parse().ok()).unwrap_or(1);
-        let changed = configs.iter().filter(|config| !config.is_default());
-        let changed = joined(changed.map(|config| format!("{}={}", config.name, config.value)), ",");
+        let min_isr = min_isr.and_then(|config| config.value.parse().ok()).unwrap_or(1);
+        let overrides = configs.iter().filter(|config| !config.is_default());
+        let overrides = joined(overrides.map(|config| format!("{}={}", config.name, config.value)), ",");
         let states = partitions
             .iter()
             .filter_map(|partition| Some((partition.index, call.state(partition)?.1)));
-        if filters.is_empty() && !(only_overrides && changed.is_empty()) {
+        if filters.is_empty() && !(only_overrides && overrides.is_empty()) {
             let id = uuid(topic);
             let count = partitions.len();
             let factor = states.clone().next().map_or(0, |(_, first)| replication_factor(first));
             call.out(&format!(
-                "Topic: {topic}\tTopicId: {id}\tPartitionCount: {count}\tReplicationFactor: {factor}\tConfigs: {changed}"
+                "Topic: {topic}\tTopicId: {id}\tPartitionCount: {count}\tReplicationFactor: {factor}\tConfigs: {overrides}"
             ));
         }
-        for (index, state) in states.filter(|_| !only_overrides) {
+        if only_overrides {
+            continue;
+        }
+
+        for (index, state) in states {
             let leader = state.leader.filter(|leader| call.unfenced().contains(leader));
             dead_leader = dead_leader.or(leader.filter(|leader| !call.world().is_alive((*leader).into())));
             let passes = |filter: &&str| match *filter {
                 "under-replicated-partitions" => state.isr.len() < replication_factor(state),
-                "under-min-isr-partitions" => leader.is_none() || state.isr.len() < minimum,
-                "at-min-isr-partitions" => state.isr.len() == minimum,
+                "under-min-isr-partitions" => leader.is_none() || state.isr.len() < min_isr,
+                "at-min-isr-partitions" => state.isr.len() == min_isr,
                 _ => leader.is_none(),
             };
             if filters.is_empty() || filters.iter().any(passes) {
@@ -63,6 +68,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
             }
         }
     }
+
     if let Some(broker) = dead_leader.map(|broker| call.id(broker)) {
         let why = match call.world().active_controller() {
             Some(_) => "The controller has not noticed yet.",
