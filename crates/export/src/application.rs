@@ -14,22 +14,18 @@ pub(crate) fn commits_automatically(group: &GroupSetup) -> bool {
 
 /// Lists what the application of `group` must implement itself, in one or two sentences for each item.
 pub(crate) fn duties(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<String> {
-    let own = &setup.groups[group];
-    let dedup = "Store the id of each record with its effect, and skip a record whose id is there.";
-    let repair = || {
-        let millis = values.get(Setting::ORDER_TIMEOUT_MS);
-        format!("Hold a record until all earlier ones about the same thing are there, for at most {millis} ms.")
-    };
+    let group_setup = &setup.groups[group];
     let mut duties: Vec<String> = [
-        operation(own, values),
-        output(own, values),
+        operation(group_setup, values),
+        output(group_setup, values),
         workers(values),
-        commit(own, values),
+        commit(group_setup, values),
     ]
     .into_iter()
     .flatten()
     .collect();
-    let mut outputs = own
+
+    let mut outputs = group_setup
         .application
         .output_topics()
         .filter_map(|name| setup.find_topic(name));
@@ -37,11 +33,19 @@ pub(crate) fn duties(setup: &Setup, group: GroupIndex, values: &SettingValues) -
         duties.push("Send the counts of all keys of one subject to the same partition, for their merge.".to_owned());
     }
     duties.extend(failures(setup, group, values));
-    duties.extend(values.changed(Setting::SINK_DEDUP).map(|_| dedup.to_owned()));
-    duties.extend(values.changed(Setting::ORDER_REPAIR).map(|_| repair()));
+    if values.changed(Setting::SINK_DEDUP).is_some() {
+        duties.push("Store the id of each record with its effect, and skip a record whose id is there.".to_owned());
+    }
+    if values.changed(Setting::ORDER_REPAIR).is_some() {
+        let millis = values.get(Setting::ORDER_TIMEOUT_MS);
+        duties.push(format!(
+            "Hold a record until all earlier ones about the same thing are there, for at most {millis} ms."
+        ));
+    }
     duties
 }
 
+/// Describes what the application computes from its records, if it has a stream operation.
 fn operation(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let stream = &group.application.stream;
     Some(match values.changed(Setting::STREAM_OPERATION)?.as_str() {
@@ -62,6 +66,7 @@ fn operation(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     })
 }
 
+/// Describes where and how the application writes its results, if it has an output.
 fn output(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let application = &group.application;
     let is_streams = application.stream.is_kafka_streams();
@@ -87,6 +92,7 @@ fn workers(values: &SettingValues) -> Option<String> {
     ))
 }
 
+/// Describes when the application must commit, or for Kafka Streams how to close it. `None` if it need not do anything.
 fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let application = &group.application;
     let has_output = application.has_output();
@@ -96,10 +102,11 @@ fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
             .changed(Setting::LEAVE_GROUP_ON_CLOSE)
             .map(|_| "Close it with the option to leave the group.".to_owned());
     }
+    if commits_automatically(group) || application.has_transactions() {
+        return None;
+    }
+
     let when = match application.commit {
-        _ if commits_automatically(group) || application.has_transactions() => {
-            return None;
-        }
         _ if application.workers > 1 => "each partition up to its first record that is not finished",
         CommitStrategy::EachRecord if !has_output => "after each record",
         CommitStrategy::BeforeProcessing if !has_output => "after each poll(), before its records are processed",
@@ -108,11 +115,13 @@ fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     Some(format!("Commit {when}."))
 }
 
+/// Describes how the application must handle a record that fails: its retries, retry topics and dead letters.
 fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<String> {
-    let own = &setup.groups[group];
-    let application = &own.application;
+    let group_setup = &setup.groups[group];
+    let application = &group_setup.application;
     let is_streams = application.stream.is_kafka_streams();
     values.skip(&[Setting::FAILURE_POLICY, Setting::RETRY_DELAYS_MS, Setting::DEAD_LETTERS]);
+
     let wait = |attempts: u32| Some(format!("{} ms", application.delays.after(attempts)?.div_ceil(1_000)));
     let waits = joined((1..).map_while(wait), ", ");
     let mut duties = vec![match application.policy {
@@ -130,6 +139,7 @@ fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<Str
             "Send a record that fails to the next retry topic, and commit past it.".to_owned()
         }
     }];
+
     let isolation = if application.has_transactions() {
         " and isolation.level=read_committed"
     } else {
@@ -142,25 +152,33 @@ fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<Str
             "Read {} as the group {}, with auto.offset.reset=earliest{isolation}. Process each record {wait} after it \
              has failed.",
             setup.topic_for(group, role),
-            own.name_for(role),
+            group_setup.name_for(role),
         ));
     }
-    let once = "Give a broken record only one attempt. With Spring, name its exception in addNotRetryableExceptions().";
-    duties.extend(values.changed(Setting::RETRY_POISON).map(|_| once.to_owned()));
+
+    if values.changed(Setting::RETRY_POISON).is_some() {
+        let once =
+            "Give a broken record only one attempt. With Spring, name its exception in addNotRetryableExceptions().";
+        duties.push(once.to_owned());
+    }
     if application.has_dead_letters() {
         duties.push(format!(
             "After the last attempt, send the record to {}.",
             setup.topic_for(group, ConsumerRole::DeadLetter)
         ));
-        let redrive = values
-            .changed(Setting::REDRIVE_TO)
-            .map(|_| setup.topic_for(group, application.redrives_to()));
-        duties.extend(redrive.map(|topic| format!("Redrive the DLQ to {topic}.")));
+        if values.changed(Setting::REDRIVE_TO).is_some() {
+            let topic = setup.topic_for(group, application.redrives_to());
+            duties.push(format!("Redrive the DLQ to {topic}."));
+        }
     } else if application.tiers() > 0 || application.policy.blocks_consumer() {
         duties.push("After the last attempt, skip the record.".to_owned());
     }
-    let jitter = values.changed(Setting::RETRY_JITTER_PERCENT);
-    duties.extend(jitter.map(|percent| format!("Make each wait up to {percent} % longer or shorter, at random.")));
+
+    if let Some(percent) = values.changed(Setting::RETRY_JITTER_PERCENT) {
+        duties.push(format!(
+            "Make each wait up to {percent} % longer or shorter, at random."
+        ));
+    }
     if application.tiers() > 0 && values.changed(Setting::RETRY_KEEP_ORDER).is_some() {
         duties.push("While a record is retried, send the later records of its key after it.".to_owned());
     }

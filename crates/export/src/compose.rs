@@ -98,7 +98,9 @@ pub(crate) fn file(setup: &Setup) -> DesignFile {
         "Clients on the host connect to {}, without TLS or a password.",
         bootstrap_servers(setup)
     ));
+
     let shared = shared_settings(setup, &nodes, &values);
+    // These are covered by the script for the topics, or by the services below.
     for names in [
         topics::OF_SHARE_GROUPS,
         topics::QUOTAS,
@@ -113,6 +115,7 @@ pub(crate) fn file(setup: &Setup) -> DesignFile {
         values.skip(names);
     }
     values.list_the_rest(&mut lines);
+
     lines.line("\nx-shared: &shared");
     environment(&mut lines, "  ", &shared);
     lines.line("\nservices:");
@@ -123,7 +126,7 @@ pub(crate) fn file(setup: &Setup) -> DesignFile {
 
 /// Returns the brokers, followed by the dedicated controllers, which get ids that no broker has.
 fn nodes(setup: &Setup) -> Vec<Node> {
-    let combined = if setup.combined {
+    let combined_nodes = if setup.combined {
         setup.controllers.min(setup.brokers)
     } else {
         0
@@ -131,11 +134,11 @@ fn nodes(setup: &Setup) -> Vec<Node> {
     let broker = |number: u8| Node {
         id: setup.broker_ids.of(BrokerId(number)),
         broker: Some(BrokerId(number)),
-        is_controller: number <= combined,
+        is_controller: number <= combined_nodes,
     };
     let mut nodes: Vec<Node> = (1..=setup.brokers).map(broker).collect();
-    let free = (101..).filter(|id| nodes.iter().all(|node| node.id != *id));
-    let ids: Vec<u32> = free.take((setup.controllers - combined).into()).collect();
+    let free_ids = (101..).filter(|id| nodes.iter().all(|node| node.id != *id));
+    let ids: Vec<u32> = free_ids.take((setup.controllers - combined_nodes).into()).collect();
     nodes.extend(ids.into_iter().map(|id| Node {
         id,
         broker: None,
@@ -168,12 +171,12 @@ pub fn server_configs(setup: &Setup) -> Vec<(String, String)> {
 
 fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
     // Kafka cannot create its internal topics with more replicas than brokers.
-    let number = |name| values.get(name).parse().unwrap_or(u8::MAX).min(setup.brokers);
-    let transaction_log_replicas = number(Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
+    let replica_count = |name| values.get(name).parse().unwrap_or(u8::MAX).min(setup.brokers);
+    let transaction_log_replicas = replica_count(Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
     let internal = [
         (
             Setting::OFFSETS_TOPIC_REPLICATION_FACTOR.name,
-            number(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR),
+            replica_count(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR),
         ),
         (
             Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR.name,
@@ -181,11 +184,12 @@ fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
         ),
         (
             Setting::TRANSACTION_STATE_LOG_MIN_ISR.name,
-            number(Setting::TRANSACTION_STATE_LOG_MIN_ISR).min(transaction_log_replicas),
+            replica_count(Setting::TRANSACTION_STATE_LOG_MIN_ISR).min(transaction_log_replicas),
         ),
         ("share.coordinator.state.topic.replication.factor", setup.brokers.min(3)),
         ("share.coordinator.state.topic.min.isr", setup.brokers.min(2)),
     ];
+
     let mut all = Vec::from(internal.map(|(name, count)| (name, count.to_string())));
     all.extend(
         [topics::OF_REPLICATION, OF_SERVERS]
@@ -200,6 +204,8 @@ fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
         )
     }));
     let mut all: Settings = all.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
+
+    // A value outside the default range needs a wider range, too.
     for (setting, [min, max]) in BOUNDED {
         let Some(value) = values.changed(setting) else {
             continue;
@@ -219,6 +225,7 @@ fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
     all
 }
 
+/// Writes broker configs as the environment variables of the image, such as `KAFKA_NODE_ID` for `node.id`.
 fn environment(lines: &mut CommentedFile, indent: &str, settings: &[(impl AsRef<str>, String)]) {
     for (name, value) in settings {
         let variable = name.as_ref().to_uppercase().replace('.', "_");
@@ -226,12 +233,14 @@ fn environment(lines: &mut CommentedFile, indent: &str, settings: &[(impl AsRef<
     }
 }
 
+/// Writes the compose service of one broker or controller.
 fn service(lines: &mut CommentedFile, setup: &Setup, node: &Node) {
     let name = node.name();
     lines.line(format_args!("  {name}:\n    image: {IMAGE}"));
+
     let mut roles = Vec::new();
     let mut listeners = Vec::new();
-    let mut own = Vec::new();
+    let mut broker_settings = Vec::new();
     if let Some(broker) = node.broker {
         let port = FIRST_PORT + u16::from(broker.0) - 1;
         lines.line(format_args!(
@@ -243,7 +252,7 @@ fn service(lines: &mut CommentedFile, setup: &Setup, node: &Node) {
         lines.line("      interval: 2s\n      retries: 90");
         roles.push("broker");
         listeners.push(format!("INTERNAL://:{INTERNAL_PORT},HOST://:{port}"));
-        own.push((
+        broker_settings.push((
             "advertised.listeners",
             format!("INTERNAL://{name}:{INTERNAL_PORT},HOST://localhost:{port}"),
         ));
@@ -252,20 +261,21 @@ fn service(lines: &mut CommentedFile, setup: &Setup, node: &Node) {
         let rack = setup
             .rack_of(broker)
             .or_else(|| Some(racks[usize::from(broker.0 - 1).checked_rem(racks.len())?]));
-        own.extend(rack.map(|rack| ("broker.rack", rack.to_owned())));
+        broker_settings.extend(rack.map(|rack| ("broker.rack", rack.to_owned())));
     }
     if node.is_controller {
         roles.push("controller");
         listeners.push(format!("CONTROLLER://{name}:{CONTROLLER_PORT}"));
     }
-    let first = [
+
+    let node_settings = [
         ("node.id", node.id.to_string()),
         (Setting::PROCESS_ROLES.name, roles.join(",")),
         ("listeners", listeners.join(",")),
     ];
     lines.line("    environment:\n      <<: *shared");
-    environment(lines, "      ", &first);
-    environment(lines, "      ", &own);
+    environment(lines, "      ", &node_settings);
+    environment(lines, "      ", &broker_settings);
     lines.line("");
 }
 

@@ -31,10 +31,10 @@ const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 /// Generates the config file of a group's consumers, and that of their producer if they have one. Returns no files for
 /// the placeholder group of a topic without consumers.
 pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
-    let own = &setup.groups[group];
+    let group_setup = &setup.groups[group];
     let values = SettingValues::of_group(setup, group);
-    let name = own.name();
-    let application = &own.application;
+    let name = group_setup.name();
+    let application = &group_setup.application;
     let topics: Vec<&str> = setup
         .topics_of(group)
         .iter()
@@ -43,6 +43,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
     if setup.is_spare_group(group) {
         return Vec::new();
     }
+
     let is_streams = application.stream.is_kafka_streams();
     let (stem, kind) = if is_streams {
         ("streams", "Kafka Streams application")
@@ -56,7 +57,10 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
             joined(topics, " and ")
         ),
     );
-    lines.comment(&format!("Run it in {}.", counted(own.consumers.into(), "instance")));
+    lines.comment(&format!(
+        "Run it in {}.",
+        counted(group_setup.consumers.into(), "instance")
+    ));
     lines.set("bootstrap.servers", bootstrap_servers(setup));
     if is_streams {
         streams(&mut lines, setup, group, &values);
@@ -71,6 +75,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
         if is_streams { "main.consumer." } else { "" },
         &values,
     );
+
     lines.paragraph("Kafka has no settings for the following. The application must do it:");
     for duty in application::duties(setup, group, &values) {
         lines.comment(&format!("- {duty}"));
@@ -83,13 +88,14 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
         Setting::DEAD_LETTER_MAX_MESSAGE_BYTES,
     ]);
     values.list_the_rest(&mut lines);
-    let has_producer = application.forwards_records() || application.has_output() && !is_streams;
+
+    let has_producer = application.forwards_records() || (application.has_output() && !is_streams);
     let is_transactional = application.has_transactions() && !is_streams;
-    let producer = has_producer.then(|| producer::of_group(setup, group, is_transactional));
-    [lines.into_file(format!("{stem}-{name}"))]
-        .into_iter()
-        .chain(producer)
-        .collect()
+    let mut files = vec![lines.into_file(format!("{stem}-{name}"))];
+    if has_producer {
+        files.push(producer::of_group(setup, group, is_transactional));
+    }
+    files
 }
 
 fn deserializers(lines: &mut CommentedFile) {
@@ -112,26 +118,31 @@ fn allowed(values: &SettingValues, settings: &[&'static Setting], protocol: Prot
     changed
 }
 
+/// Writes the configs of a group that uses a plain `KafkaConsumer`.
 fn consumer(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: &SettingValues) {
-    let own = &setup.groups[group];
-    let protocol = own.consumer.protocol;
-    lines.set(Setting::GROUP_ID, own.name());
+    let group_setup = &setup.groups[group];
+    let protocol = group_setup.consumer.protocol;
+    lines.set(Setting::GROUP_ID, group_setup.name());
     deserializers(lines);
     // For these two, the simulator's default is not Kafka's.
     lines.set(Setting::AUTO_OFFSET_RESET, values.get(Setting::AUTO_OFFSET_RESET));
-    lines.set(Setting::ENABLE_AUTO_COMMIT, application::commits_automatically(own));
+    lines.set(
+        Setting::ENABLE_AUTO_COMMIT,
+        application::commits_automatically(group_setup),
+    );
     values.skip(&[Setting::ENABLE_AUTO_COMMIT]);
     if protocol == Protocol::Consumer {
         lines.set(Setting::GROUP_PROTOCOL, values.get(Setting::GROUP_PROTOCOL));
     }
-    let own_names = [
+
+    let consumer_only = [
         Setting::AUTO_COMMIT_INTERVAL_MS,
         Setting::ISOLATION_LEVEL,
         Setting::MAX_POLL_RECORDS,
         Setting::PARTITION_ASSIGNMENT_STRATEGY,
         Setting::GROUP_REMOTE_ASSIGNOR,
     ];
-    for (name, value) in [&own_names, OF_FETCHING]
+    for (name, value) in [&consumer_only, OF_FETCHING]
         .iter()
         .flat_map(|names| allowed(values, names, protocol))
     {
@@ -158,21 +169,26 @@ fn assignor_classes(strategies: &str) -> String {
     joined(strategies.split(',').map(class), ",")
 }
 
+/// Writes the configs of a Kafka Streams application, and those that it passes on to its consumer and producer.
 fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: &SettingValues) {
-    let own = &setup.groups[group];
+    let group_setup = &setup.groups[group];
     let topic = setup.topics_of(group)[0];
-    let application = &own.application;
-    let protocol = own.consumer.protocol;
-    let of_topic = SettingValues::of_topic(setup, topic);
+    let application = &group_setup.application;
+    let protocol = group_setup.consumer.protocol;
+    let topic_values = SettingValues::of_topic(setup, topic);
     let is_exactly_once = application.guarantee == Guarantee::ExactlyOnce;
-    lines.set("application.id", own.name());
+
+    lines.set("application.id", group_setup.name());
     for part in ["key", "value"] {
         lines.set(
             format!("default.{part}.serde"),
             format_args!("{SERIALIZATION}.Serdes$StringSerde"),
         );
     }
-    lines.set(Setting::REPLICATION_FACTOR, of_topic.get(Setting::REPLICATION_FACTOR));
+    lines.set(
+        Setting::REPLICATION_FACTOR,
+        topic_values.get(Setting::REPLICATION_FACTOR),
+    );
     lines.set(
         Setting::PROCESSING_GUARANTEE,
         if is_exactly_once {
@@ -195,25 +211,28 @@ fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: 
         let handler = "org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler";
         lines.set("processing.exception.handler", handler);
     }
+
     // For these, Kafka Streams has other defaults than the clients.
     for name in [Setting::AUTO_OFFSET_RESET, Setting::MAX_POLL_RECORDS] {
         lines.set(format!("main.consumer.{name}"), values.get(name));
     }
-    lines.set("producer.linger.ms", of_topic.get(Setting::LINGER_MS));
+    lines.set("producer.linger.ms", topic_values.get(Setting::LINGER_MS));
     if is_exactly_once {
         lines.set(
             "producer.transaction.timeout.ms",
-            of_topic.get(Setting::TRANSACTION_TIMEOUT_MS),
+            topic_values.get(Setting::TRANSACTION_TIMEOUT_MS),
         );
     }
-    let isolation = values
-        .all_changed(&[Setting::ISOLATION_LEVEL])
-        .into_iter()
-        .filter(|_| !is_exactly_once);
-    for (name, value) in allowed(values, OF_FETCHING, protocol).into_iter().chain(isolation) {
+
+    let isolation = values.all_changed(&[Setting::ISOLATION_LEVEL]);
+    let mut consumer_configs = allowed(values, OF_FETCHING, protocol);
+    if !is_exactly_once {
+        consumer_configs.extend(isolation);
+    }
+    for (name, value) in consumer_configs {
         lines.set(format!("main.consumer.{name}"), value);
     }
-    for (name, value) in of_topic.all_changed(OF_SENDING) {
+    for (name, value) in topic_values.all_changed(OF_SENDING) {
         lines.set(format!("producer.{name}"), value);
     }
 }
@@ -236,28 +255,27 @@ fn identity(lines: &mut CommentedFile, setup: &Setup, prefix: &str, values: &Set
     }
 }
 
+/// Generates the config file of the consumers of each share group.
 pub(crate) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile> {
     setup.share_groups().map(|(topic, group)| {
         let name = &group.name;
-        let read = &setup.topics[topic].name;
+        let topic_name = &setup.topics[topic].name;
         let mut lines = CommentedFile::new(
             "",
-            format!("The settings of the share group {name}, which reads {read}."),
+            format!("The settings of the share group {name}, which reads {topic_name}."),
         );
         let instances = counted(group.consumers.into(), "instance");
         lines.comment(&format!("Run a KafkaShareConsumer in {instances}."));
         lines.set("bootstrap.servers", bootstrap_servers(setup));
         lines.set(Setting::GROUP_ID, name);
         deserializers(&mut lines);
+
         let mut changed = SettingValues::of_topic(setup, topic)
             .all_changed(&[Setting::SHARE_ACKNOWLEDGEMENT_MODE, Setting::SHARE_ACQUIRE_MODE]);
         // The members of a share group run the application of the topic's first consumer group.
-        let first = setup.groups_of(topic).next();
-        changed.extend(
-            first
-                .iter()
-                .flat_map(|group| SettingValues::of_group(setup, *group).all_changed(&[Setting::MAX_POLL_RECORDS])),
-        );
+        if let Some(first_group) = setup.groups_of(topic).next() {
+            changed.extend(SettingValues::of_group(setup, first_group).all_changed(&[Setting::MAX_POLL_RECORDS]));
+        }
         changed.iter().for_each(|(name, value)| lines.set(name, value));
         lines.into_file(format!("share-consumer-{name}"))
     })

@@ -46,19 +46,20 @@ const OF_OTHER_FILES: &[&Setting] = &[
 /// Whether `topic` has standalone producers. If a group's application writes to the topic, they count only if they send
 /// records.
 pub fn has_producers(setup: &Setup, topic: TopicIndex) -> bool {
-    let own = &setup.topics[topic];
-    let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
+    let topic_setup = &setup.topics[topic];
+    let mut output_topics = setup.groups.iter().flat_map(|group| group.application.written_topics());
     let is_silent = SettingValues::of_topic(setup, topic).get(Setting::RATE) == "0"
-        && own.workload.rate.bursts.is_empty()
-        && own.workload.listed.is_empty();
-    own.producers > 0 && !(is_silent && written.any(|name| name == own.name))
+        && topic_setup.workload.rate.bursts.is_empty()
+        && topic_setup.workload.listed.is_empty();
+    topic_setup.producers > 0 && !(is_silent && output_topics.any(|name| name == topic_setup.name))
 }
 
+/// Generates the config of the standalone producers of `topic`.
 pub(crate) fn of_topic(setup: &Setup, topic: TopicIndex) -> DesignFile {
-    let own = &setup.topics[topic];
+    let topic_setup = &setup.topics[topic];
     let values = SettingValues::of_topic(setup, topic);
-    let mut lines = CommentedFile::new("", format!("The settings of the producers of {}.", own.name));
-    settings(&mut lines, setup, &own.producer, &values);
+    let mut lines = CommentedFile::new("", format!("The settings of the producers of {}.", topic_setup.name));
+    settings(&mut lines, setup, &topic_setup.producer, &values);
     if let Some(id) = values.changed(Setting::TRANSACTIONAL_ID) {
         let is_numbered = values.get(Setting::TRANSACTION_ID_SUFFIX) == "number";
         transactions(
@@ -71,55 +72,66 @@ pub(crate) fn of_topic(setup: &Setup, topic: TopicIndex) -> DesignFile {
             millis => format!("The application must commit each transaction {millis} ms after its first record."),
         });
     }
-    lines.paragraph(&format!("The application must {}", key_rule(&own.workload.key)));
+
+    lines.paragraph(&format!("The application must {}", key_rule(&topic_setup.workload.key)));
     if let Some(limits) = values.changed(Setting::SEND_LIMIT) {
         lines.comment(&format!(
             "It must send at most this many records a second about these keys: {limits}"
         ));
     }
+
     for names in [topics::OF_LOG, topics::OF_REPLICATION, OF_OTHER_FILES, &[Setting::KEY]] {
         values.skip(names);
     }
     values.list_the_rest(&mut lines);
-    lines.into_file(format!("producer-{}", own.name))
+    lines.into_file(format!("producer-{}", topic_setup.name))
 }
 
 /// Generates the config of the producer that each consumer of `group` uses, based on the producer of the group's first
 /// topic, with `acks=all`. With `is_transactional`, its records and the group's offsets share one transaction.
 pub(crate) fn of_group(setup: &Setup, group: GroupIndex, is_transactional: bool) -> DesignFile {
-    let own = &setup.groups[group];
+    let group_setup = &setup.groups[group];
     let topic = setup.topics_of(group)[0];
-    let mut alone = Setup::new(0, "topic");
-    alone.topics[0].producer = setup.topics[topic].producer.clone();
-    alone.topics[0].producer.client_id = own.consumer.client_id.clone();
+
+    // Settings are applied to a `Setup` and read from one, so this producer gets a setup of its own.
+    let mut scratch = Setup::new(0, "topic");
+    scratch.topics[0].producer = setup.topics[topic].producer.clone();
+    scratch.topics[0].producer.client_id = group_setup.consumer.client_id.clone();
     let mut changes = vec![(Setting::ACKS, "all")];
-    if !own.application.has_output() {
+    if !group_setup.application.has_output() {
         // The application calls `flush()` after each retry record or dead letter.
         changes.push((Setting::LINGER_MS, "0"));
-        let overrides = own.application.copies.producer.0.iter();
+        let overrides = group_setup.application.copies.producer.0.iter();
         changes.extend(overrides.filter_map(|(name, value)| Some((Setting::find(name)?, value.as_str()))));
     }
     for (setting, value) in changes {
-        let applied = setting.apply(value, &mut alone);
+        let applied = setting.apply(value, &mut scratch);
         debug_assert_eq!(applied, Ok(()), "the form of retry.producer has checked the value");
     }
     if is_transactional {
-        let producer = &mut alone.topics[0].producer;
-        (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
+        let producer = &mut scratch.topics[0].producer;
+        // Transactions need idempotence, which needs retries and limits the requests in flight.
+        producer.enable_idempotence = true;
+        producer.retries = producer.retries.max(1);
         producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MAX_IN_FLIGHT);
     }
-    let values = SettingValues::of_topic(&alone, TopicIndex::FIRST);
+
+    let values = SettingValues::of_topic(&scratch, TopicIndex::FIRST);
     let mut lines = CommentedFile::new(
         "",
-        format!("The settings of the producer in each consumer of {}.", own.name()),
+        format!(
+            "The settings of the producer in each consumer of {}.",
+            group_setup.name()
+        ),
     );
-    settings(&mut lines, setup, &alone.topics[0].producer, &values);
+    settings(&mut lines, setup, &scratch.topics[0].producer, &values);
     if is_transactional {
-        transactions(&mut lines, &format!("{}-1", own.name()), &values);
+        transactions(&mut lines, &format!("{}-1", group_setup.name()), &values);
     }
-    lines.into_file(format!("producer-in-{}", own.name()))
+    lines.into_file(format!("producer-in-{}", group_setup.name()))
 }
 
+/// Writes the configs of any producer. `values` are those of the topic that has `config`.
 fn settings(lines: &mut CommentedFile, setup: &Setup, config: &ProducerConfig, values: &SettingValues) {
     if let Some(library) = values
         .changed(Setting::PRODUCER_CLIENT)
@@ -151,6 +163,8 @@ fn settings(lines: &mut CommentedFile, setup: &Setup, config: &ProducerConfig, v
             .iter()
             .for_each(|(name, value)| lines.set(name, value));
     }
+
+    // The timeout must cover `linger.ms` and `request.timeout.ms`, each of which is rounded up by itself.
     if config.delivery_timeout() != ProducerConfig::default().delivery_timeout() {
         let min_timeout_ms: u64 = [config.linger_us, config.request_timeout_us]
             .iter()
@@ -161,6 +175,7 @@ fn settings(lines: &mut CommentedFile, setup: &Setup, config: &ProducerConfig, v
             config.delivery_timeout().div_ceil(1_000).max(min_timeout_ms),
         );
     }
+
     match values.changed(Setting::PARTITIONER_CLASS).as_deref() {
         None => {}
         Some("round-robin") => lines.set(

@@ -62,17 +62,18 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
         super::FIRST_PORT
     ));
     lines.line("PATH=\"${KAFKA_BIN:+$KAFKA_BIN:}$PATH\"");
+
     for (index, topic) in setup.indexed_topics() {
         let configs = topic_configs(setup, index);
-        let placed = topic.assignment.replicas(
+        let assignment = topic.assignment.replicas(
             topic.partitions,
             topic.replication_factor,
             &setup.broker_ids,
             setup.brokers,
         );
         let ids = |replicas: &Vec<BrokerId>| joined(replicas.iter().map(|broker| setup.broker_ids.of(*broker)), ":");
-        let size = match placed {
-            Some(placed) => format!("--replica-assignment {}", joined(placed.iter().map(ids), ",")),
+        let size = match assignment {
+            Some(assignment) => format!("--replica-assignment {}", joined(assignment.iter().map(ids), ",")),
             None => size(setup, index),
         };
         lines.line("");
@@ -82,6 +83,7 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
         .group_indexes()
         .for_each(|group| side_topics(&mut lines, setup, group));
     share_groups(&mut lines, setup);
+
     let quotas = SettingValues::of_cluster(setup).all_changed(QUOTAS);
     if !quotas.is_empty() {
         lines.paragraph("The quota of each client id.");
@@ -99,14 +101,14 @@ pub fn topic_configs(setup: &Setup, topic: TopicIndex) -> Vec<(&'static str, Str
 
 /// Returns the configs that a group's retry topic or DLQ is created with.
 pub fn side_topic_configs(setup: &Setup, group: GroupIndex, role: ConsumerRole) -> Vec<(&'static str, String)> {
-    let like = setup.topics_of(group)[0];
+    let source_topic = setup.topics_of(group)[0];
     let limit = setup.groups[group]
         .application
         .copies
         .limit_for(role)
         .map(|bytes| bytes.to_string());
-    let limit = limit.or_else(|| SettingValues::of_topic(setup, like).changed(Setting::MAX_MESSAGE_BYTES));
-    let mut configs = replication(setup, like);
+    let limit = limit.or_else(|| SettingValues::of_topic(setup, source_topic).changed(Setting::MAX_MESSAGE_BYTES));
+    let mut configs = replication(setup, source_topic);
     configs.extend(limit.map(|bytes| (Setting::MAX_MESSAGE_BYTES.name, bytes)));
     configs
 }
@@ -133,39 +135,57 @@ fn replication(setup: &Setup, topic: TopicIndex) -> Configs {
 /// Writes the commands that create a group's retry topics and dead-letter topic. They are modelled on its first topic,
 /// but without its retention or compaction settings.
 fn side_topics(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex) {
-    let own = &setup.groups[group];
-    let like = setup.topics_of(group)[0];
-    if !own.side_roles().is_empty() {
-        lines.paragraph(&format!("For the records that fail in the group {}.", own.name()));
+    let group_setup = &setup.groups[group];
+    let source_topic = setup.topics_of(group)[0];
+    if !group_setup.side_roles().is_empty() {
+        lines.paragraph(&format!(
+            "For the records that fail in the group {}.",
+            group_setup.name()
+        ));
     }
-    for role in own.side_roles() {
+    for role in group_setup.side_roles() {
         let configs = side_topic_configs(setup, group, role);
-        create(lines, &setup.topic_for(group, role), &size(setup, like), &configs);
+        create(
+            lines,
+            &setup.topic_for(group, role),
+            &size(setup, source_topic),
+            &configs,
+        );
     }
 }
 
+/// Writes the commands that configure the share groups and their dead-letter topic.
 fn share_groups(lines: &mut CommentedFile, setup: &Setup) {
     let cluster = SettingValues::of_cluster(setup);
-    let letters = cluster.get(DEAD_LETTERS);
+    let dead_letter_topic = cluster.get(DEAD_LETTERS);
     let mut configs = cluster.all_changed(OF_SHARE_GROUPS);
-    if setup.share_groups().next().is_some() && letters.starts_with(DEAD_LETTER_PREFIX) {
+    if setup.share_groups().next().is_some() && dead_letter_topic.starts_with(DEAD_LETTER_PREFIX) {
         lines.paragraph("For the records that share groups give up (KIP-1191).");
-        let mut of_topic = vec![("errors.deadletterqueue.group.enable", "true".to_owned())];
-        if let Some((_, like)) = setup.share_dead_letter_topic() {
-            of_topic.extend(replication(setup, like));
-            create(lines, &letters, &size(setup, like), &of_topic);
+        let mut topic_configs = vec![("errors.deadletterqueue.group.enable", "true".to_owned())];
+        if let Some((_, source_topic)) = setup.share_dead_letter_topic() {
+            topic_configs.extend(replication(setup, source_topic));
+            create(lines, &dead_letter_topic, &size(setup, source_topic), &topic_configs);
         } else {
-            alter(lines, &format!("topics --entity-name {}", quote(&letters)), &of_topic);
+            alter(
+                lines,
+                &format!("topics --entity-name {}", quote(&dead_letter_topic)),
+                &topic_configs,
+            );
         }
         // By default, a dead letter has neither a key nor a value.
         configs.push(("errors.deadletterqueue.copy.record.enable", "true".to_owned()));
     }
-    for (_, group) in setup.share_groups().filter(|_| !configs.is_empty()) {
+
+    if configs.is_empty() {
+        return;
+    }
+    for (_, group) in setup.share_groups() {
         lines.line("");
         alter(lines, &format!("groups --entity-name {}", quote(&group.name)), &configs);
     }
 }
 
+/// Writes the commands that create a topic. `size` has the options for its partitions and replicas.
 fn create(lines: &mut CommentedFile, name: &str, size: &str, configs: &[(&str, String)]) {
     let option = |(name, value): &(&str, String)| {
         // The simulator adds `log.` to distinguish this config from the producer's config of the same name.

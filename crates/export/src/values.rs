@@ -49,7 +49,8 @@ impl<'a> SettingValues<'a> {
 
     /// The value of a setting in this scope; `None` if it is the default.
     pub(crate) fn changed(&self, setting: &'static Setting) -> Option<String> {
-        Some(self.get(setting)).filter(|value| *value != setting.default())
+        let value = self.get(setting);
+        (value != setting.default()).then_some(value)
     }
 
     /// Returns the name and value of each of `settings` that differs from its default.

@@ -53,6 +53,7 @@ impl BrokerFailure {
         failures.into_values().collect()
     }
 
+    /// Lists `partition` under each effect that this failure has on it. `down` has the brokers that are down already.
     fn add(&mut self, topic: &Topic, partition: &Partition, down: &BTreeSet<u32>) {
         let mut before = partition.state();
         // Only the election matters here, so a reassignment in progress must not complete.

@@ -101,6 +101,7 @@ impl Report {
     }
 }
 
+/// Lists what the output does not show, and what the report assumes instead.
 fn assumptions(cluster: &Cluster) -> Vec<String> {
     let about_topics = |applies: fn(&Topic) -> bool, sentence: fn(String) -> String| {
         let topics: Vec<&Topic> = cluster.topics.iter().filter(|topic| applies(topic)).collect();

@@ -58,6 +58,7 @@ struct Simulation<'c> {
 }
 
 impl<'c> Simulation<'c> {
+    /// Chooses the partitions and brokers that fit within the limits of a run.
     fn new(cluster: &Cluster, topic: &'c Topic) -> Result<Self, String> {
         let down = cluster.brokers_down();
         let max_brokers = usize::from(Limits::MAX_BROKERS);
@@ -71,11 +72,12 @@ impl<'c> Simulation<'c> {
         let mut actions = SPARE_ACTIONS;
         for partition in candidates {
             let new_brokers = partition.replicas.iter().filter(|id| !brokers.contains(*id)).count();
+            // Each follower that is out of sync takes one action to fall behind.
             let new_actions = 1 + out_of_sync(partition).count();
-            if brokers.len() + new_brokers <= max_brokers
+            let fits = brokers.len() + new_brokers <= max_brokers
                 && actions + new_actions <= Plan::MAX_ACTIONS
-                && partitions.len() < Limits::MAX_PARTITIONS.into()
-            {
+                && partitions.len() < Limits::MAX_PARTITIONS.into();
+            if fits {
                 brokers.extend(&partition.replicas);
                 actions += new_actions;
                 partitions.push(partition);
@@ -102,6 +104,7 @@ impl<'c> Simulation<'c> {
         })
     }
 
+    /// Returns the settings and the actions that lead to the described state.
     fn script(&self) -> Script {
         let placed = PlacedTopic {
             name: self.topic.name.clone(),
@@ -122,7 +125,8 @@ impl<'c> Simulation<'c> {
         self.fall_behind(&mut script, FALL_BEHIND_MS, false);
         let is_degraded = |partition: &&Partition| partition.leader.is_none() || out_of_sync(partition).count() > 0;
         if placed.min_isr > 1 && self.partitions.iter().any(is_degraded) {
-            let (name, setting) = (placed.name_in_run(), Setting::MIN_INSYNC_REPLICAS.name);
+            let name = placed.name_in_run();
+            let setting = Setting::MIN_INSYNC_REPLICAS.name;
             let value = placed.min_isr_in_run();
             script.act(CLEAR_ELR_MS, format!("alter-configs:topics/{name}:{setting}={value}"));
         }

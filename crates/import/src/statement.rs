@@ -42,9 +42,12 @@ impl Statement {
         [one, several]: [&str; 2],
         rest: &str,
     ) -> Option<Self> {
+        if list.is_empty() {
+            return None;
+        }
         let subject = counted(list.len() as u64, "partition");
         let verb = for_count(list.len(), one, several);
-        (!list.is_empty()).then(|| Self {
+        Some(Self {
             severity,
             text: format!("{subject} {verb} {rest}"),
             partitions: list.names(),

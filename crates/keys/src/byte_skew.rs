@@ -33,6 +33,7 @@ impl ByteSkew {
         Self::find(ids.map(|key| (keys.value_bytes(key), keys.tally(key).weight)))
     }
 
+    /// Finds the item with the most bytes, among those with large records. `None` without bytes or weight.
     fn find(bytes_and_weights: impl Iterator<Item = (u64, Weight)> + Clone) -> Option<Self> {
         let all_bytes: u64 = bytes_and_weights.clone().map(|(bytes, _)| bytes).sum();
         let all_weight: Weight = bytes_and_weights.clone().map(|(_, weight)| weight).sum();

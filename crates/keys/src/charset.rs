@@ -49,7 +49,7 @@ impl Charset {
 /// archives and Parquet files are not text.
 pub(crate) fn is_text(start: &[u8]) -> bool {
     let text = Charset::from_start(start).decode(start);
-    let odd: usize = text
+    let binary_bytes: usize = text
         .utf8_chunks()
         .map(|chunk| {
             let controls = chunk
@@ -59,7 +59,7 @@ pub(crate) fn is_text(start: &[u8]) -> bool {
             controls.count() + chunk.invalid().len()
         })
         .sum();
-    8 * odd <= text.len()
+    8 * binary_bytes <= text.len()
 }
 
 /// Converts a file to UTF-8, in chunks of any size.
@@ -107,6 +107,7 @@ impl Decoder {
         }
     }
 
+    /// Appends one UTF-16 code unit. A high surrogate (from 0xd800) waits for its low surrogate (from 0xdc00).
     fn unit(&mut self, unit: u16, text: &mut Vec<u8>) {
         let code = match (self.first.take(), unit) {
             (Some(first), 0xdc00..0xe000) => 0x1_0000 + ((u32::from(first) & 0x3ff) << 10 | u32::from(unit) & 0x3ff),

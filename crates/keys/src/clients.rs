@@ -54,6 +54,8 @@ pub fn client_placements(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
     for placement in &mut placements {
         placement.is_javas = placement.clients.iter().any(|client| client.is_java());
     }
+
+    // `false` sorts before `true`.
     sort_by_key(&mut placements, |placement| {
         let partition = placement.partition;
         (!placement.is_javas, partition.is_none(), partition)
@@ -87,19 +89,23 @@ pub struct Disagreement {
 /// Hashes each key twice.
 #[must_use]
 pub fn disagreement(keys: &Keys, partitions: u32, one: ClientHash, other: ClientHash) -> Disagreement {
-    let mut apart = Disagreement::default();
-    for at in keys.ids().filter(|_| partitions > 0) {
-        let partition_of = |client: ClientHash| client.partition(&keys.bytes(at), partitions);
+    let mut disputed = Disagreement::default();
+    if partitions == 0 {
+        return disputed;
+    }
+
+    for key in keys.ids() {
+        let partition_of = |client: ClientHash| client.partition(&keys.bytes(key), partitions);
         if partition_of(one).is_none_or(|partition| partition_of(other) != Some(partition)) {
-            let Tally { rows, weight } = keys.tally(at);
-            apart.keys += 1;
-            apart.tally.rows += rows;
-            apart.tally.weight += weight;
+            let Tally { rows, weight } = keys.tally(key);
+            disputed.keys += 1;
+            disputed.tally.rows += rows;
+            disputed.tally.weight += weight;
         }
     }
     let total = keys.total().weight;
-    apart.weight_permille = (apart.tally.weight * 1000).checked_div(total).unwrap_or(0) as u32;
-    apart
+    disputed.weight_permille = (disputed.tally.weight * 1000).checked_div(total).unwrap_or(0) as u32;
+    disputed
 }
 
 #[cfg(test)]

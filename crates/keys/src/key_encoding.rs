@@ -126,7 +126,12 @@ fn unescape(text: &str) -> Option<Vec<u8>> {
             let (number, after) = rest.split_at_checked(digits)?;
             rest = after;
             let is_hex = number.bytes().all(|digit| digit.is_ascii_hexdigit());
-            is_hex.then(|| u32::from_str_radix(number, 16).ok())?
+            // `from_str_radix` alone would accept a plus sign.
+            if is_hex {
+                u32::from_str_radix(number, 16).ok()
+            } else {
+                None
+            }
         };
         match kind {
             b'x' => bytes.push(number(2)? as u8),

@@ -93,8 +93,9 @@ impl KeyPartitions {
             let share = percent_exact(share.permille.into());
             format!("In the file, partition {busiest} is the busiest, with {share} of the {whole}.")
         }];
-        sentences
-            .extend(ByteSkew::of_partitions(&shares).map(|skew| skew.sentence(&format!("Partition {}", skew.index))));
+        if let Some(skew) = ByteSkew::of_partitions(&shares) {
+            sentences.push(skew.sentence(&format!("Partition {}", skew.index)));
+        }
         match self.keys_in_several() {
             0 => {}
             1 => sentences.push("1 key is in more than one partition, so its records have no ordering.".to_owned()),
@@ -111,7 +112,11 @@ impl KeyPartitions {
         if partition >= MAX_PARTITIONS {
             return;
         }
-        self.switches += u64::from(self.latest.replace(partition).is_some_and(|latest| latest != partition));
+        if self.latest.is_some_and(|latest| latest != partition) {
+            self.switches += 1;
+        }
+        self.latest = Some(partition);
+
         let is_new_here = key.is_some_and(|key| self.add_partition(key, partition));
         if self.loads.len() <= partition as usize {
             self.loads.resize(partition as usize + 1, PartitionShare::default());

@@ -69,8 +69,8 @@ impl Keys {
     pub fn weighted<'a>(list: impl IntoIterator<Item = (&'a str, Weight)>) -> Self {
         let mut keys = Self::default();
         for (key, weight) in list {
-            let at = keys.insert(key, hash_of(key.as_bytes())) as usize;
-            keys.weights[at] = weight;
+            let index = keys.insert(key, hash_of(key.as_bytes())) as usize;
+            keys.weights[index] = weight;
             keys.total.weight += weight;
         }
         keys
@@ -104,32 +104,32 @@ impl Keys {
 
     /// The text of a key, as in its first row; empty if there is no such key.
     #[must_use]
-    pub fn key(&self, at: KeyIndex) -> &str {
-        let at = at as usize;
-        let Some(end) = self.ends.get(at) else { return "" };
-        let start = at.checked_sub(1).map_or(0, |before| self.ends[before]);
+    pub fn key(&self, index: KeyIndex) -> &str {
+        let index = index as usize;
+        let Some(end) = self.ends.get(index) else { return "" };
+        let start = index.checked_sub(1).map_or(0, |before| self.ends[before]);
         &self.text[start as usize..*end as usize]
     }
 
     /// The bytes of a key, which a partitioner hashes.
     #[must_use]
-    pub fn bytes(&self, at: KeyIndex) -> Cow<'_, [u8]> {
+    pub fn bytes(&self, index: KeyIndex) -> Cow<'_, [u8]> {
         // The text was decoded successfully before the key was added.
-        self.encoding_of(at).bytes(self.key(at)).unwrap_or_default()
+        self.encoding_of(index).bytes(self.key(index)).unwrap_or_default()
     }
 
-    /// Returns whether the key at index `at` has exactly the bytes `key`.
-    pub(crate) fn is(&self, at: KeyIndex, key: &[u8]) -> bool {
+    /// Returns whether the key at `index` has exactly the bytes `key`.
+    pub(crate) fn is(&self, index: KeyIndex, key: &[u8]) -> bool {
         if self.encoding == KeyEncoding::Text && self.escaped.is_empty() {
-            return self.key(at).as_bytes() == key;
+            return self.key(index).as_bytes() == key;
         }
-        *self.bytes(at) == *key
+        *self.bytes(index) == *key
     }
 
     /// The encoding of a key's text.
     #[must_use]
-    pub fn encoding_of(&self, at: KeyIndex) -> KeyEncoding {
-        if self.escaped.contains(&at) {
+    pub fn encoding_of(&self, index: KeyIndex) -> KeyEncoding {
+        if self.escaped.contains(&index) {
             KeyEncoding::Escaped
         } else {
             self.encoding
@@ -138,23 +138,23 @@ impl Keys {
 
     /// The number of rows of a key, and their weight.
     #[must_use]
-    pub fn tally(&self, at: KeyIndex) -> Tally {
-        let at = at as usize;
+    pub fn tally(&self, index: KeyIndex) -> Tally {
+        let index = index as usize;
         Tally {
-            rows: self.rows.get(at).copied().unwrap_or(0),
-            weight: self.weights.get(at).copied().unwrap_or(0),
+            rows: self.rows.get(index).copied().unwrap_or(0),
+            weight: self.weights.get(index).copied().unwrap_or(0),
         }
     }
 
     /// The total size of a key's values, as the file writes them; 0 if it has no values.
     #[must_use]
-    pub fn value_bytes(&self, at: KeyIndex) -> u64 {
-        self.value_bytes.get(at as usize).copied().unwrap_or(0)
+    pub fn value_bytes(&self, index: KeyIndex) -> u64 {
+        self.value_bytes.get(index as usize).copied().unwrap_or(0)
     }
 
-    pub(crate) fn add_value_bytes(&mut self, at: KeyIndex, bytes: u64) {
+    pub(crate) fn add_value_bytes(&mut self, index: KeyIndex, bytes: u64) {
         self.value_bytes.resize(self.len(), 0);
-        self.value_bytes[at as usize] += bytes;
+        self.value_bytes[index as usize] += bytes;
     }
 
     /// The number of rows of all keys, and their weight. Rows without a key are not included.
@@ -165,8 +165,8 @@ impl Keys {
 
     /// Kafka's murmur2 hash of a key, without its sign bit (`Utils.toPositive`); 0 if there is no such key.
     #[must_use]
-    pub fn hash(&self, at: KeyIndex) -> u32 {
-        self.hashes.get(at as usize).copied().unwrap_or(0)
+    pub fn hash(&self, index: KeyIndex) -> u32 {
+        self.hashes.get(index as usize).copied().unwrap_or(0)
     }
 
     /// The partitioner that maps the keys to partitions: Java's (`BuiltInPartitioner.partitionForKey`), unless another
@@ -179,12 +179,14 @@ impl Keys {
     /// Sets the partitioner for all that is computed from these keys. If it treats an empty key as no key, the rows
     /// with that key are left out until another partitioner is set.
     pub fn set_partitioner(&mut self, partitioner: ClientHash) {
-        if let Some((at, tally)) = self.empty_key.take() {
-            self.replace_tally(at, tally);
+        if let Some((index, tally)) = self.empty_key.take() {
+            self.replace_tally(index, tally);
         }
         self.partitioner = Some(partitioner);
         if partitioner.key_hash().skips_empty {
-            self.empty_key = self.find(b"").map(|at| (at, self.replace_tally(at, Tally::default())));
+            self.empty_key = self
+                .find(b"")
+                .map(|index| (index, self.replace_tally(index, Tally::default())));
         }
     }
 
@@ -194,9 +196,10 @@ impl Keys {
     }
 
     /// Gives a key another tally, and returns the old one.
-    fn replace_tally(&mut self, at: KeyIndex, new: Tally) -> Tally {
-        let old = self.tally(at);
-        (self.rows[at as usize], self.weights[at as usize]) = (new.rows, new.weight);
+    fn replace_tally(&mut self, index: KeyIndex, new: Tally) -> Tally {
+        let old = self.tally(index);
+        self.rows[index as usize] = new.rows;
+        self.weights[index as usize] = new.weight;
         self.total.rows = self.total.rows - old.rows + new.rows;
         self.total.weight = self.total.weight - old.weight + new.weight;
         old
@@ -204,11 +207,11 @@ impl Keys {
 
     /// The partition that the [partitioner](Self::partitioner) chooses for a key; 0 if it chooses none.
     #[must_use]
-    pub fn partition(&self, at: KeyIndex, partitions: u32) -> u32 {
+    pub fn partition(&self, index: KeyIndex, partitions: u32) -> u32 {
         let partition = match self.partitioner().key_hash() {
             // Java's hash is stored, so it need not be computed again.
-            KeyHash::JAVA => self.hash(at).checked_rem(partitions),
-            other => other.partition(&self.bytes(at), partitions),
+            KeyHash::JAVA => self.hash(index).checked_rem(partitions),
+            other => other.partition(&self.bytes(index), partitions),
         };
         partition.unwrap_or(0)
     }
@@ -217,7 +220,8 @@ impl Keys {
     #[must_use]
     pub fn find(&self, key: &[u8]) -> Option<KeyIndex> {
         let hash = hash_of(key);
-        self.ids().find(|at| self.hash(*at) == hash && self.is(*at, key))
+        self.ids()
+            .find(|index| self.hash(*index) == hash && self.is(*index, key))
     }
 
     /// The indices of all keys, in order of first appearance.
@@ -236,8 +240,8 @@ impl Keys {
     pub fn top(&self, max_keys: usize) -> Vec<KeyIndex> {
         // The lightest of the kept keys is on top of the heap, so most keys of a long list need only one comparison.
         let mut kept = BinaryHeap::with_capacity(max_keys.min(self.len()) + 1);
-        for at in self.ids() {
-            let entry = Reverse((self.weights[at as usize], Reverse(at)));
+        for index in self.ids() {
+            let entry = Reverse((self.weights[index as usize], Reverse(index)));
             if kept.len() < max_keys {
                 kept.push(entry);
             } else if kept.peek().is_some_and(|lightest| entry < *lightest) {
@@ -246,7 +250,7 @@ impl Keys {
             }
         }
         let sorted = kept.into_sorted_vec();
-        sorted.into_iter().map(|Reverse((_, Reverse(at)))| at).collect()
+        sorted.into_iter().map(|Reverse((_, Reverse(index)))| index).collect()
     }
 
     /// The weights, in the order of the keys.
@@ -266,15 +270,15 @@ impl Keys {
 
     /// Adds a new key that is not text.
     pub(crate) fn insert_bytes(&mut self, key: &[u8], hash: u32) -> KeyIndex {
-        let at = self.insert(&escape(key), hash);
-        self.escaped.insert(at);
-        at
+        let index = self.insert(&escape(key), hash);
+        self.escaped.insert(index);
+        index
     }
 
     /// Counts a row of a known key.
-    pub(crate) fn count(&mut self, at: KeyIndex, weight: Weight) {
-        self.rows[at as usize] += 1;
-        self.weights[at as usize] += weight;
+    pub(crate) fn count(&mut self, index: KeyIndex, weight: Weight) {
+        self.rows[index as usize] += 1;
+        self.weights[index as usize] += weight;
         self.total.add(weight);
     }
 }

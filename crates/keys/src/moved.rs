@@ -76,7 +76,8 @@ pub fn moved(keys: &Keys, from: u32, to: u32) -> Moved {
 impl Keys {
     /// The keys that move when the number of partitions changes from `from` to `to`, in the order of their first rows.
     pub fn moves(&self, from: u32, to: u32) -> impl Iterator<Item = Move> + '_ {
-        let keys = self.ids().filter(move |_| from > 0 && to > 0);
+        let key_count = if from > 0 && to > 0 { self.len() } else { 0 };
+        let keys = self.ids().take(key_count);
         let moves = keys.map(move |key| Move {
             key,
             from: self.partition(key, from),
@@ -90,16 +91,17 @@ fn grows_by_a_factor(from: u32, to: u32) -> bool {
     to > from && to.checked_rem(from) == Some(0)
 }
 
+/// See [`Moved::expected_permille`].
 fn expected_permille(from: u32, to: u32) -> u32 {
     let (from, to) = (u64::from(from), u64::from(to));
-    let Some(all) = (from * to)
+    let Some(lcm) = (from * to)
         .checked_div(greatest_common_divisor(from, to))
-        .filter(|all| *all > 0)
+        .filter(|lcm| *lcm > 0)
     else {
         return 0;
     };
     let stay = from.min(to);
-    (u128::from(all - stay) * 1000 / u128::from(all)) as u32
+    (u128::from(lcm - stay) * 1000 / u128::from(lcm)) as u32
 }
 
 fn greatest_common_divisor(a: u64, b: u64) -> u64 {

@@ -65,9 +65,10 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
             }
         }
     }
+
     // The group of Java's client stays first, and the others are sorted by size. Clients without a setting come last.
     let others = answer.compatible_groups.get_mut(1..).unwrap_or_default();
-    sort_by_key(others, |circle| usize::MAX - circle.clients.len());
+    sort_by_key(others, |group| usize::MAX - group.clients.len());
     sort_by_key(&mut answer.remedies, |remedy| {
         (remedy.setting.is_none(), usize::MAX - remedy.clients.len())
     });
@@ -77,9 +78,9 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
 impl ClientCompatibility {
     fn join(&mut self, client: Client, hash: KeyHash) {
         let partitions = self.partitions;
-        let agrees = |circle: &&mut CompatibleClients| circle.hash.agreement(hash).holds_with(partitions);
+        let agrees = |group: &&mut CompatibleClients| group.hash.agreement(hash).holds_with(partitions);
         match self.compatible_groups.iter_mut().find(agrees) {
-            Some(circle) => circle.clients.push(client),
+            Some(group) => group.clients.push(client),
             None => self.compatible_groups.push(CompatibleClients {
                 hash,
                 clients: vec![client],
@@ -147,7 +148,9 @@ pub fn by_language(clients: &[Client]) -> String {
             text.push_str(", ");
         } else {
             language = library.language;
-            text.push_str(if text.is_empty() { "" } else { "; " });
+            if !text.is_empty() {
+                text.push_str("; ");
+            }
             text.push_str(language);
             text.push_str(": ");
         }

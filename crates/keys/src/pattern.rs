@@ -63,7 +63,7 @@ impl FieldKind {
 
     fn from_letter(letter: char) -> Option<Self> {
         let mut all = Self::ALL.into_iter();
-        all.find(|(_, its, _)| *its == letter).map(|(what, ..)| what)
+        all.find(|(_, its, _)| *its == letter).map(|(kind, ..)| kind)
     }
 
     fn is_value(self) -> bool {
@@ -80,7 +80,7 @@ impl FieldKind {
 #[derive(Clone, Debug, Eq, PartialEq)]
 struct Part {
     before: String,
-    what: FieldKind,
+    kind: FieldKind,
 }
 
 /// The pattern that a tool uses for each record.
@@ -140,7 +140,7 @@ impl Pattern {
     pub(crate) fn from_parts(parts: Vec<(String, FieldKind)>, behind: &str) -> Self {
         let behind = if behind.is_empty() { "\n" } else { behind };
         let (after, end) = behind.split_at(behind.find('\n').unwrap_or(0));
-        let mut parts: Vec<Part> = parts.into_iter().map(|(before, what)| Part { before, what }).collect();
+        let mut parts: Vec<Part> = parts.into_iter().map(|(before, kind)| Part { before, kind }).collect();
         // Empty lines in front of a record do not belong to the record.
         if let Some(first) = parts.first_mut() {
             first.before = first.before.trim_start_matches(['\n', '\r']).to_owned();
@@ -158,7 +158,7 @@ impl Pattern {
         let Some(first) = self
             .parts
             .first_mut()
-            .filter(|first| first.what == FieldKind::Partition)
+            .filter(|first| first.kind == FieldKind::Partition)
         else {
             return self;
         };
@@ -166,15 +166,18 @@ impl Pattern {
         let word = &first.before[..first.before.len() - separator.len()];
         if word.len() > 1 && !is_label(word) && !separator.is_empty() && !separator.contains(char::is_alphanumeric) {
             first.before = separator.to_owned();
-            let (before, what) = (String::new(), FieldKind::Topic);
-            self.parts.insert(0, Part { before, what });
+            let topic = Part {
+                before: String::new(),
+                kind: FieldKind::Topic,
+            };
+            self.parts.insert(0, topic);
         }
         self
     }
 
     /// The kinds of the fields, in their order.
     pub fn fields(&self) -> impl DoubleEndedIterator<Item = FieldKind> + ExactSizeIterator + '_ {
-        self.parts.iter().map(|part| part.what)
+        self.parts.iter().map(|part| part.kind)
     }
 
     /// The text that ends a record.
@@ -200,9 +203,9 @@ impl Pattern {
     /// Returns whether a record begins with a label or with metadata, and not with arbitrary text.
     pub(crate) fn begins_with_metadata(&self) -> bool {
         // `uniq -c` puts a count in front of every line.
-        let first = self.parts.iter().find(|part| part.what != FieldKind::Count);
+        let first = self.parts.iter().find(|part| part.kind != FieldKind::Count);
         first.is_some_and(|first| {
-            !first.before.trim().is_empty() || !first.what.is_value() && first.what != FieldKind::Key
+            !first.before.trim().is_empty() || (!first.kind.is_value() && first.kind != FieldKind::Key)
         })
     }
 
@@ -217,8 +220,9 @@ impl Pattern {
 
     /// Returns whether a line begins like a record, so that it cannot be part of the previous value.
     pub(crate) fn begins(&self, line: &[u8]) -> bool {
+        // Skip the count from `uniq -c`.
         let (parts, line) = match &self.parts[..] {
-            [count, parts @ ..] if count.what == FieldKind::Count => {
+            [count, parts @ ..] if count.kind == FieldKind::Count => {
                 let line = line.trim_ascii_start();
                 (parts, &line[number(line)..])
             }
@@ -230,10 +234,12 @@ impl Pattern {
         else {
             return false;
         };
+
+        // A label is evidence enough. Without one, the line needs metadata and the separator behind it.
         match parts {
             [first, ..] if !first.before.trim().is_empty() => true,
             [first, second, ..] => {
-                let length = match first.what {
+                let length = match first.kind {
                     FieldKind::Timestamp => timestamp(line),
                     FieldKind::Headers if line.starts_with(NO_HEADERS) => NO_HEADERS.len(),
                     FieldKind::Partition | FieldKind::Offset => number(line),
@@ -253,24 +259,28 @@ impl Pattern {
         }
         let mut cells: Cells<'a> = [&[]; MAX_FIELDS];
         let mut rest = record.strip_suffix(self.after.as_bytes())?;
+
         // One field is greedy and takes all the text that the others leave: the value, or else the key.
-        let open = self.open_field();
+        let greedy = self.greedy_field();
         let last = self.parts.len() - 1;
         for (index, part) in self.parts.iter().enumerate() {
             rest = rest.strip_prefix(part.before.as_bytes())?;
-            if part.what == FieldKind::Count {
+            if part.kind == FieldKind::Count {
                 rest = rest.trim_ascii_start();
             }
-            let end = match index {
-                index if index == last => rest.len(),
-                index if index == open => self.end_of_open(index, rest)?,
-                index => self.end_of(index, rest)?,
+            let end = if index == last {
+                rest.len()
+            } else if index == greedy {
+                self.end_of_greedy(index, rest)?
+            } else {
+                self.end_of(index, rest)?
             };
             (cells[index], rest) = rest.split_at(end);
         }
-        let fits = |(part, cell): (&Part, &&[u8])| match part.what {
+
+        let fits = |(part, cell): (&Part, &&[u8])| match part.kind {
             FieldKind::Timestamp => !cell.is_empty(),
-            what => !what.is_number() || is_number(cell),
+            kind => !kind.is_number() || is_number(cell),
         };
         self.parts.iter().zip(&cells).all(fits).then_some(cells)
     }
@@ -278,9 +288,9 @@ impl Pattern {
     /// Returns the end of the greedy field, which takes all the text that the others leave. `rest` begins with this
     /// field. The later fields are matched from the end of the record, unless the greedy field is JSON, whose end can
     /// be found directly.
-    fn end_of_open(&self, index: usize, rest: &[u8]) -> Option<usize> {
+    fn end_of_greedy(&self, index: usize, rest: &[u8]) -> Option<usize> {
         let behind = &self.parts[index + 1..];
-        let is_json = self.parts[index].what == FieldKind::JsonValue;
+        let is_json = self.parts[index].kind == FieldKind::JsonValue;
         let json = value_end(rest).filter(|end| is_json && rest[*end..].starts_with(behind[0].before.as_bytes()));
         json.or_else(|| {
             let texts = behind.iter().rev().map(|part| part.before.as_bytes());
@@ -290,9 +300,9 @@ impl Pattern {
         })
     }
 
-    fn open_field(&self) -> usize {
+    fn greedy_field(&self) -> usize {
         let last = |is: fn(FieldKind) -> bool| self.fields().rposition(is);
-        let value = last(FieldKind::is_value).or_else(|| last(|what| what == FieldKind::Key));
+        let value = last(FieldKind::is_value).or_else(|| last(|kind| kind == FieldKind::Key));
         value.unwrap_or(self.parts.len() - 1)
     }
 
@@ -300,16 +310,21 @@ impl Pattern {
     fn end_of(&self, index: usize, rest: &[u8]) -> Option<usize> {
         let next = self.parts[index + 1].before.as_bytes();
         let ends_at = |end: &usize| rest[*end..].starts_with(next);
-        match self.parts[index].what {
-            what if what.is_number() => Some(number(rest)).filter(ends_at),
+        match self.parts[index].kind {
+            kind if kind.is_number() => Some(number(rest)).filter(ends_at),
             FieldKind::Timestamp => Some(timestamp(rest)).filter(ends_at).or_else(|| find(rest, next)),
             FieldKind::Headers => headers(rest, next),
             FieldKind::Key => {
+                // A key can contain the separator. So prefer the end of a JSON key, or the start of a JSON value.
                 let whole = value_end(rest).filter(ends_at);
                 let before_json = || {
-                    let is_json = self.parts[index + 1].what == FieldKind::JsonValue;
+                    let is_json = self.parts[index + 1].kind == FieldKind::JsonValue;
                     let starts = |at: &usize| matches!(rest.get(at + next.len()), Some(b'{' | b'['));
-                    is_json.then(|| find_all(rest, next).find(starts)).flatten()
+                    if is_json {
+                        find_all(rest, next).find(starts)
+                    } else {
+                        None
+                    }
                 };
                 whole.or_else(before_json).or_else(|| find(rest, next))
             }
@@ -354,7 +369,7 @@ impl fmt::Display for Pattern {
         for part in &self.parts {
             write_text(out, &part.before)?;
             out.write_char('%')?;
-            out.write_char(part.what.letter())?;
+            out.write_char(part.kind.letter())?;
         }
         if self.after.is_empty() && self.end == "\n" {
             return Ok(());

@@ -57,16 +57,16 @@ impl InferredPartitioning {
     /// Explains the result in a sentence.
     #[must_use]
     pub fn sentence(&self) -> String {
-        let n = self.partitions;
+        let partitions = self.partitions;
         let who = |client: ClientHash| match client.default_of() {
             "" => client.name().to_owned(),
             clients => format!("{}, the default of {clients}", client.name()),
         };
         match &self.by {
-            PlacedBy::Client(client, 0) => format!("With {n} partitions, the file matches {}.", who(*client)),
+            PlacedBy::Client(client, 0) => format!("With {partitions} partitions, the file matches {}.", who(*client)),
             PlacedBy::Client(client, others) => format!(
-                "With {n} partitions, the file matches {}, except for {others} of {} keys. Something else writes \
-                 these, too.",
+                "With {partitions} partitions, the file matches {}, except for {others} of {} keys. Something else \
+                 writes these, too.",
                 who(*client),
                 self.keys
             ),
@@ -76,16 +76,16 @@ impl InferredPartitioning {
                 who(*other)
             ),
             PlacedBy::BeforeAndAfter(client, before) => format!(
-                "The file matches {}, first with {before} and then with {n} partitions: some were added.",
+                "The file matches {}, first with {before} and then with {partitions} partitions: some were added.",
                 who(*client)
             ),
             PlacedBy::TooFew(_) => "There are too few keys to tell which client wrote them.".to_owned(),
-            PlacedBy::OnlyPartitionZero if n == 1 => {
+            PlacedBy::OnlyPartitionZero if partitions == 1 => {
                 "If the topic has more partitions, and all were read, then the producer ignores the key.".to_owned()
             }
             PlacedBy::OnlyPartitionZero => format!(
-                "With {n} partitions, no hash puts all these keys there. The producer ignores the key, or names the \
-                 partition itself."
+                "With {partitions} partitions, no hash puts all these keys there. The producer ignores the key, or \
+                 names the partition itself."
             ),
             PlacedBy::NoKeys => "No record has a key, so no hash chose these partitions.".to_owned(),
             PlacedBy::Unknown => "No known client puts these keys into these partitions. The producer may have a \
@@ -121,19 +121,21 @@ pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -
         .map(seen)
         .filter(|(_, partitions)| !partitions.is_empty())
         .collect();
-    let numbers = candidate_partition_counts(highest, asked);
-    let smallest = infer_partitioner(&seen, &numbers);
-    let is_confirmed = asked == Some(smallest.0) && matches!(smallest.1, PlacedBy::Client(..));
+
+    let candidates = candidate_partition_counts(highest, asked);
+    let (inferred_count, inferred_by) = infer_partitioner(&seen, &candidates);
+    let is_confirmed = asked == Some(inferred_count) && matches!(inferred_by, PlacedBy::Client(..));
     let best = if is_confirmed {
-        smallest
+        (inferred_count, inferred_by)
     } else {
-        with_more_partitions(&seen, smallest)
+        with_more_partitions(&seen, (inferred_count, inferred_by))
     };
+
     let (partitions, by) = match best {
-        _ if seen.is_empty() => (numbers[0], PlacedBy::NoKeys),
+        _ if seen.is_empty() => (candidates[0], PlacedBy::NoKeys),
         // With one partition every partitioner matches, which says nothing about the producer. If the real count is
         // unknown, it may be as low as 2, and a few keys can all be in partition 0 by chance.
-        (1, _) if numbers[0] > 1 || is_significant(2, seen.len(), 1) => (numbers[0], PlacedBy::OnlyPartitionZero),
+        (1, _) if candidates[0] > 1 || is_significant(2, seen.len(), 1) => (candidates[0], PlacedBy::OnlyPartitionZero),
         found => found,
     };
     Some(InferredPartitioning {
@@ -157,12 +159,18 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)], attempts: usize) -> bool {
         return false;
     };
     let clients = clients();
-    (1..).zip(candidate_partition_counts(highest, None)).any(|(tried, n)| {
-        let is_there = |client: &ClientHash| pairs.iter().all(|(key, seen)| client.partition(key, n) == Some(*seen));
-        // A rare client needs more evidence than a common one.
-        let rank = clients.iter().position(is_there).map(|index| index + 1);
-        rank.is_some_and(|rank| is_significant(n, pairs.len(), tried * rank * rank * attempts))
-    })
+    (1..)
+        .zip(candidate_partition_counts(highest, None))
+        .any(|(tried, partition_count)| {
+            let matches_all = |client: &ClientHash| {
+                pairs
+                    .iter()
+                    .all(|(key, seen)| client.partition(key, partition_count) == Some(*seen))
+            };
+            // A rare client needs more evidence than a common one.
+            let rank = clients.iter().position(matches_all).map(|index| index + 1);
+            rank.is_some_and(|rank| is_significant(partition_count, pairs.len(), tried * rank * rank * attempts))
+        })
 }
 
 /// Returns the candidates for the topic's partition count, the most likely first.
@@ -182,40 +190,49 @@ fn clients() -> Vec<ClientHash> {
     clients
 }
 
-fn infer_partitioner(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
+/// Returns the partition count among `candidates` and the partitioner that explain the most keys.
+fn infer_partitioner(seen: &[Seen<'_>], candidates: &[u32]) -> (u32, PlacedBy) {
     let clients = clients();
     // If several partitioners match the same number of keys, the first one wins.
     let mut best = None;
     let mut best_fits = 0;
     let mut tried = 0;
-    for n in numbers {
+    for partition_count in candidates {
         tried += 1;
         for client in &clients {
-            let fits = seen.iter().filter(|key| matches_key(key, *client, *n)).count();
+            let fits = seen
+                .iter()
+                .filter(|key| matches_key(key, *client, *partition_count))
+                .count();
             if fits > best_fits {
-                (best, best_fits) = (Some((*n, *client)), fits);
+                best = Some((*partition_count, *client));
+                best_fits = fits;
             }
         }
         if best_fits == seen.len() {
             break;
         }
     }
-    let likeliest = numbers.first().copied().unwrap_or(1);
-    let Some((n, client)) = best else {
+
+    let likeliest = candidates.first().copied().unwrap_or(1);
+    let Some((partition_count, client)) = best else {
         return (likeliest, PlacedBy::Unknown);
     };
-    let others = seen.len() - best_fits;
-    let by_client = PlacedBy::Client(client, others);
-    match others {
-        0 if is_significant(n, seen.len(), tried) => (n, by_client),
+    let mismatches = seen.len() - best_fits;
+    let by_client = PlacedBy::Client(client, mismatches);
+    match mismatches {
+        0 if is_significant(partition_count, seen.len(), tried) => (partition_count, by_client),
         0 => {
             let could_be = clients
                 .into_iter()
-                .filter(|client| seen.iter().all(|key| matches_key(key, *client, n)));
-            (n, PlacedBy::TooFew(could_be.collect()))
+                .filter(|client| seen.iter().all(|key| matches_key(key, *client, partition_count)));
+            (partition_count, PlacedBy::TooFew(could_be.collect()))
         }
-        _ if others * 10 <= seen.len() && is_significant(n, best_fits, 10 * tried) => (n, by_client),
-        _ => two_rules(&seen[..seen.len().min(100)], numbers, &clients).unwrap_or((likeliest, PlacedBy::Unknown)),
+        // Up to a tenth of the keys may come from another producer, if the evidence is ten times as strong.
+        _ if mismatches * 10 <= seen.len() && is_significant(partition_count, best_fits, 10 * tried) => {
+            (partition_count, by_client)
+        }
+        _ => two_rules(&seen[..seen.len().min(100)], candidates, &clients).unwrap_or((likeliest, PlacedBy::Unknown)),
     }
 }
 
@@ -233,7 +250,8 @@ fn with_more_partitions(seen: &[Seen<'_>], (mut partitions, mut by): (u32, Place
         if is_significant(odds, seen.len(), MAX_GUESSED_PARTITIONS as usize)
             && let Some(client) = clients.iter().find(matches_all)
         {
-            (partitions, by) = (more, PlacedBy::Client(*client, 0));
+            partitions = more;
+            by = PlacedBy::Client(*client, 0);
         }
     }
     (partitions, by)
@@ -256,13 +274,15 @@ fn is_significant(n: u32, keys: usize, tried: usize) -> bool {
 
 /// Finds two mappings that together explain all partitions of all keys: two clients, or one client before and after
 /// partitions were added.
-fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Option<(u32, PlacedBy)> {
-    let partitions_by = |client: ClientHash, n: u32| -> Vec<Option<u32>> {
-        seen.iter().map(|(key, _)| client.partition(key, n)).collect()
+fn two_rules(seen: &[Seen<'_>], candidates: &[u32], clients: &[ClientHash]) -> Option<(u32, PlacedBy)> {
+    let partitions_by = |client: ClientHash, partition_count: u32| -> Vec<Option<u32>> {
+        seen.iter()
+            .map(|(key, _)| client.partition(key, partition_count))
+            .collect()
     };
-    let explain = |one: &[Option<u32>], other: &[Option<u32>]| {
-        let mut by_one = 0;
-        let mut by_other = 0;
+    let explain_together = |one: &[Option<u32>], other: &[Option<u32>]| {
+        let mut only_by_one = 0;
+        let mut only_by_other = 0;
         for ((one, other), (_, partitions)) in one.iter().zip(other).zip(seen) {
             if partitions
                 .iter()
@@ -270,31 +290,35 @@ fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Opti
             {
                 return false;
             }
-            by_one += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *one));
-            by_other += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *other));
+            only_by_one += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *one));
+            only_by_other += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *other));
         }
         // Each mapping must explain some keys that the other does not. Otherwise a few keys could match by chance.
-        by_one.min(by_other) * 20 >= seen.len().max(20)
+        only_by_one.min(only_by_other) * 20 >= seen.len().max(20)
     };
-    for n in numbers
+
+    for partition_count in candidates
         .iter()
         .take(3)
-        .filter(|n| is_significant(**n / 2, seen.len(), 1000))
+        .filter(|partition_count| is_significant(**partition_count / 2, seen.len(), 1000))
     {
         let by_client: Vec<_> = clients
             .iter()
-            .map(|client| (*client, partitions_by(*client, *n)))
+            .map(|client| (*client, partitions_by(*client, *partition_count)))
             .collect();
         for (index, (one, of_one)) in by_client.iter().enumerate() {
             if let Some((other, _)) = by_client[index + 1..]
                 .iter()
-                .find(|(_, of_other)| explain(of_one, of_other))
+                .find(|(_, of_other)| explain_together(of_one, of_other))
             {
-                return Some((*n, PlacedBy::TwoClients(*one, *other)));
+                return Some((*partition_count, PlacedBy::TwoClients(*one, *other)));
             }
-            let mut before = [1, 2].into_iter().chain(USUAL).filter(|before| before < n);
-            if let Some(before) = before.find(|before| explain(&partitions_by(*one, *before), of_one)) {
-                return Some((*n, PlacedBy::BeforeAndAfter(*one, before)));
+            let mut before = [1, 2]
+                .into_iter()
+                .chain(USUAL)
+                .filter(|before| before < partition_count);
+            if let Some(before) = before.find(|before| explain_together(&partitions_by(*one, *before), of_one)) {
+                return Some((*partition_count, PlacedBy::BeforeAndAfter(*one, before)));
             }
         }
     }

@@ -38,32 +38,36 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
     let shards = shards.max(1);
     let is_salted = chosen(keys, which);
     let suffixes: Vec<String> = (0..shards).map(|shard| format!("#{shard}")).collect();
+
     // All weights are multiplied by `shards`, so that the part of a shard is a whole number.
     let mut before: Vec<Weight> = vec![0; partitions as usize];
     let mut after = before.clone();
     let mut heaviest = 0;
-    let mut name = Vec::new();
+    let mut salted_key = Vec::new();
     let hash = keys.partitioner().key_hash();
-    for at in keys.ids().filter(|_| partitions > 0) {
-        let weight = keys.tally(at).weight;
-        let partition = keys.partition(at, partitions) as usize;
-        let whole = weight * Weight::from(shards);
-        before[partition] += whole;
-        if is_salted[at as usize] {
+    // Without partitions, no key can be placed.
+    let key_count = if partitions > 0 { keys.len() } else { 0 };
+    for index in keys.ids().take(key_count) {
+        let weight = keys.tally(index).weight;
+        let partition = keys.partition(index, partitions) as usize;
+        let scaled_weight = weight * Weight::from(shards);
+        before[partition] += scaled_weight;
+        if is_salted[index as usize] {
             heaviest = heaviest.max(weight);
-            let key = keys.bytes(at);
-            name.clear();
-            name.extend_from_slice(&key);
+            let key = keys.bytes(index);
+            salted_key.clear();
+            salted_key.extend_from_slice(&key);
             for suffix in &suffixes {
-                name.truncate(key.len());
-                name.extend_from_slice(suffix.as_bytes());
-                after[hash.partition(&name, partitions).unwrap_or(0) as usize] += weight;
+                salted_key.truncate(key.len());
+                salted_key.extend_from_slice(suffix.as_bytes());
+                after[hash.partition(&salted_key, partitions).unwrap_or(0) as usize] += weight;
             }
         } else {
-            heaviest = heaviest.max(whole);
-            after[partition] += whole;
+            heaviest = heaviest.max(scaled_weight);
+            after[partition] += scaled_weight;
         }
     }
+
     let total = keys.total().weight * Weight::from(shards);
     let permille = |part: Weight| (part * 1000).checked_div(total).unwrap_or(0) as u32;
     Salted {

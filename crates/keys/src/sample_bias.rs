@@ -95,6 +95,7 @@ fn in_partitions(import: &Import, placed: &InferredPartitioning) -> Option<Sampl
     }
 
     let max_rows = rows.iter().copied().max()?;
+    // A tie for the most records suggests a limit if most partitions share it, or if the number is round.
     let tied = rows.iter().filter(|rows| **rows == max_rows).count();
     if max_rows >= MIN_ROWS && tied > 1 && (2 * tied > used as usize || max_rows.is_multiple_of(10)) {
         return Some(SampleBias::EqualCounts(max_rows));
@@ -137,6 +138,7 @@ fn in_hashes(keys: &Keys) -> Option<SampleBias> {
 /// Looks at how often the keys occur.
 fn in_counts(import: &Import) -> Option<SampleBias> {
     let weights = import.keys.weights();
+    // Both signs need a file with one row for each key.
     if import.keys.total().rows != weights.len() as u64 {
         return None;
     }

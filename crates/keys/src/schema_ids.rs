@@ -13,16 +13,17 @@ const LOOKED_AT: usize = 1000;
 #[must_use]
 pub fn schema_ids(keys: &Keys) -> Vec<u32> {
     let looked_at = keys.ids().take(LOOKED_AT);
-    let with_numbers = |at: &u32| {
+    let is_number_or_uuid = |key: &u32| {
         matches!(
-            keys.encoding_of(*at),
+            keys.encoding_of(*key),
             KeyEncoding::Int | KeyEncoding::Long | KeyEncoding::Uuid
         )
     };
     let found: Option<Vec<u32>> = looked_at
-        .filter(|at| !with_numbers(at))
-        .map(|at| schema_id(&keys.bytes(at)))
+        .filter(|key| !is_number_or_uuid(key))
+        .map(|key| schema_id(&keys.bytes(key)))
         .collect();
+    // A single key without an id shows that there was no registry.
     let ids = found.unwrap_or_default();
     let count = ids.len();
     let ids = distinct(ids);

@@ -93,11 +93,15 @@ fn least_possible(hottest: Hottest, partitions: u64) -> Option<u32> {
 #[must_use]
 pub fn shares(keys: &Keys, partitions: u32) -> Shares {
     let mut shares = vec![PartitionShare::default(); partitions as usize];
-    for at in keys.ids().filter(|_| partitions > 0) {
-        let share = &mut shares[keys.partition(at, partitions) as usize];
-        let Tally { rows, weight } = keys.tally(at);
+    if partitions == 0 {
+        return Shares::new(shares, keys.hottest());
+    }
+
+    for key in keys.ids() {
+        let share = &mut shares[keys.partition(key, partitions) as usize];
+        let Tally { rows, weight } = keys.tally(key);
         share.keys += 1;
-        share.value_bytes += keys.value_bytes(at);
+        share.value_bytes += keys.value_bytes(key);
         share.tally.rows += rows;
         share.tally.weight += weight;
     }

@@ -28,24 +28,28 @@ const MAX_START: usize = 40;
 /// characters give it the hash.
 pub(crate) fn stand_in(text: &str, key: &[u8], is_free: impl Fn(&str) -> bool) -> String {
     // Keys with an embedded schema differ only in the payload.
-    let telling = text.split_once("\"payload\":").map_or(text, |(_, payload)| payload);
+    let readable = text.split_once("\"payload\":").map_or(text, |(_, payload)| payload);
     let is_plain = |char: &char| char.is_ascii_alphanumeric() || matches!(char, '-' | '_' | '.' | ':');
-    let mut start: String = telling.chars().filter(is_plain).take(MAX_START).collect();
+    let mut start: String = readable.chars().filter(is_plain).take(MAX_START).collect();
     start.push('~');
     // The hash reads groups of four bytes.
     while !start.len().is_multiple_of(4) {
         start.push('~');
     }
-    let wanted = before_end(murmur2(key).cast_unsigned());
-    let begun = mix_all(SEED ^ (start.len() as u32 + 8), start.as_bytes());
-    let named = |number: u32| {
+
+    // Two more groups follow. The first is counted through, and the second is computed to reach the final state.
+    let final_state = before_end(murmur2(key).cast_unsigned());
+    let state_after_start = mix_all(SEED ^ (start.len() as u32 + 8), start.as_bytes());
+    let name_for = |number: u32| {
         let group = letters(number);
-        let last = last_group(mix(begun, group), wanted);
+        let last = last_group(mix(state_after_start, group), final_state);
         let is_plain = last.iter().all(u8::is_ascii_alphanumeric);
         is_plain.then(|| [start.as_bytes(), &group, &last].concat())
     };
     // About one number in 300 gives a name of only letters and digits.
-    let mut names = (0..).filter_map(named).filter_map(|name| String::from_utf8(name).ok());
+    let mut names = (0..)
+        .filter_map(name_for)
+        .filter_map(|name| String::from_utf8(name).ok());
     names.find(|name| is_free(name)).unwrap_or_default()
 }
 

@@ -64,14 +64,14 @@ pub fn workload(import: &Import, max_keys: usize) -> Workload {
         without_key: import.without_key,
         ..LeftOut::default()
     };
-    left_out.weightless = keys.ids().filter(|at| keys.tally(*at).weight == 0).count() as u64;
+    left_out.weightless = keys.ids().filter(|key| keys.tally(*key).weight == 0).count() as u64;
     // Keys with a weight of 0 are at the end.
     let mut chosen = keys.top(max_keys.min(MAX_KEYS));
-    chosen.retain(|at| keys.tally(*at).weight > 0);
+    chosen.retain(|key| keys.tally(*key).weight > 0);
     left_out.lighter = keys.len() as u64 - left_out.weightless - chosen.len() as u64;
 
     let covered = covered(keys, &chosen);
-    let weights: Vec<Weight> = chosen.iter().map(|at| keys.tally(*at).weight).collect();
+    let weights: Vec<Weight> = chosen.iter().map(|key| keys.tally(*key).weight).collect();
     let (weights, exact) = scaled(&weights);
     let (names, stand_ins) = names(keys, &chosen);
     Workload {
@@ -96,20 +96,20 @@ fn covered(keys: &Keys, chosen: &[KeyIndex]) -> Tally {
 
 /// Returns the keys as a scenario can contain them, and the number of substitute names.
 fn names(keys: &Keys, chosen: &[KeyIndex]) -> (Vec<String>, usize) {
-    let is_itself = |at: KeyIndex| is_writable(keys.key(at)) && *keys.bytes(at) == *keys.key(at).as_bytes();
+    let keeps_its_name = |key: KeyIndex| is_writable(keys.key(key)) && *keys.bytes(key) == *keys.key(key).as_bytes();
     let mut taken = BTreeSet::new();
     taken.extend(
         chosen
             .iter()
-            .filter(|at| is_itself(**at))
-            .map(|at| keys.key(*at).to_owned()),
+            .filter(|key| keeps_its_name(**key))
+            .map(|key| keys.key(*key).to_owned()),
     );
     let mut stand_ins = 0;
-    let name = |at: &KeyIndex| {
-        if is_itself(*at) {
-            return keys.key(*at).to_owned();
+    let name = |key: &KeyIndex| {
+        if keeps_its_name(*key) {
+            return keys.key(*key).to_owned();
         }
-        let name = stand_in(keys.key(*at), &keys.bytes(*at), |name| !taken.contains(name));
+        let name = stand_in(keys.key(*key), &keys.bytes(*key), |name| !taken.contains(name));
         taken.insert(name.clone());
         stand_ins += 1;
         name

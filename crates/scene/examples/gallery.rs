@@ -27,8 +27,9 @@ fn main() -> Outcome<()> {
         names.extend(BUILT_IN.iter().map(|(id, _)| (*id).to_owned()));
     }
     fs::create_dir_all(&folder)?;
+
     let folder = &folder;
-    let share = names.len().div_ceil(thread::available_parallelism()?.get());
+    let lessons_per_thread = names.len().div_ceil(thread::available_parallelism()?.get());
     let sections = thread::scope(|scope| {
         let draw = |names: &[String]| {
             names
@@ -37,7 +38,7 @@ fn main() -> Outcome<()> {
                 .collect::<Outcome<String>>()
         };
         let threads: Vec<_> = names
-            .chunks(share)
+            .chunks(lessons_per_thread)
             .map(|names| scope.spawn(move || draw(names)))
             .collect();
         let sections = threads

@@ -48,11 +48,12 @@ impl ClusterSize {
     fn slow_work_warning(&self) -> Option<String> {
         let is_for_work = self.brokers_set_by() == Some(BrokerResource::Partitions)
             && self.partitions_set_by() == Some(PartitionNeed::Work);
-        is_for_work.then(|| {
-            "But slow work sets the partitions, and they set the brokers. The usual answer is a share group, or \
-             parallel work inside each consumer. Both need far fewer partitions."
-                .to_owned()
-        })
+        if !is_for_work {
+            return None;
+        }
+        let warning = "But slow work sets the partitions, and they set the brokers. The usual answer is a share \
+                       group, or parallel work inside each consumer. Both need far fewer partitions.";
+        Some(warning.to_owned())
     }
 
     /// Returns a warning if a failover would overload a broker. Leadership moves in whole partitions, so one broker can
@@ -61,19 +62,21 @@ impl ClusterSize {
         if self.spare_brokers == 0 {
             return None;
         }
-        let before = self.partitions / self.brokers;
-        let after = self.partitions.div_ceil(self.brokers - 1);
-        let of_leaders = [BrokerResource::Cpu, BrokerResource::Records, BrokerResource::Network];
+        let leaders_before = self.partitions / self.brokers;
+        let leaders_after = self.partitions.div_ceil(self.brokers - 1);
+        let leader_resources = [BrokerResource::Cpu, BrokerResource::Records, BrokerResource::Network];
+        // A broker that leads n of the partitions needs n ÷ partitions of what the whole load needs.
         let is_overloaded =
-            |resource| round_to_digits(self.brokers_for(resource) * after as f64, 12) > self.partitions as f64;
-        of_leaders.into_iter().any(is_overloaded).then(|| {
-            format!(
-                "But leaders move whole. After a failure, a broker leads {} partitions instead of {}, and that can \
+            |resource| round_to_digits(self.brokers_for(resource) * leaders_after as f64, 12) > self.partitions as f64;
+        if !leader_resources.into_iter().any(is_overloaded) {
+            return None;
+        }
+        Some(format!(
+            "But leaders move whole. After a failure, a broker leads {} partitions instead of {}, and that can \
                  be too much at peak. Take several times more partitions.",
-                grouped(after),
-                grouped(before)
-            )
-        })
+            grouped(leaders_after),
+            grouped(leaders_before)
+        ))
     }
 
     /// The verdict without its warnings.
@@ -140,7 +143,8 @@ impl ClusterSize {
 
     /// Returns a bar for each broker resource, and one for the replication factor.
     pub fn broker_bars(&self) -> Vec<BrokerBar> {
-        let all = self.brokers as f64;
+        let brokers = self.brokers as f64;
+        // `None` stands for the replication factor.
         let bar = |resource: Option<BrokerResource>| {
             let need = resource.map_or(self.inputs.copies, |resource| self.brokers_for(resource));
             BrokerBar {
@@ -150,8 +154,8 @@ impl ClusterSize {
                     ..0.01 => "< 0.01".to_owned(),
                     _ => four_digits_rounded((need * 100.0).round() / 100.0),
                 },
-                share: round_to_digits(need / all, 6).min(1.0),
-                spare_share: resource.map_or(0.0, |_| self.spare_brokers as f64 / all),
+                share: round_to_digits(need / brokers, 6).min(1.0),
+                spare_share: resource.map_or(0.0, |_| self.spare_brokers as f64 / brokers),
                 is_decisive: resource == self.brokers_set_by(),
             }
         };

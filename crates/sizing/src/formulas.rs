@@ -36,10 +36,10 @@ impl ClusterSize {
 
     /// Returns all steps of the calculation. Each uses only the inputs and the steps before it.
     pub fn formulas(&self) -> Vec<SizingFormula> {
-        let given = &self.inputs;
+        let inputs = &self.inputs;
         let load = &self.load;
         let for_partitions = PartitionNeed::ALL.map(|need| {
-            let (expression, numbers) = need.formula(given, load);
+            let (expression, numbers) = need.formula(inputs, load);
             formula(
                 format!("Partitions for {}", need.name()),
                 four_digits_rounded(self.partitions_for(need)),
@@ -48,7 +48,7 @@ impl ClusterSize {
             )
         });
         let for_brokers = BrokerResource::ALL.map(|resource| {
-            let (expression, numbers) = resource.formula(given, load);
+            let (expression, numbers) = resource.formula(inputs, load);
             formula(
                 format!("Brokers for {}", resource.name()),
                 four_digits_rounded(self.brokers_for(resource)),
@@ -68,11 +68,11 @@ impl ClusterSize {
     }
 
     fn load_formulas(&self) -> [SizingFormula; 8] {
-        let given = &self.inputs;
+        let inputs = &self.inputs;
         let load = &self.load;
         let writes = speed(load.writes);
         let peak = speed(load.peak_writes);
-        let replicas = given.copies;
+        let replicas = inputs.copies;
         [
             formula(
                 "Writes",
@@ -80,16 +80,16 @@ impl ClusterSize {
                 "records per second × size ÷ compression",
                 format!(
                     "{}/s × {} ÷ {}",
-                    four_digits_rounded(given.rate),
-                    bytes_rounded(given.record_bytes),
-                    four_digits_rounded(given.compression)
+                    four_digits_rounded(inputs.rate),
+                    bytes_rounded(inputs.record_bytes),
+                    four_digits_rounded(inputs.compression)
                 ),
             ),
             formula(
                 "Room",
                 four_digits_rounded(load.headroom),
                 format!("peak ÷ average; at least {MIN_HEADROOM}, to catch up after a pause"),
-                format!("max({}, {MIN_HEADROOM})", four_digits_rounded(given.peak)),
+                format!("max({}, {MIN_HEADROOM})", four_digits_rounded(inputs.peak)),
             ),
             formula(
                 "Peak writes",
@@ -107,7 +107,7 @@ impl ClusterSize {
                 "Network out",
                 speed(load.network_out),
                 "peak writes × (replicas − 1 + groups)",
-                format!("{peak} × ({replicas} − 1 + {})", four_digits_rounded(given.groups)),
+                format!("{peak} × ({replicas} − 1 + {})", four_digits_rounded(inputs.groups)),
             ),
             formula(
                 "Stored",
@@ -115,7 +115,7 @@ impl ClusterSize {
                 "writes × retention × replicas",
                 format!(
                     "{writes} × {} × {} s × {replicas}",
-                    four_digits_rounded(given.retention_days),
+                    four_digits_rounded(inputs.retention_days),
                     four_digits_rounded(DAY_S)
                 ),
             ),
@@ -126,7 +126,7 @@ impl ClusterSize {
                 format!(
                     "{} ÷ (1 − {} %)",
                     bytes_rounded(load.stored),
-                    four_digits_rounded(given.free_disk_percent)
+                    four_digits_rounded(inputs.free_disk_percent)
                 ),
             ),
             formula(
@@ -136,14 +136,14 @@ impl ClusterSize {
                 format!(
                     "{} GB × ${}",
                     four_digits_rounded(load.disk / 1e9),
-                    four_digits_rounded(given.price_per_gb)
+                    four_digits_rounded(inputs.price_per_gb)
                 ),
             ),
         ]
     }
 
     fn tiered_formulas(&self) -> [SizingFormula; 2] {
-        let given = &self.inputs;
+        let inputs = &self.inputs;
         let load = &self.load;
         let bytes_of = |days: f64| {
             let days = four_digits_rounded(days);
@@ -157,16 +157,16 @@ impl ClusterSize {
                 "writes × days on disk × replicas ÷ (1 − free space)",
                 format!(
                     "{} × {} ÷ (1 − {} %)",
-                    bytes_of(given.local_days.min(given.retention_days)),
-                    given.copies,
-                    four_digits_rounded(given.free_disk_percent)
+                    bytes_of(inputs.local_days.min(inputs.retention_days)),
+                    inputs.copies,
+                    four_digits_rounded(inputs.free_disk_percent)
                 ),
             ),
             formula(
                 "Remote store",
                 bytes_rounded(load.remote),
                 "writes × retention, in one replica",
-                bytes_of(given.retention_days),
+                bytes_of(inputs.retention_days),
             ),
         ]
     }

@@ -9,28 +9,30 @@ impl SizingInputs {
     /// Derives the inputs from the topic and group that `run` has in focus, with default assumptions. Also returns a
     /// remark for each value that needs explaining, such as a substitute for a rate of 0.
     pub fn from_run(run: &Run) -> (Self, Vec<&'static str>) {
-        let shown = run.focus();
-        let topic = shown.topic();
+        let focus = run.focus();
+        let topic = focus.topic();
         let mut remarks = Vec::new();
         let mut inputs = Self {
-            rate: shown.rate().into(),
+            rate: focus.rate().into(),
             record_bytes: topic.workload.value_bytes.into(),
             copies: topic.replication_factor.into(),
-            groups: shown.groups().count() as f64,
-            processing_ms: shown.group().application.processing_us as f64 / 1000.0,
+            groups: focus.groups().count() as f64,
+            processing_ms: focus.group().application.processing_us as f64 / 1000.0,
             ..Self::default()
         };
+
         let rate = &topic.workload.rate;
         let is_burst = (rate.bursts.iter())
-            .any(|burst| (burst.from_us..burst.until_us).contains(&run.now()) && burst.per_second == shown.rate());
-        if is_burst && (1..shown.rate()).contains(&rate.per_second) {
+            .any(|burst| (burst.from_us..burst.until_us).contains(&run.now()) && burst.per_second == focus.rate());
+        if is_burst && (1..focus.rate()).contains(&rate.per_second) {
             inputs.rate = rate.per_second.into();
-            inputs.peak = round_to_digits(f64::from(shown.rate()) / inputs.rate, 3);
+            inputs.peak = round_to_digits(f64::from(focus.rate()) / inputs.rate, 3);
             remarks.push("The run is in a burst. That is the peak, and the usual rate is the average.");
-        } else if shown.rate() == 0 {
+        } else if focus.rate() == 0 {
             inputs.rate = Self::default().rate;
             remarks.push("The run sends nothing, so the rate is an example.");
         }
+
         inputs.retention_days = match topic.log.retention.0 {
             Some(us) => round_to_digits(us as f64 / 1e6 / DAY_S, 3),
             None => {
@@ -41,6 +43,8 @@ impl SizingInputs {
         if inputs.processing_ms == 0.0 {
             remarks.push("The run has no time per record. Enter yours.");
         }
+
+        // `set` clamps each value to the range of its input.
         for input in SizingInput::ALL {
             let value = input.get(&inputs);
             input.set(&mut inputs, value);

@@ -44,46 +44,46 @@ pub struct ClusterLoad {
 
 impl ClusterLoad {
     /// Calculates the load from the inputs, without rounding.
-    pub fn new(given: &SizingInputs) -> Self {
-        Self::with_rounding(given, DAY_S, |value| value)
+    pub fn new(inputs: &SizingInputs) -> Self {
+        Self::with_rounding(inputs, DAY_S, |value| value)
     }
 
     /// Calculates the load for a day of `day_s` seconds, applying `round` to each intermediate result.
-    pub(crate) fn with_rounding(given: &SizingInputs, day_s: f64, round: fn(f64) -> f64) -> Self {
-        let headroom = given.peak.max(MIN_HEADROOM);
-        let writes = round(given.rate * given.record_bytes / given.compression);
+    pub(crate) fn with_rounding(inputs: &SizingInputs, day_s: f64, round: fn(f64) -> f64) -> Self {
+        let headroom = inputs.peak.max(MIN_HEADROOM);
+        let writes = round(inputs.rate * inputs.record_bytes / inputs.compression);
         let peak_writes = round(writes * headroom);
         let daily = round(writes * day_s);
-        let stored = round(daily * given.retention_days * given.copies);
-        let disk = round(stored * 100.0 / (100.0 - given.free_disk_percent));
-        let local = round(daily * given.local_days.min(given.retention_days) * given.copies);
+        let stored = round(daily * inputs.retention_days * inputs.copies);
+        let disk = round(stored * 100.0 / (100.0 - inputs.free_disk_percent));
+        let local = round(daily * inputs.local_days.min(inputs.retention_days) * inputs.copies);
         Self {
             headroom,
-            peak_rate: round(given.rate * headroom),
+            peak_rate: round(inputs.rate * headroom),
             writes,
             peak_writes,
-            network_in: round(peak_writes * given.copies),
-            network_out: round(peak_writes * (given.copies - 1.0 + given.groups)),
+            network_in: round(peak_writes * inputs.copies),
+            network_out: round(peak_writes * (inputs.copies - 1.0 + inputs.groups)),
             daily,
             stored,
             disk,
-            tiered_disk: round(local * 100.0 / (100.0 - given.free_disk_percent)),
-            remote: round(daily * given.retention_days),
-            cost: round(disk / 1e9 * given.price_per_gb),
+            tiered_disk: round(local * 100.0 / (100.0 - inputs.free_disk_percent)),
+            remote: round(daily * inputs.retention_days),
+            cost: round(disk / 1e9 * inputs.price_per_gb),
         }
     }
 
     /// The consumers that a group would need if it could share the load evenly, as a fraction.
-    pub(crate) fn min_consumers(&self, given: &SizingInputs) -> f64 {
-        let [work, reads] = [PartitionNeed::Work, PartitionNeed::Reads].map(|need| need.partitions(given, self));
+    pub(crate) fn min_consumers(&self, inputs: &SizingInputs) -> f64 {
+        let [work, reads] = [PartitionNeed::Work, PartitionNeed::Reads].map(|need| need.partitions(inputs, self));
         work.max(reads)
     }
 
     /// Returns the smallest whole number of partitions that satisfies every [`PartitionNeed`].
-    pub(crate) fn min_partitions(&self, given: &SizingInputs) -> f64 {
+    pub(crate) fn min_partitions(&self, inputs: &SizingInputs) -> f64 {
         whole(
-            self.min_consumers(given)
-                .max(PartitionNeed::Writes.partitions(given, self)),
+            self.min_consumers(inputs)
+                .max(PartitionNeed::Writes.partitions(inputs, self)),
         )
     }
 }
@@ -114,16 +114,16 @@ impl PartitionNeed {
     }
 
     /// Returns the fractional number of partitions that this factor requires at peak.
-    pub fn partitions(self, given: &SizingInputs, load: &ClusterLoad) -> f64 {
+    pub fn partitions(self, inputs: &SizingInputs, load: &ClusterLoad) -> f64 {
         match self {
-            Self::Work => load.peak_rate * given.processing_ms / 1000.0,
-            Self::Reads => load.peak_writes / (given.consumer_mb_per_s * 1e6),
-            Self::Writes => load.peak_writes / (given.partition_mb_per_s * 1e6),
+            Self::Work => load.peak_rate * inputs.processing_ms / 1000.0,
+            Self::Reads => load.peak_writes / (inputs.consumer_mb_per_s * 1e6),
+            Self::Writes => load.peak_writes / (inputs.partition_mb_per_s * 1e6),
         }
     }
 
     /// The formula of [`PartitionNeed::partitions`] in words, and with its numbers.
-    pub(crate) fn formula(self, given: &SizingInputs, load: &ClusterLoad) -> (&'static str, String) {
+    pub(crate) fn formula(self, inputs: &SizingInputs, load: &ClusterLoad) -> (&'static str, String) {
         let over = |mb_per_s| format!("{} ÷ {} MB/s", speed(load.peak_writes), four_digits_rounded(mb_per_s));
         match self {
             Self::Work => (
@@ -131,11 +131,11 @@ impl PartitionNeed {
                 format!(
                     "{}/s × {} ms",
                     four_digits_rounded(load.peak_rate),
-                    four_digits_rounded(given.processing_ms)
+                    four_digits_rounded(inputs.processing_ms)
                 ),
             ),
-            Self::Reads => ("peak writes ÷ speed of a consumer", over(given.consumer_mb_per_s)),
-            Self::Writes => ("peak writes ÷ speed of a partition", over(given.partition_mb_per_s)),
+            Self::Reads => ("peak writes ÷ speed of a consumer", over(inputs.consumer_mb_per_s)),
+            Self::Writes => ("peak writes ÷ speed of a partition", over(inputs.partition_mb_per_s)),
         }
     }
 }

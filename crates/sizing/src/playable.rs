@@ -33,18 +33,19 @@ impl PlayableRun {
     /// # Errors
     /// Sentences that say why no run fits.
     pub fn new(full: &ClusterSize) -> Result<Self, String> {
-        let given = full.inputs;
+        let inputs = full.inputs;
         let refusal = |why: &str| format!("The simulator cannot play this. {why}");
-        if given.record_bytes / given.compression > LARGEST_RECORD_BYTES {
+        if inputs.record_bytes / inputs.compression > LARGEST_RECORD_BYTES {
             let max_size = bytes_rounded(LARGEST_RECORD_BYTES);
             return Err(refusal(&format!(
                 "Records above {max_size} need higher limits than Kafka's defaults."
             )));
         }
-        let mut factor = whole((given.rate / LIGHT_RATE).max(full.load.writes / LIGHT_WRITES)) as u64;
-        while factor as f64 <= given.rate {
-            let rate = (given.rate / factor as f64).floor();
-            let size = ClusterSize::new(SizingInputs { rate, ..given });
+
+        let mut factor = whole((inputs.rate / LIGHT_RATE).max(full.load.writes / LIGHT_WRITES)) as u64;
+        while factor as f64 <= inputs.rate {
+            let rate = (inputs.rate / factor as f64).floor();
+            let size = ClusterSize::new(SizingInputs { rate, ..inputs });
             if size.brokers <= Limits::MAX_BROKERS.into()
                 && size.partitions <= Limits::MAX_PARTITIONS.into()
                 && size.consumers <= Limits::MAX_CONSUMERS.into()
@@ -55,7 +56,7 @@ impl PlayableRun {
                 break;
             }
             // Large factors grow in steps of a tenth, and the last try is one record per second.
-            factor = (factor + (factor / 10).max(1)).min(given.rate as u64);
+            factor = (factor + (factor / 10).max(1)).min(inputs.rate as u64);
         }
         Err(refusal(
             "At a size that fits, it would send less than one record per second.",
@@ -101,31 +102,31 @@ impl PlayableRun {
     }
 
     fn settings(&self) -> [(&'static Setting, String); 12] {
-        let given = &self.size.inputs;
+        let inputs = &self.size.inputs;
         // A poll lasts about a second at most. So slow consumers stay far from `max.poll.interval.ms`.
-        let poll_records = (1000.0 / given.processing_ms).clamp(1.0, 500.0).floor();
+        let poll_records = (1000.0 / inputs.processing_ms).clamp(1.0, 500.0).floor();
         [
             (Setting::BROKERS, self.brokers().to_string()),
             (Setting::PARTITIONS, self.size.partitions.to_string()),
             (Setting::CONSUMERS, self.size.consumers.to_string()),
-            (Setting::RATE, given.rate.to_string()),
-            (Setting::REPLICATION_FACTOR, given.copies.to_string()),
+            (Setting::RATE, inputs.rate.to_string()),
+            (Setting::REPLICATION_FACTOR, inputs.copies.to_string()),
             (
                 Setting::MIN_INSYNC_REPLICAS,
-                (given.copies - 1.0).clamp(1.0, 2.0).to_string(),
+                (inputs.copies - 1.0).clamp(1.0, 2.0).to_string(),
             ),
             (
                 Setting::VALUE_BYTES,
-                whole(given.record_bytes / given.compression).to_string(),
+                whole(inputs.record_bytes / inputs.compression).to_string(),
             ),
             (
                 Setting::PROCESSING_MS,
-                ((given.processing_ms * 1000.0).round() / 1000.0).to_string(),
+                ((inputs.processing_ms * 1000.0).round() / 1000.0).to_string(),
             ),
             (Setting::MAX_POLL_RECORDS, poll_records.to_string()),
             (
                 Setting::BROKER_BYTES_PER_SECOND,
-                (given.disk_mb_per_s * 1e6).round().to_string(),
+                (inputs.disk_mb_per_s * 1e6).round().to_string(),
             ),
             // The formulas assume an even load. Keys and sticky batches do not give one.
             (Setting::KEY, "none".to_owned()),

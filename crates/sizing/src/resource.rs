@@ -49,21 +49,21 @@ impl BrokerResource {
     }
 
     /// Returns the fractional number of brokers that `load` requires for this resource.
-    pub fn need(self, given: &SizingInputs, load: &ClusterLoad) -> f64 {
+    pub fn need(self, inputs: &SizingInputs, load: &ClusterLoad) -> f64 {
         match self {
             Self::Cpu => {
-                (load.network_in + load.network_out / READS_PER_WRITE) / (given.vcpus * given.vcpu_mb_per_s * 1e6)
+                (load.network_in + load.network_out / READS_PER_WRITE) / (inputs.vcpus * inputs.vcpu_mb_per_s * 1e6)
             }
-            Self::Records => load.peak_rate / given.broker_rate,
-            Self::Network => load.network_out / (given.network_mb_per_s * 1e6),
-            Self::DiskSpeed => load.network_in / (given.disk_mb_per_s * 1e6),
-            Self::DiskSpace => load.disk / (given.disk_tb * 1e12),
-            Self::Partitions => load.min_partitions(given) * given.copies / given.partition_limit,
+            Self::Records => load.peak_rate / inputs.broker_rate,
+            Self::Network => load.network_out / (inputs.network_mb_per_s * 1e6),
+            Self::DiskSpeed => load.network_in / (inputs.disk_mb_per_s * 1e6),
+            Self::DiskSpace => load.disk / (inputs.disk_tb * 1e12),
+            Self::Partitions => load.min_partitions(inputs) * inputs.copies / inputs.partition_limit,
         }
     }
 
     /// The formula of [`BrokerResource::need`] in words, and with its numbers.
-    pub(crate) fn formula(self, given: &SizingInputs, load: &ClusterLoad) -> (&'static str, String) {
+    pub(crate) fn formula(self, inputs: &SizingInputs, load: &ClusterLoad) -> (&'static str, String) {
         let incoming = speed(load.network_in);
         let outgoing = speed(load.network_out);
         match self {
@@ -71,8 +71,8 @@ impl BrokerResource {
                 "(network in + network out ÷ 4) ÷ (vCPUs × speed of a vCPU)",
                 format!(
                     "({incoming} + {outgoing} ÷ {READS_PER_WRITE}) ÷ ({} × {} MB/s)",
-                    four_digits_rounded(given.vcpus),
-                    four_digits_rounded(given.vcpu_mb_per_s)
+                    four_digits_rounded(inputs.vcpus),
+                    four_digits_rounded(inputs.vcpu_mb_per_s)
                 ),
             ),
             Self::Records => (
@@ -80,32 +80,32 @@ impl BrokerResource {
                 format!(
                     "{}/s ÷ {}/s",
                     four_digits_rounded(load.peak_rate),
-                    four_digits_rounded(given.broker_rate)
+                    four_digits_rounded(inputs.broker_rate)
                 ),
             ),
             Self::Network => (
                 "network out ÷ network of a broker",
-                format!("{outgoing} ÷ {} MB/s", four_digits_rounded(given.network_mb_per_s)),
+                format!("{outgoing} ÷ {} MB/s", four_digits_rounded(inputs.network_mb_per_s)),
             ),
             Self::DiskSpeed => (
                 "network in ÷ disk speed",
-                format!("{incoming} ÷ {} MB/s", four_digits_rounded(given.disk_mb_per_s)),
+                format!("{incoming} ÷ {} MB/s", four_digits_rounded(inputs.disk_mb_per_s)),
             ),
             Self::DiskSpace => (
                 "disk ÷ disk of a broker",
                 format!(
                     "{} ÷ {} TB",
                     bytes_rounded(load.disk),
-                    four_digits_rounded(given.disk_tb)
+                    four_digits_rounded(inputs.disk_tb)
                 ),
             ),
             Self::Partitions => (
                 "partitions needed × replicas ÷ partition limit",
                 format!(
                     "{} × {} ÷ {}",
-                    four_digits_rounded(load.min_partitions(given)),
-                    given.copies,
-                    four_digits_rounded(given.partition_limit)
+                    four_digits_rounded(load.min_partitions(inputs)),
+                    inputs.copies,
+                    four_digits_rounded(inputs.partition_limit)
                 ),
             ),
         }

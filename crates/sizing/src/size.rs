@@ -42,6 +42,7 @@ impl ClusterSize {
         let spare_brokers = u64::from(inputs.copies > 1.0);
         let brokers = (working_brokers + spare_brokers).max(inputs.copies as u64);
         let partitions = (load.min_partitions(&inputs) as u64).next_multiple_of(brokers);
+
         // A consumer reads whole partitions. If 15 consumers are just enough, 16 partitions overload one of them.
         let share = round_to_digits(partitions as f64 / load.min_consumers(&inputs), 12);
         let partitions_per_consumer = (share as u64).clamp(1, partitions);

@@ -61,16 +61,17 @@ impl ClusterSize {
         steps.map(|(write, say)| WhiteboardStep { write, say }).collect()
     }
 
+    /// Returns the steps for throughput and storage, each as what to write and what to say.
     fn load_steps(&self) -> [(String, String); 5] {
-        let given = &self.inputs;
+        let inputs = &self.inputs;
         let load = &self.load;
         let writes = speed(load.writes);
         let peak = speed(load.peak_writes);
-        let replicas = given.copies;
+        let replicas = inputs.copies;
         let daily = bytes_rounded(load.daily);
         let stored = bytes_rounded(load.stored);
         let day = four_digits_rounded(ROUGH_DAY_S);
-        let compressed = match given.compression {
+        let compressed = match inputs.compression {
             ..=1.0 => String::new(),
             ratio => format!(" ÷ {}", four_digits_rounded(ratio)),
         };
@@ -78,8 +79,8 @@ impl ClusterSize {
             (
                 format!(
                     "{}/s × {}{compressed} ≈ {writes}",
-                    four_digits_rounded(given.rate),
-                    bytes_rounded(given.record_bytes)
+                    four_digits_rounded(inputs.rate),
+                    bytes_rounded(inputs.record_bytes)
                 ),
                 format!("The average throughput is about {writes}."),
             ),
@@ -91,7 +92,7 @@ impl ClusterSize {
                 format!(
                     "× {replicas} ≈ {} in; × {} ≈ {} out",
                     speed(load.network_in),
-                    four_digits_rounded(replicas - 1.0 + given.groups),
+                    four_digits_rounded(replicas - 1.0 + inputs.groups),
                     speed(load.network_out)
                 ),
                 "Each replica comes in once. Each follower and each group reads it all.".to_owned(),
@@ -107,14 +108,14 @@ impl ClusterSize {
             (
                 format!(
                     "{daily} × {} × {replicas} ≈ {stored}; ÷ {} ≈ {}",
-                    four_digits_rounded(given.retention_days),
-                    four_digits_rounded(1.0 - given.free_disk_percent / 100.0),
+                    four_digits_rounded(inputs.retention_days),
+                    four_digits_rounded(1.0 - inputs.free_disk_percent / 100.0),
                     bytes_rounded(load.disk)
                 ),
                 format!(
                     "I multiply by the retention and the replication factor, and keep {} % free. The disks cost {} a \
                      month.",
-                    four_digits_rounded(given.free_disk_percent),
+                    four_digits_rounded(inputs.free_disk_percent),
                     dollars_rounded(load.cost)
                 ),
             ),
@@ -123,9 +124,11 @@ impl ClusterSize {
 
     /// Names the exact number of brokers and the reason for the difference, if there is one.
     fn difference_from(&self, exact: &Self) -> String {
+        if self.brokers == exact.brokers {
+            return String::new();
+        }
         let is_higher = self.brokers > exact.brokers;
         let why = match self.bottleneck {
-            _ if self.brokers == exact.brokers => return String::new(),
             BrokerResource::DiskSpace if is_higher => "I took a longer day, and rounded",
             _ => "I rounded",
         };
@@ -136,16 +139,17 @@ impl ClusterSize {
         )
     }
 
+    /// Returns the steps for brokers, consumers and partitions, each as what to write and what to say.
     fn count_steps(&self, exact: &Self) -> [(String, String); 3] {
-        let given = &self.inputs;
+        let inputs = &self.inputs;
         let load = &self.load;
         let short = |value| four_digits_rounded(round_to_digits(value, 3));
         let line = |need: PartitionNeed| {
-            let (_, numbers) = need.formula(given, load);
+            let (_, numbers) = need.formula(inputs, load);
             format!("{numbers} ≈ {}", short(self.partitions_for(need)))
         };
         let count = |need, thing| counted(whole(self.partitions_for(need)) as u64, thing);
-        let (of_consumers, subject) = if self.partitions_for(PartitionNeed::Work) >= load.min_consumers(given) {
+        let (of_consumers, subject) = if self.partitions_for(PartitionNeed::Work) >= load.min_consumers(inputs) {
             (PartitionNeed::Work, "The work needs")
         } else {
             (PartitionNeed::Reads, "The reads need")
@@ -154,7 +158,7 @@ impl ClusterSize {
             (
                 format!(
                     "{} ≈ {} → {}",
-                    self.bottleneck.formula(given, load).1,
+                    self.bottleneck.formula(inputs, load).1,
                     short(self.brokers_for(self.bottleneck)),
                     counted(self.brokers, "broker")
                 ),

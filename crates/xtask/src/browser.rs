@@ -40,6 +40,7 @@ impl BrowserTests {
         };
         let development = on(PageBuild::Development);
         let production = on(PageBuild::Production);
+        // The development build lists fewer tests if some of them need the production build.
         Ok(match production.count()? {
             0 => None,
             count if count == development.count()? => Some(development),

@@ -37,6 +37,7 @@ fn look() -> Outcome<Option<Chromium>> {
     Ok(browser.map(|browser| Chromium { browser }))
 }
 
+/// Returns the file that an environment variable names; `None` if the variable is unset or empty.
 fn named(variable: &str) -> Outcome<Option<PathBuf>> {
     let Some(path) = env::var_os(variable)
         .filter(|value| !value.is_empty())

@@ -22,6 +22,7 @@ impl Modules {
         })))
     }
 
+    /// Finds the dependencies in these sources, each with its path inside the crate's source folder.
     fn of<'s>(sources: impl Iterator<Item = (&'s str, &'s Source)> + Clone) -> Self {
         let module_of = |path: &str| module_name(path.trim_end_matches(".rs").split('/'));
         let roots = ["lib", "main"];
@@ -30,14 +31,18 @@ impl Modules {
             .map(|(path, _)| (module_of(path), BTreeSet::new()))
             .filter(|(module, _)| !roots.contains(&module.as_str()) && !module.ends_with("::mod"))
             .collect();
+
         let names: BTreeSet<String> = uses.keys().cloned().collect();
         for (path, source) in sources.filter(|(_, source)| !source.is_test()) {
             let module = module_of(path);
             let Some(used) = uses.get_mut(&module) else { continue };
             // An item in the `mod.rs` of a group belongs to the group.
-            let known = |name: String| match name.split_once("::") {
-                _ if names.contains(&name) => Some(name),
-                group => group.map(|(group, _)| group.to_owned()),
+            let known = |name: String| {
+                if names.contains(&name) {
+                    Some(name)
+                } else {
+                    name.split_once("::").map(|(group, _)| group.to_owned())
+                }
             };
             used.extend(
                 named_after(&source.code(), "crate::")
@@ -53,8 +58,8 @@ impl Modules {
     pub(crate) fn cycles(&self) -> Vec<BTreeSet<&str>> {
         let mut cycles: Vec<BTreeSet<&str>> = Vec::new();
         for module in self.uses.keys() {
-            let there = self.reached_from(module);
-            let cycle: BTreeSet<&str> = there
+            let reached = self.reached_from(module);
+            let cycle: BTreeSet<&str> = reached
                 .into_iter()
                 .filter(|other| self.reached_from(other).contains(module.as_str()))
                 .collect();

@@ -28,25 +28,27 @@ const FINISHED: [i32; 3] = [0, 2, 3];
 /// same mutants.
 pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
     let numbers: Result<Vec<usize>, _> = arguments.iter().map(|text| text.parse()).collect();
-    let (count, number) = match numbers.as_deref() {
+    let (count, sample_index) = match numbers.as_deref() {
         Ok([]) => (COUNT, 0),
         Ok(&[count @ (1..)]) => (count, 0),
-        Ok(&[count @ (1..), number]) => (count, number),
+        Ok(&[count @ (1..), sample_index]) => (count, sample_index),
         _ => {
             return Err("Write `cargo xtask mutants [COUNT [SAMPLE]]`, with whole numbers and a COUNT above 0.".into());
         }
     };
+
     let program = tools::ensure(&CARGO_MUTANTS)?;
     let mutants = || {
         let mut command = Command::new(&program);
         command.args(["mutants", "--package=partitura-engine", "--no-shuffle"]);
         command
     };
-    let all = read(mutants().args(["--list", "--colors=never"])).ok_or("cargo-mutants cannot list the changes.")?;
-    let all = all.lines().count();
+    let list = read(mutants().args(["--list", "--colors=never"])).ok_or("cargo-mutants cannot list the changes.")?;
+    let total = list.lines().count();
     // A shard takes evenly spaced mutants. A filter by name would let extra ones through: see `findings/`.
-    let shards = all.div_ceil(count).max(1);
+    let shards = total.div_ceil(count).max(1);
 
+    // The build comes first and by itself, so that the timeout is based on the time of the tests alone.
     say("The storms without a change");
     run(
         &mut cargo(TEST[..3].iter().chain(&["--no-run"])),
@@ -59,14 +61,14 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
     )?;
     let timeout = TIMEOUT_FACTOR * began.elapsed().as_secs().max(30);
 
-    say(&format!("One in {shards} of {all} possible changes"));
+    say(&format!("One in {shards} of {total} possible changes"));
     let mut command = mutants();
     command.args([
         "--baseline=skip",
         "--caught",
         "--unviable",
         "--sharding=round-robin",
-        &format!("--shard={}/{shards}", number % shards),
+        &format!("--shard={}/{shards}", sample_index % shards),
         &format!("--timeout={timeout}"),
     ]);
     let status = watch(&mut command, |_| {})?;

@@ -26,6 +26,7 @@ pub(crate) fn ensure() -> Outcome {
             ));
         }
     }
+
     // A copy of the lock file shows which packages are installed.
     let wanted = Path::new(FOLDER).join("package-lock.json");
     let installed = Path::new(FOLDER).join("node_modules/.installed-lock.json");
@@ -33,6 +34,7 @@ pub(crate) fn ensure() -> Outcome {
     if fs::read(&installed).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
+
     say("Installing Playwright, axe-core, Biome and sharp (a few seconds, once)");
     let Some(npm) = find("npm").or_else(|| find("npm.cmd")) else {
         return Err("npm is missing: install it, it belongs to Node.js.".into());

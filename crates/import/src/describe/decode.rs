@@ -25,6 +25,7 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Cow<'static, str> {
         .collect()
 }
 
+/// Normalises line breaks and spaces, and removes escape sequences and invisible characters.
 fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
@@ -41,6 +42,7 @@ fn plain(text: &str) -> String {
                 plain.push('\n');
             }
             Some(ESCAPE) => rest = after_escape_sequence(rest),
+            // A byte order mark and a zero-width space.
             Some('\u{feff}' | '\u{200b}') | None => {}
             Some(char) => plain.push(if char.is_whitespace() { ' ' } else { char }),
         }

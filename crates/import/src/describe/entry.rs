@@ -48,6 +48,7 @@ pub(super) struct Entry {
 impl Entry {
     /// Splits a line into its columns, after any prefix that a log has added. `None` if the line is not from the tool.
     pub(super) fn parse(line: &str) -> Option<Self> {
+        // The labels `Adding Replicas:` and `Removing Replicas:` must be one word each, like the others.
         let line = line[line.find("Topic:")?..].replace("ing Replicas:", "ingReplicas:");
         let mut entry = Self {
             values: BTreeMap::new(),
@@ -61,14 +62,19 @@ impl Entry {
             {
                 value = rest;
                 column = Label::ALL.into_iter().find(|label| label.row() == name);
-                entry.has_repeat |= column.is_some_and(|label| entry.values.insert(label, String::new()).is_some());
+                if let Some(label) = column {
+                    let earlier_value = entry.values.insert(label, String::new());
+                    entry.has_repeat |= earlier_value.is_some();
+                }
             }
             if let Some(text) = column.and_then(|label| entry.values.get_mut(&label)) {
                 text.extend([value, " "]);
             }
         }
+
         // A warning or a YAML file can contain `Topic:`, too.
-        let is_from_tool = entry.has(Label::PartitionCount) || entry.has(Label::Partition) && entry.has(Label::Leader);
+        let is_from_tool =
+            entry.has(Label::PartitionCount) || (entry.has(Label::Partition) && entry.has(Label::Leader));
         is_from_tool.then_some(entry)
     }
 
@@ -119,6 +125,8 @@ impl Entry {
             elr: optional(Label::Elr)?,
             adding: optional(Label::Adding)?,
         };
+
+        // An observer is out of the ISR by design, so it must not make the partition look under-replicated.
         let observers = optional(Label::Observers)?;
         let Partition { replicas, isr, .. } = &mut partition;
         replicas.retain(|id| isr.contains(id) || !observers.contains(id));

@@ -85,6 +85,7 @@ struct TopicDraft {
 }
 
 impl Reader {
+    /// Adds the topic or the partition that `entry` describes. `line` is its line number, for a refusal.
     fn add(&mut self, entry: &Entry, line: usize) -> Result<(), Refusal> {
         let name = entry.topic_name().ok_or(Refusal::Damaged(line))?;
         let is_new = !self.topics.contains_key(name);
@@ -104,12 +105,11 @@ impl Reader {
         let has_more_columns = entry.has(Label::Elr) || entry.has(Label::Offline);
         let is_cut = draft.has_more_columns && !has_more_columns;
         draft.has_more_columns = has_more_columns;
-        if is_cut
-            || draft
-                .topic
-                .partition_count
-                .is_some_and(|count| partition.index >= count)
-        {
+        let is_out_of_range = draft
+            .topic
+            .partition_count
+            .is_some_and(|count| partition.index >= count);
+        if is_cut || is_out_of_range {
             return Err(Refusal::Damaged(line));
         }
         match draft.partitions.insert(partition.index, partition) {
@@ -129,6 +129,7 @@ impl Reader {
                 ..draft.topic
             });
         }
+        // Internal topics go last. The sort is stable, so the order by name stays.
         sort_by_key(&mut topics, |topic| topic.name.starts_with("__"));
         Ok(Cluster { topics })
     }

@@ -15,6 +15,7 @@ use crate::schema_id::schema_id;
 /// The sizes of an int, a long and a UUID.
 const FIXED_SIZES: [usize; 3] = [4, 8, 16];
 
+/// Refuses a file in which a tool has replaced bytes of the keys, or separators may have cut binary keys.
 pub(super) fn check(layout: &Layout, import: &Import, placed_by: Option<&PlacedBy>) -> Result<(), Refusal> {
     let keys = &import.keys;
     refuse_keys(import, Problem::ReplacedBytes, |key| {
@@ -54,7 +55,7 @@ pub(super) fn have_fixed_size(keys: &Keys) -> bool {
     // A schema id with some text around it may have the size of a UUID by chance.
     let is_random = |key| find(&keys.bytes(key), &[0; 3]).is_none();
     let [int, long, uuid] = FIXED_SIZES.map(has_size);
-    int || long || uuid && keys.ids().any(is_random)
+    int || long || (uuid && keys.ids().any(is_random))
 }
 
 /// Returns whether there is evidence that no key was cut.

@@ -15,11 +15,13 @@ const SEPARATORS: [char; 8] = [' ', ':', ',', ';', '|', '=', '[', ']'];
 /// Texts that separate columns, and hardly occur in a key.
 const WIDE_SEPARATORS: [&str; 10] = ["\t", "\n", "  ", ": ", " | ", "=>", "->", " - ", " [", "{\""];
 
+/// Refuses a file whose keys look like labels or several columns. A field with a name is trusted.
 pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
     let is_named = layout.format.is_json() || layout.has_header;
     if is_named {
         return Ok(());
     }
+
     let are_numbers_or_uuids = binary::have_fixed_size(&import.keys);
     let texts: Vec<String> = import
         .sampled_keys()
@@ -29,7 +31,7 @@ pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
 
     // Without a value, any stray line becomes a key. With one, a misreading shows in most keys.
     let has_value = layout.value.is_some();
-    let refuse = |problem, is_odd: fn(&str) -> bool| {
+    let refuse_unless_rare = |problem, is_odd: fn(&str) -> bool| {
         let is_rare = 4 * texts.iter().filter(|text| is_odd(text)).count() < texts.len();
         if has_value && is_rare && import.first_continuation.is_none() {
             return Ok(());
@@ -37,10 +39,10 @@ pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
         refuse_keys(import, problem, |key| is_odd(text(key)))
     };
     refuse_keys(import, Problem::Labels, |key| text(key).as_bytes() == NO_HEADERS)?;
-    refuse(Problem::Labels, has_label)?;
-    refuse(Problem::SeveralColumns, has_wide_separator)?;
+    refuse_unless_rare(Problem::Labels, has_label)?;
+    refuse_unless_rare(Problem::SeveralColumns, has_wide_separator)?;
 
-    let keys = CompoundKeys {
+    let compound = CompoundKeys {
         parts: texts
             .iter()
             .map(|text| parts(text))
@@ -49,10 +51,11 @@ pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
         repeat: 2 * ONE * import.keys.len() as Weight <= import.keys.total().weight,
     };
     // A column would be in almost every record.
-    if keys.parts.len() * 2 < texts.len() {
+    if compound.parts.len() * 2 < texts.len() {
         return Ok(());
     }
-    let (have_metadata, have_value) = (keys.have_metadata(), keys.have_value());
+    let have_metadata = compound.have_metadata();
+    let have_value = compound.have_value();
     refuse_keys(import, Problem::SeveralColumns, |key| {
         let key = text(key);
         let has_own_separator = has_own_separator(layout, key);
@@ -75,7 +78,7 @@ fn plain_text(key: &[u8], has_fixed_size: bool) -> String {
     // One character for each byte, so that different keys stay different.
     let text: String = key.iter().copied().map(char::from).collect();
     let is_json = value_end(key) == Some(key.len()) && !text.contains("\"offset\":");
-    if is_json || has_fixed_size && binary::is_binary(key) {
+    if is_json || (has_fixed_size && binary::is_binary(key)) {
         String::new()
     } else if schema_id(key).is_some() {
         String::from_utf8_lossy(&key[SCHEMA_PREFIX_BYTES..])
@@ -127,15 +130,16 @@ impl CompoundKeys<'_> {
     fn have_metadata(&self) -> bool {
         let Some(first) = self.parts.first() else { return false };
         let varying = self.varying();
-        let mut numbers = (0..first.len()).filter(|position| first[*position].parse::<i64>().is_ok());
-        numbers.any(|number| {
-            let others = varying.iter().filter(|position| **position != number);
-            let Some(ids) = others.map(|position| self.values_at(*position)).max() else {
+        let mut number_positions = (0..first.len()).filter(|position| first[*position].parse::<i64>().is_ok());
+        number_positions.any(|number_position| {
+            let others = varying.iter().filter(|position| **position != number_position);
+            let Some(distinct_ids) = others.map(|position| self.values_at(*position)).max() else {
                 return false;
             };
             // Two clients can give a key two partitions.
-            let is_partition = self.is_small(number) && (number == 0 || self.parts.len() <= 2 * ids);
-            is_partition || ids == self.parts.len() || !self.repeat
+            let is_partition =
+                self.is_small(number_position) && (number_position == 0 || self.parts.len() <= 2 * distinct_ids);
+            is_partition || distinct_ids == self.parts.len() || !self.repeat
         })
     }
 

@@ -69,10 +69,10 @@ fn check_topics(layout: &Layout, import: &Import) -> Result<(), Refusal> {
         }
         _ => return Ok(()),
     };
-    import
-        .topic_line
-        .as_ref()
-        .map_or(Ok(()), |line| Err(Refusal::new(problem, line)))
+    match &import.topic_line {
+        Some(line) => Err(Refusal::new(problem, line)),
+        None => Ok(()),
+    }
 }
 
 /// Bad rows are no random sample: they often share a key. A single one is tolerated, such as a truncated last line.
@@ -80,7 +80,7 @@ fn check_topics(layout: &Layout, import: &Import) -> Result<(), Refusal> {
 fn check_bad_rows(layout: &Layout, import: &Import) -> Result<(), Refusal> {
     let bad = import.bad.total();
     let is_significant =
-        layout.weight.is_some() || bad >= import.good_rows() || bad > 1 && bad * SIGNIFICANT > import.rows;
+        layout.weight.is_some() || bad >= import.good_rows() || (bad > 1 && bad * SIGNIFICANT > import.rows);
     match import.bad.shown().first() {
         Some(first) if is_significant => Err(Refusal {
             problem: Problem::BadRows {
@@ -112,7 +112,7 @@ fn check_continuation_lines(layout: &Layout, import: &Import) -> Result<(), Refu
     };
     // Text seldom has a tab or an arrow, except for indentation, which would look like an empty key.
     let has_rare_separator = pattern.has_literal('\t') || pattern.text_before(1).len() > 2;
-    if pattern.begins_with_metadata() || has_rare_separator && !has_empty_keys(layout, import) {
+    if pattern.begins_with_metadata() || (has_rare_separator && !has_empty_keys(layout, import)) {
         return Ok(());
     }
     Err(Refusal::new(Problem::UnclearRecordEnd, line))

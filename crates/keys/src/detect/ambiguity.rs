@@ -19,7 +19,10 @@ pub struct Ambiguity {
 
 /// Returns the ambiguity of JSON that has no field for the record's key. Such a file usually has only the values.
 pub(super) fn of_json_key(key: &Column, layout: &Layout) -> Option<Ambiguity> {
-    (!names::is_key(&key.name)).then(|| Ambiguity {
+    if names::is_key(&key.name) {
+        return None;
+    }
+    Some(Ambiguity {
         question: Some("no field is named key, so what does the producer use?"),
         assumed: format!("{} is the key", key.name),
         otherwise: "each line is a key".to_owned(),
@@ -37,10 +40,7 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambig
         .find(|column| Some(&column.field) == layout.weight.as_ref())?;
     let (mark, unclear) = numbers::decimal_mark(weight.texts(), &layout.format);
     layout.decimal_mark = mark;
-    let with = |layout: &Layout, mark| Layout {
-        decimal_mark: mark,
-        ..layout.clone()
-    };
+
     let name = |mark| {
         if mark == DecimalMark::Point {
             "a point"
@@ -48,7 +48,7 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambig
             "a comma"
         }
     };
-    let other = if mark == DecimalMark::Point {
+    let other_mark = if mark == DecimalMark::Point {
         DecimalMark::Comma
     } else {
         DecimalMark::Point
@@ -57,10 +57,15 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambig
         return Some(Ambiguity {
             question: Some("is the decimal separator a comma or a point?"),
             assumed: format!("the decimal separator is {}, so {number} is over 1000", name(mark)),
-            otherwise: format!("the decimal separator is {}", name(other)),
-            layout: with(layout, other),
+            otherwise: format!("the decimal separator is {}", name(other_mark)),
+            layout: Layout {
+                decimal_mark: other_mark,
+                ..layout.clone()
+            },
         });
     }
+
+    // A name or a pattern shows that the column is the weight. Otherwise another column of numbers could be.
     if names::weight(&weight.name) > 0 || weight.kind.is_some() {
         return None;
     }

@@ -76,7 +76,7 @@ pub(super) fn is_like_number(text: &str) -> bool {
 /// Reads the columns of a file in `format`, and also returns whether the file has a header. If `has_header` is `None`,
 /// the contents decide.
 pub(super) fn columns(start: &Start, format: &Format, has_header: Option<bool>) -> (Vec<Column>, bool) {
-    let (rows, names): (Vec<Vec<String>>, Vec<FieldKind>) = match format {
+    let (rows, kinds): (Vec<Vec<String>>, Vec<FieldKind>) = match format {
         Format::JsonLines => return (of_json(start.lines()), false),
         Format::Json(depth) => return (of_json(json::values(&start.text, *depth)), false),
         Format::List => (
@@ -86,20 +86,23 @@ pub(super) fn columns(start: &Start, format: &Format, has_header: Option<bool>) 
         Format::Delimited(separator) => (sample_rows(start.text.as_bytes(), *separator, MAX_ROWS), Vec::new()),
         Format::Pattern(pattern) => (of_pattern(start, pattern, has_header), pattern.fields().collect()),
     };
-    let has_header = has_header.unwrap_or_else(|| names.is_empty() && is_header(&rows));
+
+    // Only delimited text comes without kinds, and only there can the first row name the columns.
+    let has_header = has_header.unwrap_or_else(|| kinds.is_empty() && is_header(&rows));
     let (header, rows) = match rows.split_first() {
-        Some((first, rest)) if has_header && names.is_empty() => (first.as_slice(), rest),
+        Some((first, rest)) if has_header && kinds.is_empty() => (first.as_slice(), rest),
         // A list has one column, which is already called `key`.
         Some((_, rest)) if has_header && *format == Format::List => (&[][..], rest),
         _ => (&[][..], rows.as_slice()),
     };
+
     let widest = rows.iter().map(Vec::len).chain([header.len()]).max().unwrap_or(0);
     let column = |index: usize| {
-        let named = header.get(index).filter(|name| !name.is_empty()).cloned();
-        let kind = names.get(index).copied();
+        let header_name = header.get(index).filter(|name| !name.is_empty()).cloned();
+        let kind = kinds.get(index).copied();
         Column {
             field: Field::Column(index),
-            name: named
+            name: header_name
                 .or(kind.map(|kind| kind.name().to_owned()))
                 .unwrap_or_else(|| ["column ", &(index + 1).to_string()].concat()),
             kind,
@@ -136,6 +139,7 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
     for (row, value) in values.take(MAX_ROWS).enumerate() {
         for (path, text) in json_fields(value, MAX_FIELDS).unwrap_or_default() {
             let field = Field::Path(path.clone());
+            // A new field gets the next column, if there is room.
             let index = columns
                 .iter()
                 .position(|column| column.field == field)
@@ -157,6 +161,7 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
             cells.push(text);
         }
     }
+
     // Some tools wrap the key in an object that also describes it: `"key":{"payload":"cart-1","encoding":"text"}`.
     let is_wrapped = |column: &Column| names::key(&column.name) == names::WRAPPED_KEY;
     if columns.iter().any(is_wrapped) {
@@ -179,16 +184,17 @@ fn is_header(rows: &[Vec<String>]) -> bool {
     let is_name = |cell: &String| {
         !cell.trim().is_empty() && !cell.contains([':', '\t']) && !is_number(cell) && parse_timestamp(cell).is_none()
     };
-    let distinct = first.iter().enumerate().all(|(i, cell)| !first[..i].contains(cell));
-    let recurs = rest.iter().any(|row| row.first() == first.first() && row != first);
-    if recurs || !distinct || !first.iter().all(is_name) {
+    let are_distinct = first.iter().enumerate().all(|(i, cell)| !first[..i].contains(cell));
+    let first_cell_recurs = rest.iter().any(|row| row.first() == first.first() && row != first);
+    if first_cell_recurs || !are_distinct || !first.iter().all(is_name) {
         return false;
     }
-    let of_data = |column: usize| {
+
+    let is_name_above_data = |column: usize| {
         let mut cells = rest.iter().filter_map(|row| row.get(column)).peekable();
         !is_like_number(&first[column])
             && cells.peek().is_some()
             && cells.all(|cell| is_like_number(cell) || parse_timestamp(cell).is_some())
     };
-    first.iter().any(|cell| names::is_usual(cell)) || (0..first.len()).any(of_data)
+    first.iter().any(|cell| names::is_usual(cell)) || (0..first.len()).any(is_name_above_data)
 }

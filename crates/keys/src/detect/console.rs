@@ -29,27 +29,29 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
     patterns.max_by_key(fits)
 }
 
+/// Returns whether a record begins as the console consumer begins one: with a label, or with `NO_HEADERS`.
 fn begins(record: &str) -> bool {
     NAMES.iter().any(|(name, _)| record.starts_with(name)) || record.as_bytes().starts_with(NO_HEADERS)
 }
 
+/// Derives a pattern from the labelled fields of one `example`. All `records` then show which fields follow them.
 fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
     let mut rest = example;
     let mut parts = Vec::new();
     let mut separator = "";
-    for (index, (name, what)) in NAMES.into_iter().enumerate() {
+    for (index, (name, kind)) in NAMES.into_iter().enumerate() {
         let Some(field) = rest.strip_prefix(name) else { continue };
         let field = field.strip_prefix("NOT_PRESENT").unwrap_or(field);
         rest = field
             .strip_prefix('-')
             .unwrap_or(field)
             .trim_start_matches(|char: char| char.is_ascii_digit());
-        let before = if what == FieldKind::Timestamp {
+        let before = if kind == FieldKind::Timestamp {
             separator.to_owned()
         } else {
             [separator, name].concat()
         };
-        parts.push((before, what));
+        parts.push((before, kind));
         // The text between two names is the separator between all fields.
         let next = NAMES[index + 1..].iter().filter_map(|(name, _)| rest.find(name)).min();
         separator = match next.filter(|next| (1..=MAX_SEPARATOR).contains(next)) {
@@ -59,6 +61,7 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
         };
         rest = rest.strip_prefix(separator)?;
     }
+
     if rest.is_empty() && !parts.is_empty() {
         return Some(Pattern::from_parts(parts, end));
     }
@@ -69,27 +72,31 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
     if separator.is_empty() {
         return None;
     }
-    let named = parts.len();
-    let open = Pattern::from_parts(
+
+    // Take all that follows the labelled fields as one value. That must fit 80 % of the records with a label.
+    let labelled_count = parts.len();
+    let open_ended = Pattern::from_parts(
         [
             parts.as_slice(),
-            &[(separator_after(named, separator), FieldKind::Value)],
+            &[(separator_after(labelled_count, separator), FieldKind::Value)],
         ]
         .concat(),
         end,
     );
-    let cells = records.iter().filter_map(|record| open.cut(record.as_bytes()));
+    let cells = records.iter().filter_map(|record| open_ended.cut(record.as_bytes()));
     let rests: Vec<&str> = cells
-        .filter_map(|cells| std::str::from_utf8(cells[named]).ok())
+        .filter_map(|cells| std::str::from_utf8(cells[labelled_count]).ok())
         .collect();
     if rests.len() * 10 < records.iter().filter(|record| begins(record)).count() * 8 {
         return None;
     }
-    let last = unnamed(&rests, separator).into_iter().enumerate();
-    parts.extend(last.map(|(index, what)| (separator_after(named + index, separator), what)));
+
+    let unlabelled = unnamed(&rests, separator).into_iter().enumerate();
+    parts.extend(unlabelled.map(|(index, kind)| (separator_after(labelled_count + index, separator), kind)));
     Some(Pattern::from_parts(parts, end))
 }
 
+/// Returns the text that follows this number of fields: nothing comes before the first field.
 fn separator_after(fields: usize, separator: &str) -> String {
     if fields == 0 {
         String::new()
@@ -107,9 +114,9 @@ fn first_marks(text: &str) -> &str {
     }
     let (marks, rest) = text.split_at(text.find(|char| !is_separator_char(char)).unwrap_or(text.len()));
     let ends = marks.char_indices().map(|(at, char)| at + char.len_utf8()).rev();
-    let again = ends.map(|end| &marks[..end]).find(|marks| rest.contains(marks));
-    let in_front = Some(&text[..marks_in_front(text)]).filter(|marks| !marks.is_empty());
-    again.or(in_front).unwrap_or(marks)
+    let recurring = ends.map(|end| &marks[..end]).find(|marks| rest.contains(marks));
+    let in_front = &text[..marks_in_front(text)];
+    recurring.unwrap_or(if in_front.is_empty() { marks } else { in_front })
 }
 
 /// Detects which of the unlabelled fields the records have: headers, key and value.
@@ -124,20 +131,24 @@ fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
         rests.iter().map(|rest| count(rest)).collect()
     };
     sort(&mut counts);
-    let usual = counts.get(counts.len() / 10).copied().unwrap_or(0);
-    let is_none = |rest: &&str| rest.as_bytes().starts_with(NO_HEADERS);
-    let is_header = |rest: &&str| {
+    // A key or a value can contain the separator too, so take a low count: the tenth percentile.
+    let separators = counts.get(counts.len() / 10).copied().unwrap_or(0);
+
+    let begins_with_no_headers = |rest: &&str| rest.as_bytes().starts_with(NO_HEADERS);
+    let begins_with_header = |rest: &&str| {
         let name = rest.split([':', ' ', '\t']).next().unwrap_or_default();
-        is_none(rest) || !name.is_empty() && rest[name.len()..].starts_with(':')
+        begins_with_no_headers(rest) || (!name.is_empty() && rest[name.len()..].starts_with(':'))
     };
-    let is_countable = separator == "\t" || is_json && !separator.contains(':');
-    let has_headers = rests.iter().any(is_none) || usual > 1 && is_countable && rests.iter().all(is_header);
+    let is_countable = separator == "\t" || (is_json && !separator.contains(':'));
+    let has_headers = rests.iter().any(begins_with_no_headers)
+        || (separators > 1 && is_countable && rests.iter().all(begins_with_header));
+
     let value = if is_json {
         FieldKind::JsonValue
     } else {
         FieldKind::Value
     };
-    match (has_headers, usual) {
+    match (has_headers, separators) {
         (true, 0) => vec![FieldKind::Headers],
         (true, 1) => vec![FieldKind::Headers, value],
         (true, _) => vec![FieldKind::Headers, FieldKind::Key, value],

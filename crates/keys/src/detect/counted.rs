@@ -30,6 +30,7 @@ fn parsed_lines<'a, T>(start: &'a Start, parse: impl Fn(&'a str) -> Option<T>) -
     (parsed.len() * 100 >= start.lines().count() * MIN_PERCENT).then_some(parsed)
 }
 
+/// Recognises lines with the count before the key, such as `  16 cart-1`.
 fn in_front(start: &Start) -> Option<Pattern> {
     let lines = parsed_lines(start, |line| {
         let number = line.trim_start_matches(' ');
@@ -42,6 +43,7 @@ fn in_front(start: &Start) -> Option<Pattern> {
             rest: rest.strip_prefix(' ')?,
         })
     })?;
+
     // `uniq` aligns the numbers. A copied text may have lost the spaces of the first line, or of all lines. Without any
     // spaces, only the descending order of `sort -rn` shows that these are counts.
     let width = lines.last()?.width;
@@ -50,6 +52,7 @@ fn in_front(start: &Start) -> Option<Pattern> {
     if !is_padded && !is_in_order(&counts) {
         return None;
     }
+
     // The counted lines may contain more than the key, such as `Partition:3`, a tab and the key.
     let skeletons: Vec<String> = lines.iter().map(|line| skeleton::skeleton(line.rest)).collect();
     let records: Vec<&str> = skeletons.iter().map(String::as_str).collect();
@@ -69,7 +72,10 @@ fn behind(start: &Start) -> Option<Pattern> {
         let (key, count) = line.rsplit_once(' ')?;
         Some((count.parse().ok().filter(|count| *count > 0)?, key))
     })?;
-    is_in_order(&counted).then(|| Pattern::parse("%k %c").ok())?
+    if !is_in_order(&counted) {
+        return None;
+    }
+    Pattern::parse("%k %c").ok()
 }
 
 /// Returns whether these are distinct keys with their counts in descending order. (A tool that writes the partition in

@@ -24,12 +24,13 @@ pub(super) struct KeySample<'a> {
 }
 
 impl<'a> KeySample<'a> {
+    /// Collects the keys of the chosen topic with their partitions.
     pub(super) fn new(keys: &'a Column, partitions: Option<&Column>, topics: Option<&Column>, layout: &Layout) -> Self {
         let topic = |row: usize| topics?.cells.get(row)?.as_deref();
         let is_included = |row: usize| topic(row).is_none_or(|topic| layout.includes_topic(topic.trim()));
         // If the chosen topic begins later, the other topics still show how the tool writes a missing key.
         let has_topic = (0..keys.cells.len()).any(is_included);
-        let partitions = partitions.filter(|_| has_topic);
+        let partitions = if has_topic { partitions } else { None };
 
         let partition = |row: usize| partitions?.cells.get(row)?.as_deref()?.trim().parse().ok();
         let cells = keys
@@ -106,8 +107,9 @@ impl<'a> KeySample<'a> {
 
     /// Lists the texts in the sample that may stand for a missing key, the most likely first.
     fn null_candidates(&self, format: &Format) -> Vec<&'a str> {
-        let known = NULLS.into_iter().filter(|_| !format.is_json());
-        let all = known.chain(self.placeholder()).chain([""]);
+        // JSON has a null of its own.
+        let known: &[&'a str] = if format.is_json() { &[] } else { &NULLS };
+        let all = known.iter().copied().chain(self.placeholder()).chain([""]);
         all.filter(|wanted| self.rows.iter().any(|(text, _)| text == wanted))
             .collect()
     }
@@ -116,22 +118,24 @@ impl<'a> KeySample<'a> {
     /// hot key, so a candidate that is placed like a key stays one.
     fn missing(&self, candidates: &[&'a str], layout: &mut Layout) -> Option<Ambiguity> {
         let first = *candidates.first()?;
-        let none = candidates.iter().copied().find(|text| !self.is_key(text, layout));
-        layout.key_form.none = none.map(str::to_owned);
+        let null_text = candidates.iter().copied().find(|text| !self.is_key(text, layout));
+        layout.key_form.none = null_text.map(str::to_owned);
 
+        // Records without a key would be spread over the partitions.
         let is_doubtful = |text: &&str| self.only_partition(text, layout).is_some();
-        let doubtful = none.filter(is_doubtful);
+        let doubtful = null_text.filter(is_doubtful);
         let subject = doubtful.unwrap_or(first);
         let (text, key) = match subject {
             "" => ("an empty field".to_owned(), "the empty key"),
             _ => (format!("“{subject}”"), "a key"),
         };
-        let (mut assumed, mut otherwise) = (format!("{text} means no key"), format!("{text} is {key}"));
-        let mut other = layout.clone();
-        other.key_form.none = None;
-        if none != Some(subject) {
+        let mut assumed = format!("{text} means no key");
+        let mut otherwise = format!("{text} is {key}");
+        let mut alternative = layout.clone();
+        alternative.key_form.none = None;
+        if null_text != Some(subject) {
             std::mem::swap(&mut assumed, &mut otherwise);
-            other.key_form.none = Some(subject.to_owned());
+            alternative.key_form.none = Some(subject.to_owned());
         }
         Some(Ambiguity {
             question: doubtful.and(Some(
@@ -139,7 +143,7 @@ impl<'a> KeySample<'a> {
             )),
             assumed,
             otherwise,
-            layout: other,
+            layout: alternative,
         })
     }
 
@@ -207,22 +211,23 @@ impl<'a> KeySample<'a> {
         if !self.is_mostly(&layout.key_form, is_quoted) {
             return None;
         }
+
         let kept = layout.key_form.clone();
         let dropped = KeyForm {
             without_quotes: true,
             ..kept.clone()
         };
-        let belong = "the quotes are part of the key";
-        let do_not = "the quotes are not part of the key";
-        let only_without = !self.is_placed(&kept) && self.is_placed(&dropped);
-        let (chosen, other, assumed, otherwise) = if only_without {
-            (dropped, kept, do_not, belong)
+        let in_key = "the quotes are part of the key";
+        let not_in_key = "the quotes are not part of the key";
+        let fits_only_unquoted = !self.is_placed(&kept) && self.is_placed(&dropped);
+        let (chosen, other, assumed, otherwise) = if fits_only_unquoted {
+            (dropped, kept, not_in_key, in_key)
         } else {
-            (kept, dropped, belong, do_not)
+            (kept, dropped, in_key, not_in_key)
         };
         layout.key_form = chosen;
         Some(Ambiguity {
-            question: (!only_without).then_some("are the quotes part of the key?"),
+            question: (!fits_only_unquoted).then_some("are the quotes part of the key?"),
             assumed: assumed.to_owned(),
             otherwise: otherwise.to_owned(),
             layout: Layout {
@@ -234,26 +239,29 @@ impl<'a> KeySample<'a> {
 
     /// Finds out whether the keys are encoded bytes, such as hexadecimal.
     fn encoding(&self, layout: &mut Layout) -> Option<Ambiguity> {
-        let text = layout.key_form.clone();
-        let by = |encoding: KeyEncoding| KeyForm {
+        let as_text = layout.key_form.clone();
+        let form_with = |encoding: KeyEncoding| KeyForm {
             encoding,
-            ..text.clone()
+            ..as_text.clone()
         };
         let others = || {
             KeyEncoding::ALL
                 .into_iter()
                 .filter(|encoding| *encoding != KeyEncoding::Text)
         };
-        let placed = || others().find(|encoding| self.is_placed(&by(*encoding)));
-        let (encoding, is_certain) = if self.is_placed(&text) && !self.looks_like(KeyEncoding::Escaped, &text) {
+
+        // The partitions in the file prove an encoding. Without them, the look of the keys only suggests one.
+        let placed_encoding = || others().find(|encoding| self.is_placed(&form_with(*encoding)));
+        let (encoding, is_certain) = if self.is_placed(&as_text) && !self.looks_like(KeyEncoding::Escaped, &as_text) {
             return None;
-        } else if let Some(encoding) = placed() {
+        } else if let Some(encoding) = placed_encoding() {
             (encoding, true)
         } else {
-            (others().find(|encoding| self.looks_like(*encoding, &text))?, false)
+            (others().find(|encoding| self.looks_like(*encoding, &as_text))?, false)
         };
-        layout.key_form = by(encoding);
-        let is = match encoding {
+        layout.key_form = form_with(encoding);
+
+        let description = match encoding {
             KeyEncoding::Text => "text",
             KeyEncoding::Hex => "bytes in hexadecimal",
             KeyEncoding::Base64 => "bytes in Base64",
@@ -269,10 +277,10 @@ impl<'a> KeySample<'a> {
         };
         Some(Ambiguity {
             question: (!is_certain).then_some("are the keys encoded bytes?"),
-            assumed: format!("the keys are {is}{why}"),
+            assumed: format!("the keys are {description}{why}"),
             otherwise: "the keys are plain text".to_owned(),
             layout: Layout {
-                key_form: text,
+                key_form: as_text,
                 ..layout.clone()
             },
         })
@@ -280,26 +288,27 @@ impl<'a> KeySample<'a> {
 
     /// Returns whether the decoded keys make more sense than the texts.
     fn looks_like(&self, encoding: KeyEncoding, form: &KeyForm) -> bool {
-        let has = |is: fn(&str) -> bool| self.keys(form).any(|(text, _)| is(&text));
-        let stands_for =
+        let any_key = |is: fn(&str) -> bool| self.keys(form).any(|(text, _)| is(&text));
+        let mostly_decodes_to =
             |is: fn(&[u8]) -> bool| self.is_mostly(form, |text| encoding.bytes(text).is_ok_and(|bytes| is(&bytes)));
         // Some short words are valid Base64 by chance.
         let is_text = |bytes: &[u8]| bytes.len() > 4 && bytes.iter().all(|byte| (b' '..=b'~').contains(byte));
         match encoding {
             // Decimal numbers are valid hexadecimal, too.
             KeyEncoding::Hex => {
-                stands_for(|bytes| schema_id(bytes).is_some())
-                    || has(|text| text.contains(|char: char| char.is_ascii_alphabetic())) && stands_for(is_text)
+                mostly_decodes_to(|bytes| schema_id(bytes).is_some())
+                    || any_key(|text| text.contains(|char: char| char.is_ascii_alphabetic()))
+                        && mostly_decodes_to(is_text)
             }
             KeyEncoding::Base64 => {
-                stands_for(|bytes| schema_id(bytes).is_some())
-                    || has(|text| text.contains(|char: char| char.is_ascii_uppercase() || char == '='))
-                        && stands_for(is_text)
+                mostly_decodes_to(|bytes| schema_id(bytes).is_some())
+                    || any_key(|text| text.contains(|char: char| char.is_ascii_uppercase() || char == '='))
+                        && mostly_decodes_to(is_text)
             }
             KeyEncoding::Escaped => {
                 // In a JSON key, `\u00e4` is a part of the text.
-                let has_escapes = has(|text| text.contains("\\x") || text.starts_with('\\'));
-                has_escapes && stands_for(|_| true)
+                let has_escapes = any_key(|text| text.contains("\\x") || text.starts_with('\\'));
+                has_escapes && mostly_decodes_to(|_| true)
             }
             KeyEncoding::Text | KeyEncoding::Int | KeyEncoding::Long | KeyEncoding::Uuid => false,
         }

@@ -49,10 +49,11 @@ fn or_a_list(assumed: String) -> Option<FormatAmbiguity> {
 }
 
 impl DetectedFormat {
+    /// Tries each format in turn, from the most distinctive one to a plain list of keys.
     pub(super) fn in_start(start: &Start) -> Self {
         match start.separator.map(Format::Delimited).or_else(|| json::format(start)) {
             Some(format @ (Format::JsonLines | Format::Json(1)))
-                if json::are_lists(start) || format == Format::JsonLines && json::are_keys(start) =>
+                if json::are_lists(start) || (format == Format::JsonLines && json::are_keys(start)) =>
             {
                 let ambiguity = FormatAmbiguity {
                     question: Some("is the whole line the key, or a field of it?"),
@@ -68,6 +69,7 @@ impl DetectedFormat {
             Some(format) => return format.into(),
             None => {}
         }
+
         if let Some(format) = counted::format(start) {
             let ambiguity = or_a_list("the number beside each key is its count".to_owned());
             return Self {
@@ -75,6 +77,7 @@ impl DetectedFormat {
                 ..format.into()
             };
         }
+
         let text = skeleton::skeleton(&start.text);
         let end = template::record_end(&text).unwrap_or_else(|| skeleton::record_end(&text));
         let records = text.split(end.as_str()).map(|record| record.trim_matches(['\n', '\r']));
@@ -82,6 +85,7 @@ impl DetectedFormat {
         if let Some(pattern) = console::pattern(&records, &end) {
             return Format::Pattern(pattern).into();
         }
+
         let has_header = records.first().is_some_and(|first| is_header(first));
         let records = &records[usize::from(has_header)..];
         let by_pattern = |pattern: Pattern| Self {
@@ -110,14 +114,15 @@ impl DetectedFormat {
     /// Chooses between columns and a list of keys that contain the separator, such as `eu|42`. Such keys repeat as
     /// whole lines.
     fn or_the_lines(start: &Start, format: Format, lines: &[&str]) -> Self {
-        let different = distinct(lines.iter().copied());
-        let come_again = lines.len() > 3 && different.len() * 2 <= lines.len();
+        let distinct_lines = distinct(lines.iter().copied());
+        let lines_repeat = lines.len() > 3 && distinct_lines.len() * 2 <= lines.len();
         let (columns, has_header) = columns(start, &format, None);
         let roles = Roles::from_columns(&columns);
         let has_numbers = roles.partition.or(roles.timestamp).or(roles.weight).is_some();
-        if !come_again || has_header || has_numbers || format == Format::TSV {
+        if !lines_repeat || has_header || has_numbers || format == Format::TSV {
             return format.into();
         }
+
         let line = "the whole line is the key".to_owned();
         let column = "one of the columns is the key".to_owned();
         // Commas usually separate columns, whereas `|` often joins the parts of a key.

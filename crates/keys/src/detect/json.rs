@@ -17,14 +17,13 @@ const MAX_OF_KEY: usize = 8;
 /// Returns the JSON format of a file; `None` if it is not JSON.
 pub(super) fn format(start: &Start) -> Option<Format> {
     let is_object = |line: &str| line.trim_start().starts_with('{') && json_fields(line, 1).is_some();
-    let (objects, others) = start.lines().take(LOOKED_AT).fold((0, 0), |(objects, others), line| {
-        let is_object = is_object(line);
-        (objects + usize::from(is_object), others + usize::from(!is_object))
-    });
+    let objects = start.lines().take(LOOKED_AT).filter(|line| is_object(line)).count();
+    let others = start.lines().take(LOOKED_AT).count() - objects;
     let text = start.text.trim();
     if objects > others {
-        let around = list_inside(text).filter(|_| objects == 1);
-        return Some(around.map_or(Format::JsonLines, Format::Json));
+        // A single object may have the rows in a list.
+        let depth = if objects == 1 { list_inside(text) } else { None };
+        return Some(depth.map_or(Format::JsonLines, Format::Json));
     }
     match text.as_bytes().first()? {
         b'[' => is_list(text).then_some(Format::Json(1)),
@@ -41,11 +40,12 @@ pub(super) fn are_keys(start: &Start) -> bool {
         .iter()
         .find_map(|line| json_fields(line, MAX_OF_KEY + 1))
         .unwrap_or_default();
-    let has = |begin: &str| fields.iter().any(|(path, _)| path.starts_with(begin));
-    let is_of_connect = has("schema.") && has("payload") && !has("payload.op") && !has("payload.after");
-    let different = distinct(lines.iter().copied());
-    let come_again = lines.len() > 3 && different.len() * 4 <= lines.len() * 3 && fields.len() <= MAX_OF_KEY;
-    is_of_connect || come_again && !fields.iter().any(|(path, _)| names::is_key(path))
+    let has_field = |prefix: &str| fields.iter().any(|(path, _)| path.starts_with(prefix));
+    let is_of_connect =
+        has_field("schema.") && has_field("payload") && !has_field("payload.op") && !has_field("payload.after");
+    let distinct_lines = distinct(lines.iter().copied());
+    let lines_repeat = lines.len() > 3 && distinct_lines.len() * 4 <= lines.len() * 3 && fields.len() <= MAX_OF_KEY;
+    is_of_connect || (lines_repeat && !fields.iter().any(|(path, _)| names::is_key(path)))
 }
 
 /// Returns whether each line is a list of plain values, such as `["eu",42]`. That is mostly a key of several parts.
@@ -71,48 +71,52 @@ fn objects_from(text: &str) -> Option<Format> {
     if text[end..].trim().is_empty() {
         return Some(Format::Json(list_inside(text).unwrap_or(0)));
     }
+
     // With JSON keys and values, the two are on one line and the next key is on another. That is not a sequence of
     // rows.
     let mut rest = &text[end..];
-    let mut between = Vec::new();
-    while between.len() < LOOKED_AT {
+    let mut line_breaks = Vec::new();
+    while line_breaks.len() < LOOKED_AT {
         let space = rest.len() - rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
         let (space, value) = rest.split_at(space);
-        let Some(end) = value_end(value.as_bytes()).filter(|_| value.starts_with('{')) else {
+        if !value.starts_with('{') {
+            break;
+        }
+        let Some(end) = value_end(value.as_bytes()) else {
             break;
         };
-        between.push(space.contains('\n'));
+        line_breaks.push(space.contains('\n'));
         rest = &value[end..];
     }
-    let is_alike = between.windows(2).all(|pair| pair[0] == pair[1]);
+    let is_alike = line_breaks.windows(2).all(|pair| pair[0] == pair[1]);
     let goes_on = rest.trim_start().is_empty() || rest.trim_start().starts_with('{');
-    (!between.is_empty() && is_alike && (goes_on || between.len() > 1)).then_some(Format::Json(0))
+    (!line_breaks.is_empty() && is_alike && (goes_on || line_breaks.len() > 1)).then_some(Format::Json(0))
 }
 
 /// Counts the brackets around the rows of `{"records":[{…},…]}`; `None` if the object is a row itself.
 fn list_inside(text: &str) -> Option<u8> {
     let mut depth = 0_u8;
-    let mut at = 0;
-    while let Some(byte) = text.as_bytes().get(at) {
+    let mut position = 0;
+    while let Some(byte) = text.as_bytes().get(position) {
         match byte {
             b'"' => {
-                let end = value_end(&text.as_bytes()[at..])?;
-                let name = &text[at + 1..at + end - 1];
+                let end = value_end(&text.as_bytes()[position..])?;
+                let name = &text[position + 1..position + end - 1];
                 let is_of_record = ["key", "partition", "offset"]
                     .iter()
-                    .any(|of| name.eq_ignore_ascii_case(of));
-                if is_of_record && text[at + end..].trim_start().starts_with(':') {
+                    .any(|field| name.eq_ignore_ascii_case(field));
+                if is_of_record && text[position + end..].trim_start().starts_with(':') {
                     return None;
                 }
-                at += end;
+                position += end;
                 continue;
             }
-            b'[' if text[at + 1..].trim_start().starts_with('{') => return Some(depth + 1),
+            b'[' if text[position + 1..].trim_start().starts_with('{') => return Some(depth + 1),
             b'{' | b'[' => depth = depth.checked_add(1)?,
             b'}' | b']' => depth = depth.checked_sub(1)?,
             _ => {}
         }
-        at += 1;
+        position += 1;
     }
     None
 }

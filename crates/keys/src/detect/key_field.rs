@@ -15,9 +15,14 @@ const MIN_LINES: usize = 5;
 
 /// Returns whether another field could be the key, or the file may have no keys at all.
 pub(crate) fn is_key_field_unclear(start: &[u8], layout: &Layout, import: &Import) -> bool {
-    let (Field::Column(key), false) = (&layout.key, layout.has_header) else {
+    // A header or a JSON path names the key.
+    let Field::Column(key) = &layout.key else {
         return false;
     };
+    if layout.has_header {
+        return false;
+    }
+
     let start = Start::from_bytes(start);
     let (columns, _) = columns(&start, &layout.format, Some(false));
     match columns.get(*key) {
@@ -57,7 +62,7 @@ impl Fields<'_> {
         let has_unknown_field = self.columns[self.key..]
             .iter()
             .any(|column| column.kind == Some(FieldKind::Other));
-        if self.is_labelled(self.key) || follows_labels && !has_unknown_field {
+        if self.is_labelled(self.key) || (follows_labels && !has_unknown_field) {
             return false;
         }
 
@@ -104,11 +109,11 @@ impl Fields<'_> {
             return false;
         };
         let joins_keys = matches!(separator.as_str(), ":" | "|");
-        let has_more = !is_json(next) && next.is_mostly(|text| text.contains(&separator));
+        let next_has_separator = !is_json(next) && next.is_mostly(|text| text.contains(&separator));
         let is_prefix = is_constant(&self.columns[self.key]) && separator != "\t" && !self.is_labelled(self.key);
         is_prefix
-            || has_more && self.are_keys_scattered()
-            || joins_keys && (has_more || next.kind == Some(FieldKind::Other) && next.repeats())
+            || (next_has_separator && self.are_keys_scattered())
+            || (joins_keys && (next_has_separator || (next.kind == Some(FieldKind::Other) && next.repeats())))
     }
 
     /// Whether a key is in more partitions than two clients can explain. A part of a key, or a value, would be.
@@ -127,19 +132,19 @@ impl Fields<'_> {
         let is_weight = self.layout.weight.as_ref() == Some(&column.field);
         // A compound key would continue with text that repeats.
         let may_continue_key = self.text_before(index) == "|" && column.repeats();
-        let follows_key = index > self.key && (is_last || !may_continue_key && !is_json(column));
+        let follows_key = index > self.key && (is_last || (!may_continue_key && !is_json(column)));
         is_weight
             || follows_key
             || column.kind == Some(FieldKind::Headers)
             || looks_like_metadata(column)
-            || is_json(column) && !column.repeats()
+            || (is_json(column) && !column.repeats())
     }
 
     /// Whether a field is a rival to a key that looks like metadata itself.
     fn could_hold_key(&self, index: usize) -> bool {
         let column = &self.columns[index];
         if self.layout.weight.as_ref() == Some(&column.field)
-            || is_constant(column) && index < self.key
+            || (is_constant(column) && index < self.key)
             || is_time(column)
         {
             return false;
@@ -159,6 +164,7 @@ impl Fields<'_> {
         column.is_unnamed() || is_small(column) && (has_offsets || pairs.len() <= distinct(keys()).len())
     }
 
+    /// Whether the file itself says what the field is, as in `Partition:3`.
     fn is_labelled(&self, index: usize) -> bool {
         let column = &self.columns[index];
         let is_self_labelled = |text: &str| text.contains("Time:") || text == "NO_HEADERS";

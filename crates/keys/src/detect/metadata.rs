@@ -11,12 +11,14 @@ use crate::placed::{MAX_GUESSED_PARTITIONS, is_placed};
 pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
     let is_unnamed = |column: &Column| match column.kind {
         None => column.is_unnamed(),
-        what => what == Some(FieldKind::Other),
+        kind => kind == Some(FieldKind::Other),
     };
     let indices: Vec<usize> = (0..columns.len())
         .filter(|index| is_unnamed(&columns[*index]) && columns[*index].is_mostly(|text| text.parse::<i64>().is_ok()))
         .collect();
     let key = columns.iter().find(|column| !column.is_mostly(is_number));
+
+    // A row counts only if it has a number in each of these columns.
     let rows = columns.first().map_or(0, |column| column.cells.len());
     let mut numbers = vec![Vec::new(); indices.len()];
     let mut keys = Vec::new();
@@ -32,41 +34,45 @@ pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
             column.push(number);
         }
     }
-    let mut found = vec![None; columns.len()];
-    for (index, what) in indices.iter().zip(of_numbers(&numbers, &keys)) {
-        found[*index] = what;
+
+    let mut kinds = vec![None; columns.len()];
+    for (index, kind) in indices.iter().zip(of_numbers(&numbers, &keys)) {
+        kinds[*index] = kind;
     }
-    found
+    kinds
 }
 
 /// Infers the kind of each numeric column, where possible. `keys` holds the candidate key of each row.
 pub(super) fn of_numbers(columns: &[Vec<i64>], keys: &[String]) -> Vec<Option<FieldKind>> {
-    let mut found: Vec<Option<FieldKind>> = columns
+    let mut kinds: Vec<Option<FieldKind>> = columns
         .iter()
         .map(|column| is_times(column).then_some(FieldKind::Timestamp))
         .collect();
-    let open = |found: &[Option<FieldKind>]| {
+    let undecided = |kinds: &[Option<FieldKind>]| {
         (0..columns.len())
-            .filter(|index| found[*index].is_none())
+            .filter(|index| kinds[*index].is_none())
             .collect::<Vec<_>>()
     };
-    for partition in open(&found) {
-        for offset in open(&found) {
-            if partition != offset && found[partition].is_none() && are_offsets(&columns[partition], &columns[offset]) {
-                found[partition] = Some(FieldKind::Partition);
-                found[offset] = Some(FieldKind::Offset);
+
+    // A partition and an offset confirm each other, so pairs come before single columns.
+    for partition in undecided(&kinds) {
+        for offset in undecided(&kinds) {
+            if partition != offset && kinds[partition].is_none() && are_offsets(&columns[partition], &columns[offset]) {
+                kinds[partition] = Some(FieldKind::Partition);
+                kinds[offset] = Some(FieldKind::Offset);
             }
         }
     }
-    for index in open(&found) {
+
+    for index in undecided(&kinds) {
         let column = &columns[index];
         if is_counting(column) {
-            found[index] = Some(FieldKind::Offset);
-        } else if !found.contains(&Some(FieldKind::Partition)) && is_partition_of(column, keys) {
-            found[index] = Some(FieldKind::Partition);
+            kinds[index] = Some(FieldKind::Offset);
+        } else if !kinds.contains(&Some(FieldKind::Partition)) && is_partition_of(column, keys) {
+            kinds[index] = Some(FieldKind::Partition);
         }
     }
-    found
+    kinds
 }
 
 /// Returns whether the numbers are milliseconds between 2001 and 2096, as all tools write timestamps, or -1 for none.
@@ -77,18 +83,19 @@ fn is_times(column: &[i64]) -> bool {
 
 /// Returns whether the offsets go up within each partition.
 fn are_offsets(partitions: &[i64], offsets: &[i64]) -> bool {
-    let mut last: Vec<Option<i64>> = Vec::new();
+    let mut last_offsets: Vec<Option<i64>> = Vec::new();
     let mut steps = 0;
     for (partition, offset) in partitions.iter().zip(offsets) {
         let Some(partition) = usize::try_from(*partition).ok().filter(|partition| *partition < 10_000) else {
             return false;
         };
-        if last.len() <= partition {
-            last.resize(partition + 1, None);
+        if last_offsets.len() <= partition {
+            last_offsets.resize(partition + 1, None);
         }
-        match last[partition].replace(*offset) {
+        match last_offsets[partition].replace(*offset) {
             Some(before) if *offset <= before => return false,
-            before => steps += usize::from(before.is_some()),
+            Some(_) => steps += 1,
+            None => {}
         }
     }
     // A few steps can go up by chance. Offsets also go up for each key, if the keys are numbers.

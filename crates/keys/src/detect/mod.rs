@@ -70,13 +70,13 @@ pub fn detect(start: &[u8]) -> Guess {
     } = DetectedFormat::in_start(&start);
     let mut guess = guess(&start, format, has_header);
     // An ambiguity that needs a question to the user outranks one that only states an assumption.
-    let is_open = |ambiguity: &FormatAmbiguity| {
+    let outranks_known = |ambiguity: &FormatAmbiguity| {
         guess
             .ambiguity
             .as_ref()
             .is_none_or(|known| known.question.is_none() && ambiguity.question.is_some())
     };
-    if let Some(ambiguity) = ambiguity.filter(is_open) {
+    if let Some(ambiguity) = ambiguity.filter(outranks_known) {
         guess.ambiguity = Some(Ambiguity {
             question: ambiguity.question,
             assumed: ambiguity.assumed,
@@ -120,7 +120,8 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
     let (columns, has_header) = columns(start, &format, has_header);
     let roles = Roles::from_columns(&columns);
     let field = |index| Roles::field(&columns, index);
-    let none = if format.is_json() {
+    // If no column is the key, the layout names a field that does not exist.
+    let missing_field = if format.is_json() {
         Field::Path("key".to_owned())
     } else {
         Field::Column(columns.len())
@@ -129,7 +130,7 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         charset: start.charset,
         format,
         has_header,
-        key: field(roles.key).unwrap_or(none),
+        key: field(roles.key).unwrap_or(missing_field),
         key_form: KeyForm::default(),
         weight: field(roles.weight),
         decimal_mark: DecimalMark::Point,
@@ -139,8 +140,11 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         topic: roles.topic(&columns),
         chosen_topic: None,
     };
+
     let mut guess = written(&columns, layout);
-    if let Some(key) = roles.key.filter(|_| guess.layout.format.is_json()) {
+    if guess.layout.format.is_json()
+        && let Some(key) = roles.key
+    {
         guess.ambiguity = of_json_key(&columns[key], &guess.layout).or(guess.ambiguity);
     }
     if let (None, Some(key), Some(other)) = (&guess.ambiguity, roles.key, roles.other_key) {

@@ -9,9 +9,9 @@ pub(super) fn decimal_mark<'a>(
     texts: impl Iterator<Item = &'a str>,
     format: &Format,
 ) -> (DecimalMark, Option<&'a str>) {
-    let mut point = 0;
-    let mut comma = 0;
-    let mut both = None;
+    let mut point_votes = 0;
+    let mut comma_votes = 0;
+    let mut ambiguous = None;
     let mut has_hundreds = false;
     for text in texts {
         if !text.contains([',', '.']) {
@@ -19,15 +19,16 @@ pub(super) fn decimal_mark<'a>(
             continue;
         }
         match [DecimalMark::Point, DecimalMark::Comma].map(|mark| parse_weight(text, mark).is_some()) {
-            [true, false] => point += 1,
-            [false, true] => comma += 1,
-            [true, true] => both = Some(text),
+            [true, false] => point_votes += 1,
+            [false, true] => comma_votes += 1,
+            [true, true] => ambiguous = Some(text),
             [false, false] => {}
         }
     }
-    if point != comma {
+
+    if point_votes != comma_votes {
         return (
-            if point > comma {
+            if point_votes > comma_votes {
                 DecimalMark::Point
             } else {
                 DecimalMark::Comma
@@ -35,18 +36,20 @@ pub(super) fn decimal_mark<'a>(
             None,
         );
     }
+
     // Spreadsheets separate columns with semicolons if the decimal mark is a comma.
     let mark = if *format == Format::Delimited(b';') {
         DecimalMark::Comma
     } else {
         DecimalMark::Point
     };
-    let is_usual = both.is_none_or(|number| number.contains('.') == (mark == DecimalMark::Point));
-    match (both, mark) {
+    let is_usual = ambiguous.is_none_or(|number| number.contains('.') == (mark == DecimalMark::Point));
+    match (ambiguous, mark) {
         // Beside whole numbers such as 830, the mark in 48.200 is more likely to separate thousands.
-        (Some(_), DecimalMark::Point) if is_usual && has_hundreds => (DecimalMark::Comma, both),
-        (Some(_), DecimalMark::Comma) if is_usual && has_hundreds => (DecimalMark::Point, both),
-        _ => (mark, both.filter(|_| !is_usual)),
+        (Some(_), DecimalMark::Point) if is_usual && has_hundreds => (DecimalMark::Comma, ambiguous),
+        (Some(_), DecimalMark::Comma) if is_usual && has_hundreds => (DecimalMark::Point, ambiguous),
+        _ if is_usual => (mark, None),
+        _ => (mark, ambiguous),
     }
 }
 

@@ -59,31 +59,34 @@ impl Roles {
     }
 
     fn by_pattern(columns: &[Column]) -> Self {
-        let what = |wanted: FieldKind| columns.iter().position(|column| column.kind == Some(wanted));
+        let index_of = |wanted: FieldKind| columns.iter().position(|column| column.kind == Some(wanted));
         // A tool that did not write the key may have written the value.
-        let value = || what(FieldKind::Value).or_else(|| what(FieldKind::JsonValue));
+        let value = || index_of(FieldKind::Value).or_else(|| index_of(FieldKind::JsonValue));
         Self {
-            key: what(FieldKind::Key).or_else(value),
+            key: index_of(FieldKind::Key).or_else(value),
             other_key: None,
-            weight: what(FieldKind::Count),
-            timestamp: what(FieldKind::Timestamp),
-            partition: what(FieldKind::Partition),
+            weight: index_of(FieldKind::Count),
+            timestamp: index_of(FieldKind::Timestamp),
+            partition: index_of(FieldKind::Partition),
         }
     }
 
+    /// Assigns the roles one after another: partition, offset, timestamp, weight and key. A column gets only one.
     fn by_names_and_contents(columns: &[Column]) -> Self {
-        let numbers = metadata::columns(columns);
-        let numbered = |what: FieldKind| numbers.iter().position(|found| *found == Some(what));
-        let named = |is: fn(&str) -> bool| {
+        let inferred_kinds = metadata::columns(columns);
+        let by_contents = |kind: FieldKind| inferred_kinds.iter().position(|found| *found == Some(kind));
+        let by_name = |is: fn(&str) -> bool| {
             columns
                 .iter()
                 .position(|column| is(&column.name) && column.is_mostly(is_number))
         };
-        let partition = numbered(FieldKind::Partition).or_else(|| named(names::is_partition));
-        let offset = numbered(FieldKind::Offset).or_else(|| named(names::is_offset));
+        let partition = by_contents(FieldKind::Partition).or_else(|| by_name(names::is_partition));
+        let offset = by_contents(FieldKind::Offset).or_else(|| by_name(names::is_offset));
+
         // If the rows are Kafka records, each has weight 1, even if its value contains numbers.
-        let has = |is: fn(&str) -> bool| columns.iter().any(|column| is(&column.name));
-        let is_record = partition.is_some() && offset.is_some() || has(names::is_key) && has(names::is_in_value);
+        let has_column = |is: fn(&str) -> bool| columns.iter().any(|column| is(&column.name));
+        let is_record =
+            (partition.is_some() && offset.is_some()) || (has_column(names::is_key) && has_column(names::is_in_value));
         // The columns that can still have another role.
         let free = |taken: &[Option<usize>]| -> Vec<usize> {
             let is_free = |column_index: &usize| {
@@ -103,7 +106,8 @@ impl Roles {
                 .max_by_key(|(score, _)| *score)
                 .map(|(_, column_index)| column_index)
         };
-        let timestamp = numbered(FieldKind::Timestamp).or_else(|| best(free(&[partition, offset]), timestamp_score));
+
+        let timestamp = by_contents(FieldKind::Timestamp).or_else(|| best(free(&[partition, offset]), timestamp_score));
         let taken = [partition, offset, timestamp];
         let weight = if is_record {
             None
@@ -112,6 +116,7 @@ impl Roles {
         };
         let taken = [partition, offset, timestamp, weight];
         let key = best(free(&taken), key_score).or_else(|| free(&taken).first().copied());
+
         let is_text = |column_index: &usize| (TEXT..).contains(&key_score(&columns[*column_index]));
         let is_named = key.is_none_or(|key| names::key(&columns[key].name) > 1);
         let other_key =
@@ -126,13 +131,17 @@ impl Roles {
     }
 }
 
+/// Returns how likely a column is to be the timestamp; 0 if it is not.
 fn timestamp_score(column: &Column) -> usize {
-    let all = column.is_mostly(|text| parse_timestamp(text).is_some());
-    match all {
-        true if names::is_time(&column.name) => 3,
+    if !column.is_mostly(|text| parse_timestamp(text).is_some()) {
+        0
+    } else if names::is_time(&column.name) {
+        3
+    } else if column.is_mostly(|text| text.contains('-')) {
         // Small numbers can mean anything, so without a name only dates count.
-        true if column.is_mostly(|text| text.contains('-')) => 2,
-        _ => 0,
+        2
+    } else {
+        0
     }
 }
 
@@ -151,7 +160,11 @@ fn numbers_of_keys(columns: &[Column], free: &[usize]) -> Option<usize> {
     };
     let key = columns.iter().position(|column| !column.is_mostly(is_number))?;
     let is_counted = columns[key].cells.len() > 1 && columns[key].is_distinct();
-    let column_index = free.iter().find(is_count).copied().filter(|_| is_counted)?;
+    if !is_counted {
+        return None;
+    }
+    let column_index = free.iter().find(is_count).copied()?;
+
     // Repeated numbers in front of texts may be keys, unless they are in descending order.
     let (distinct, all) = columns[column_index].distinct();
     let goes_down = || {
@@ -166,17 +179,20 @@ fn numbers_of_keys(columns: &[Column], free: &[usize]) -> Option<usize> {
 /// The score of a text column whose name does not mean a key.
 const TEXT: usize = 3;
 
+/// Returns how likely a column is to be the key; 0 if its name rules that out.
 fn key_score(column: &Column) -> usize {
-    let named = names::key(&column.name) as usize;
-    if named != 1 {
-        return 2 * named;
+    let name_score = names::key(&column.name) as usize;
+    if name_score != 1 {
+        return 2 * name_score;
     }
     // If the name gives no hint, prefer text that is not JSON. If the column has no name, prefer values that repeat.
     let (distinct, all) = column.distinct();
     let is_text = column.texts().any(|text| !is_number(text));
     let is_json = column.is_mostly(|text| text.starts_with(['{', '[']) && text.contains('"'));
+    if column.is_unnamed() && !is_json && 2 * distinct <= all {
+        return TEXT + 1;
+    }
     match (is_text, is_json) {
-        _ if column.is_unnamed() && !is_json && 2 * distinct <= all => TEXT + 1,
         (true, false) => TEXT,
         (true, true) => 1,
         (false, _) => 2,

@@ -21,11 +21,13 @@ pub(super) fn format(start: &Start) -> Option<Format> {
         let is_whole = |cell: &String| cell.matches(['{', '[']).count() == cell.matches(['}', ']']).count();
         let is_alike = |row: &&Vec<String>| row.len() == columns && row.iter().all(is_whole);
         let alike = rows.iter().filter(is_alike).count();
-        let score = (alike * 1000 / rows.len(), columns);
-        if score.0 >= 800 && best.is_none_or(|(found, _)| score > found) {
+        let alike_permille = alike * 1000 / rows.len();
+        let score = (alike_permille, columns);
+        if alike_permille >= 800 && best.is_none_or(|(best_score, _)| score > best_score) {
             best = Some((score, separator));
         }
     }
+
     let begins_with_number = start.text.starts_with(|char: char| char.is_ascii_digit());
     match best {
         // Binary values contain quotes and line ends, which a CSV reader would act on. A pattern reads these.

@@ -15,7 +15,9 @@ pub(super) fn skeleton(text: &str) -> String {
     let mut skeleton = String::with_capacity(text.len());
     let mut rest = text;
     let mut in_vain = 0;
-    while let Some(start) = rest.find(['{', '[']).filter(|_| in_vain < MAX_BYTES_IN_VAIN) {
+    while in_vain < MAX_BYTES_IN_VAIN
+        && let Some(start) = rest.find(['{', '['])
+    {
         let value = &rest[start..];
         let closed = value_end(value.as_bytes());
         let end = closed.filter(|end| is_json(&value[..*end]));
@@ -46,13 +48,15 @@ pub(super) fn is_separator_char(char: char) -> bool {
 /// Finds the record terminator, which is usually a line end.
 pub(super) fn record_end(skeleton: &str) -> String {
     let body = skeleton.trim_matches(['\n', '\r']);
-    let behind: Vec<&str> = body.split(JSON).skip(1).collect();
+    let gaps: Vec<&str> = body.split(JSON).skip(1).collect();
     // The text behind the last value ends the file.
-    let behind = &behind[..behind.len().saturating_sub(1)];
-    let Some(first) = behind.first() else {
+    let gaps = &gaps[..gaps.len().saturating_sub(1)];
+    let Some(first) = gaps.first() else {
         return "\n".to_owned();
     };
-    let common = behind.iter().fold(*first, |common, text| common_start(common, text));
+
+    // The terminator is part of the text that follows every JSON value.
+    let common = gaps.iter().fold(*first, |common, text| common_start(common, text));
     if let Some(lines) = common.strip_prefix('\n') {
         // A line of punctuation that is the same after each record is part of the record terminator.
         let of_marks = |line: &&str| line.ends_with('\n') && line.chars().all(is_separator_char);

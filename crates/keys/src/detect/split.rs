@@ -32,14 +32,16 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
     let mut rests = texts.to_vec();
     let mut before = String::new();
     let front = peel(texts);
-    if let Some(whats) = front.field_kinds(partitions) {
+    if let Some(kinds) = front.field_kinds(partitions) {
         before = front.lead;
-        for (what, marks) in whats.into_iter().zip(front.marks) {
-            parts.push((std::mem::replace(&mut before, marks), what));
+        for (kind, marks) in kinds.into_iter().zip(front.marks) {
+            parts.push((std::mem::replace(&mut before, marks), kind));
         }
         rests = front.rests;
     }
     parts.push((before, FieldKind::Key));
+
+    // `peel` works only from the front, so the numbers behind the key are peeled off the reversed texts.
     let mirrored: Vec<String> = rests.iter().map(|rest| mirror(rest)).collect();
     let mut back = peel(&mirrored);
     back.numbers
@@ -49,11 +51,11 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
     back.rests = back.rests.iter().map(|rest| mirror(rest)).collect();
     // Numbers that only go up may be a part of the keys: `user 1`, `user 2`.
     let is_telling =
-        |whats: &Vec<FieldKind>| whats.contains(&FieldKind::Partition) || whats.contains(&FieldKind::Timestamp);
-    let Some(whats) = back.field_kinds(partitions).filter(is_telling) else {
+        |kinds: &Vec<FieldKind>| kinds.contains(&FieldKind::Partition) || kinds.contains(&FieldKind::Timestamp);
+    let Some(kinds) = back.field_kinds(partitions).filter(is_telling) else {
         return (parts, String::new());
     };
-    parts.extend(back.marks.iter().map(|marks| mirror(marks)).zip(whats).rev());
+    parts.extend(back.marks.iter().map(|marks| mirror(marks)).zip(kinds).rev());
     (parts, mirror(&back.lead))
 }
 
@@ -96,12 +98,12 @@ pub(super) fn only_numbers(texts: &[String], keys: &[String]) -> Option<Parts> {
     if !lead.is_empty() || numbers.is_empty() || rests.iter().any(|rest| rest != "x") {
         return None;
     }
-    let whats = metadata::of_numbers(&parsed(&numbers), keys);
+    let kinds = metadata::of_numbers(&parsed(&numbers), keys);
     let before = std::iter::once(String::new()).chain(marks);
     Some(
         before
-            .zip(whats)
-            .map(|(before, what)| (before, what.unwrap_or(FieldKind::Other)))
+            .zip(kinds)
+            .map(|(before, kind)| (before, kind.unwrap_or(FieldKind::Other)))
             .collect(),
     )
 }
@@ -117,6 +119,7 @@ impl Peeled {
         }
 
         let mut kinds: Vec<FieldKind> = found.iter().map(|kind| kind.unwrap_or(FieldKind::Other)).collect();
+        // Beside other metadata, the first unexplained column of small numbers is taken for the partition.
         if partitions.is_none() && !kinds.contains(&FieldKind::Partition) {
             let is_small = |column: &[i64]| column.iter().all(|number| *number < MAX_GUESSED_PARTITIONS.into());
             let mut unknown = (0..kinds.len()).filter(|index| found[*index].is_none());
@@ -148,10 +151,10 @@ fn peel(texts: &[String]) -> Peeled {
         let behind = common(cut.iter().map(|(_, behind)| *behind));
         let between = &behind[..behind.find(|char| !is_separator_char(char)).unwrap_or(behind.len())];
         // A dash or a dot can be a part of a key.
-        let parts = between.len() > 1 || !between.is_empty() && !"-_./@#+".contains(between);
+        let is_separator = between.len() > 1 || (!between.is_empty() && !"-_./@#+".contains(between));
         // Some records may have no key behind the numbers, or even most if the empty key is hot.
         let all_ended = cut.iter().all(|(_, behind)| behind.len() == between.len());
-        if !parts || all_ended || cut.iter().any(|(number, _)| number.is_empty()) {
+        if !is_separator || all_ended || cut.iter().any(|(number, _)| number.is_empty()) {
             break;
         }
         numbers.push(cut.iter().map(|(number, _)| (*number).to_owned()).collect());
@@ -169,13 +172,13 @@ fn peel(texts: &[String]) -> Peeled {
 /// Finds a word in front of the numbers that is the same in all texts, such as the topic.
 fn lead(texts: &[String]) -> &str {
     let common = common(texts.iter().map(String::as_str));
-    let word = common
+    let word_end = common
         .find(|char: char| char.is_whitespace() || ":,;|[(".contains(char))
         .unwrap_or(0);
-    let marks = common[word..]
+    let marks_length = common[word_end..]
         .find(|char| !is_separator_char(char))
-        .unwrap_or(common.len() - word);
-    let lead = &common[..word + marks];
+        .unwrap_or(common.len() - word_end);
+    let lead = &common[..word_end + marks_length];
     let is_lead = texts.len() > 1 && number(common) == 0 && texts.iter().all(|text| number(&text[lead.len()..]) > 0);
     if is_lead { lead } else { "" }
 }

@@ -55,7 +55,7 @@ struct FieldMatch {
     start: usize,
     /// The end of the field. `None` for free text, which ends at the label of the next field.
     end: Option<usize>,
-    what: FieldKind,
+    kind: FieldKind,
 }
 
 /// Finds the pattern of these records, which end with `end`; `None` if the records do not show their fields.
@@ -68,7 +68,7 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
 /// Returns whether the pattern finds only one key, with different numbers right behind it: `cart[1]`, `cart[2]`.
 fn splits_a_key(pattern: &Pattern, records: &[&str]) -> bool {
     let columns = columns(pattern, records);
-    let key = pattern.fields().position(|what| what == FieldKind::Key);
+    let key = pattern.fields().position(|kind| kind == FieldKind::Key);
     let Some([keys, numbers]) = key.and_then(|key| columns.get(key..key + 2)) else {
         return false;
     };
@@ -88,11 +88,13 @@ pub(super) fn examples<'a>(records: &[&'a str]) -> impl DoubleEndedIterator<Item
     records.iter().take(EXAMPLES).chain(longest).copied()
 }
 
+/// Derives a pattern from each example, and returns the one that fits the most records, if it fits 80 % of them.
 fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Option<Pattern> {
-    let mut best = (0, None);
+    let mut best = None;
+    let mut best_fits = 0;
     for example in examples(records) {
         let mut found = found_in(example);
-        found.retain(|found| brackets_are_fields || found.what != FieldKind::Other);
+        found.retain(|found| brackets_are_fields || found.kind != FieldKind::Other);
         if !is_telling(&found) {
             continue;
         }
@@ -106,12 +108,17 @@ fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Optio
                 .iter()
                 .filter(|record| pattern.cut(record.as_bytes()).is_some())
                 .count();
-            if pattern.fields().any(|what| what == FieldKind::Key) && fits > best.0 {
-                best = (fits, Some(pattern));
+            if pattern.fields().any(|kind| kind == FieldKind::Key) && fits > best_fits {
+                best = Some(pattern);
+                best_fits = fits;
             }
         }
     }
-    best.1.filter(|_| best.0 * 10 >= records.len() * 8)
+    if best_fits * 10 >= records.len() * 8 {
+        best
+    } else {
+        None
+    }
 }
 
 /// Finds the end of records that begin with a label and have several lines; `None` if each line is a record.
@@ -119,9 +126,9 @@ fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Optio
 /// Example: `Key (6 bytes): cart-2`, `Value (5 bytes): hello`, `Partition: 4`, `--`
 pub(super) fn record_end(skeleton: &str) -> Option<String> {
     let body = skeleton.trim_start_matches(['\n', '\r']);
-    let opener = &body[..label(body)?.0];
+    let first_label = &body[..label(body)?.0];
     let starts: Vec<usize> = body
-        .match_indices(opener)
+        .match_indices(first_label)
         .map(|(start, _)| start)
         .filter(|start| *start == 0 || body[..*start].ends_with('\n'))
         .collect();
@@ -129,9 +136,11 @@ pub(super) fn record_end(skeleton: &str) -> Option<String> {
     if starts.len() < 2 || starts.len() * 2 > lines {
         return None;
     }
+
+    // The terminator is the end that all records share, from its first line break on.
     let records: Vec<&str> = starts.windows(2).map(|pair| &body[pair[0]..pair[1]]).collect();
     let first = records[0].as_bytes();
-    let alike = |record: &&str| {
+    let common_suffix_length = |record: &&str| {
         first
             .iter()
             .rev()
@@ -139,7 +148,7 @@ pub(super) fn record_end(skeleton: &str) -> Option<String> {
             .take_while(|(one, other)| one == other)
             .count()
     };
-    let length = records.iter().map(alike).min()?;
+    let length = records.iter().map(common_suffix_length).min()?;
     let end = &first[first.len() - length..];
     let from = end.iter().position(|byte| *byte == b'\n')?;
     String::from_utf8(end[from..].to_vec()).ok()
@@ -148,56 +157,58 @@ pub(super) fn record_end(skeleton: &str) -> Option<String> {
 /// Returns whether the fields are evidence of a template: a JSON value, or several fields. A single label could just be
 /// part of a key.
 fn is_telling(found: &[FieldMatch]) -> bool {
-    found.iter().any(|found| found.what == FieldKind::JsonValue) || found.len() > 1
+    found.iter().any(|found| found.kind == FieldKind::JsonValue) || found.len() > 1
 }
 
 /// Finds the fields of an example that can be recognised alone: with a label, in brackets, or JSON.
 fn found_in(example: &str) -> Vec<FieldMatch> {
     let mut found = Vec::new();
-    let mut at = 0;
-    let mut before = ' ';
-    while let Some(char) = example[at..].chars().next() {
-        let rest = &example[at..];
-        let number = rest.strip_prefix('[').map_or(0, digits);
+    let mut position = 0;
+    let mut previous_char = ' ';
+    while let Some(char) = example[position..].chars().next() {
+        let rest = &example[position..];
+        let bracket_digits = rest.strip_prefix('[').map_or(0, digits);
         if rest.starts_with(JSON) {
-            let end = Some(at + JSON.len());
+            let end = Some(position + JSON.len());
             match found.last_mut() {
                 // `value: {…}`
                 Some(FieldMatch {
                     start,
                     end: open @ None,
-                    what,
+                    kind,
                     ..
-                }) if *start == at => {
+                }) if *start == position => {
                     *open = end;
-                    *what = if *what == FieldKind::Key {
+                    *kind = if *kind == FieldKind::Key {
                         FieldKind::Key
                     } else {
                         FieldKind::JsonValue
                     };
                 }
                 _ => found.push(FieldMatch {
-                    label: at,
-                    start: at,
+                    label: position,
+                    start: position,
                     end,
-                    what: FieldKind::JsonValue,
+                    kind: FieldKind::JsonValue,
                 }),
             }
-            at += JSON.len();
-        } else if number > 0 && rest[1 + number..].starts_with(']') {
+            position += JSON.len();
+        } else if bracket_digits > 0 && rest[1 + bracket_digits..].starts_with(']') {
             found.push(FieldMatch {
-                label: at,
-                start: at + 1,
-                end: Some(at + 1 + number),
-                what: FieldKind::Other,
+                label: position,
+                start: position + 1,
+                end: Some(position + 1 + bracket_digits),
+                kind: FieldKind::Other,
             });
-            at += 1 + number;
-        } else if let Some((length, what)) = label(rest).filter(|_| !before.is_alphanumeric()) {
-            at = labelled(example, at, length, what, &mut found);
+            position += 1 + bracket_digits;
+        } else if let Some((length, kind)) = label(rest)
+            && !previous_char.is_alphanumeric()
+        {
+            position = labelled(example, position, length, kind, &mut found);
         } else {
-            at += char.len_utf8();
+            position += char.len_utf8();
         }
-        before = example[..at].chars().next_back().unwrap_or(' ');
+        previous_char = example[..position].chars().next_back().unwrap_or(' ');
     }
     found
 }
@@ -206,33 +217,39 @@ fn found_in(example: &str) -> Vec<FieldMatch> {
 /// its field.
 fn label(rest: &str) -> Option<(usize, FieldKind)> {
     let word = rest.find(|char: char| !char.is_alphabetic()).unwrap_or(rest.len());
-    let (_, what) = LABELS
+    let (_, kind) = LABELS
         .into_iter()
         .find(|(label, _)| rest[..word].eq_ignore_ascii_case(label))?;
     let marks = marks_in_front(&rest[word..]);
     let is_joined = rest[word..].starts_with(['-', '_', '/', '.', '+', '@']);
     let is_label = marks > 0 && !is_joined && (word > 1 || rest[word..].starts_with('='));
-    is_label.then_some((word + marks, what))
+    is_label.then_some((word + marks, kind))
 }
 
 /// Adds the field that follows a label to `found`. Returns the byte offset at which the search continues.
-fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mut Vec<FieldMatch>) -> usize {
-    let start = at + length;
-    let number = digits(&example[start..]);
-    let is_length = example[at..start].ends_with('(') && number > 0;
+fn labelled(
+    example: &str,
+    label_start: usize,
+    label_length: usize,
+    kind: FieldKind,
+    found: &mut Vec<FieldMatch>,
+) -> usize {
+    let start = label_start + label_length;
+    let digit_count = digits(&example[start..]);
+    let is_length = example[label_start..start].ends_with('(') && digit_count > 0;
     if is_length {
         // `Key (6 bytes): cart-2`
-        let of = if what == FieldKind::Key {
+        let length_kind = if kind == FieldKind::Key {
             FieldKind::KeyLength
         } else {
             FieldKind::ValueLength
         };
-        let end = start + number;
+        let end = start + digit_count;
         found.push(FieldMatch {
-            label: at,
+            label: label_start,
             start,
             end: Some(end),
-            what: of,
+            kind: length_kind,
         });
         let rest = &example[end..];
         let Some(close) = rest.find(')') else { return end };
@@ -241,18 +258,19 @@ fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mu
             label: end,
             start: end + close + marks,
             end: None,
-            what,
+            kind,
         });
         return end + close + marks;
     }
-    let is_number = matches!(what, FieldKind::Partition | FieldKind::Offset | FieldKind::Timestamp) && number > 0;
+
+    let is_number = matches!(kind, FieldKind::Partition | FieldKind::Offset | FieldKind::Timestamp) && digit_count > 0;
     found.push(FieldMatch {
-        label: at,
+        label: label_start,
         start,
-        end: is_number.then_some(start + number),
-        what,
+        end: is_number.then_some(start + digit_count),
+        kind,
     });
-    if is_number { start + number } else { start }
+    if is_number { start + digit_count } else { start }
 }
 
 fn digits(text: &str) -> usize {
@@ -264,47 +282,56 @@ fn digits(text: &str) -> usize {
 /// key.
 fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: bool) -> Option<(Parts, String)> {
     let mut parts = Vec::new();
+    // The end of the previous field. If that field is free text, whose end is not known yet, this is its start.
     let mut end = 0;
-    let mut open = false;
+    let mut is_free_text = false;
     let is_everywhere =
         |text: &str| records.iter().filter(|record| record.contains(text)).count() * 10 >= records.len() * 9;
+
+    // `None` stands for the end of the record.
     let all = found.iter().copied().map(Some).chain([None]);
     for next in all {
         // The text from the end of the previous field to this one. If the previous field is a text, it begins at that
         // field's start.
         let gap = &example[end..next.map_or(example.len(), |next| next.label)];
-        let marks_behind = if next.is_some() {
+        let separator_length = if next.is_some() {
             let (field, marks) = gap.split_at(gap.trim_end_matches(is_separator_char).len());
-            let start = if open || end == 0 { 0 } else { marks_in_front(field) };
+            let start = if is_free_text || end == 0 {
+                0
+            } else {
+                marks_in_front(field)
+            };
             marks.len() - closing_brackets(&field[start..], marks)
         } else {
             0
         };
-        let field_end = end + gap.len() - marks_behind;
-        let mut literal = end;
-        if open {
+
+        let field_end = end + gap.len() - separator_length;
+        let mut literal_start = end;
+        if is_free_text {
             if field_end == end {
                 return None;
             }
-            literal = field_end;
+            literal_start = field_end;
         } else {
             // There is no separator in front of the first field.
             let start = if end == 0 {
                 0
             } else {
-                end + marks_in_front(gap).min(gap.len() - marks_behind)
+                end + marks_in_front(gap).min(gap.len() - separator_length)
             };
             let has_words = start < field_end;
             if has_words && !(words_are_text && is_everywhere(gap)) {
                 parts.push((example[end..start].to_owned(), FieldKind::Key));
-                literal = field_end;
+                literal_start = field_end;
             }
         }
+
         let Some(next) = next else {
-            return Some((parts, example[literal..].to_owned()));
+            return Some((parts, example[literal_start..].to_owned()));
         };
-        parts.push((example[literal..next.start].to_owned(), next.what));
-        open = next.end.is_none();
+        parts.push((example[literal_start..next.start].to_owned(), next.kind));
+        is_free_text = next.end.is_none();
         end = next.end.unwrap_or(next.start);
     }
     None
@@ -314,11 +341,12 @@ fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: 
 fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
     name_json(&mut parts);
     let columns = columns(&Pattern::from_parts(parts.clone(), behind), records);
+
     // The key is the last candidate before the value, else the first one after it. The candidate before the key is
     // usually the topic.
     let value = parts
         .iter()
-        .position(|(_, what)| matches!(what, FieldKind::Value | FieldKind::JsonValue));
+        .position(|(_, kind)| matches!(kind, FieldKind::Value | FieldKind::JsonValue));
     let keys: Vec<usize> = (0..parts.len())
         .filter(|index| parts[*index].1 == FieldKind::Key)
         .collect();
@@ -326,6 +354,7 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
     let Some(key) = in_front.or(keys.first()).copied() else {
         return Pattern::from_parts(parts, behind);
     };
+
     // Numbers in brackets are partitions, unless their values show another meaning.
     let numbers = |index: usize| {
         columns[index]
@@ -337,18 +366,21 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         .filter(|index| parts[*index].1 == FieldKind::Other)
         .collect();
     let values: Vec<Vec<i64>> = others.iter().map(|index| numbers(*index)).collect();
-    for (index, what) in others.iter().zip(metadata::of_numbers(&values, &columns[key])) {
-        let has_partition = parts.iter().any(|(_, what)| *what == FieldKind::Partition);
+    for (index, kind) in others.iter().zip(metadata::of_numbers(&values, &columns[key])) {
+        let has_partition = parts.iter().any(|(_, kind)| *kind == FieldKind::Partition);
         let is_number = numbers(*index).iter().all(|number| *number >= 0);
-        parts[*index].1 = what.unwrap_or(match has_partition {
-            _ if !is_number => FieldKind::Other,
-            true => FieldKind::Offset,
-            false => FieldKind::Partition,
+        parts[*index].1 = kind.unwrap_or(if !is_number {
+            FieldKind::Other
+        } else if has_partition {
+            FieldKind::Offset
+        } else {
+            FieldKind::Partition
         });
     }
+
     let partitions = parts
         .iter()
-        .position(|(_, what)| *what == FieldKind::Partition)
+        .position(|(_, kind)| *kind == FieldKind::Partition)
         .map(numbers);
     // In reverse order, because one field may become several.
     for index in keys.into_iter().rev() {
@@ -366,7 +398,7 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
             next.insert_str(0, &behind_key);
         }
         let first = std::iter::once(before).chain(std::iter::repeat(String::new()));
-        let inside = first.zip(inside).map(|(before, (text, what))| (before + &text, what));
+        let inside = first.zip(inside).map(|(before, (text, kind))| (before + &text, kind));
         parts.splice(index..index, inside.collect::<Vec<_>>());
     }
     with_text_value(&mut parts, &columns[key]);
@@ -375,9 +407,9 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
 
 /// Adds a text value to a pattern that ends with the key, if all keys contain the same separator.
 fn with_text_value(parts: &mut Parts, keys: &[String]) {
-    let is_open = parts.last().is_some_and(|(_, what)| *what == FieldKind::Key);
+    let ends_with_key = parts.last().is_some_and(|(_, kind)| *kind == FieldKind::Key);
     let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
-    if let Some(between) = separator(&keys).filter(|_| is_open) {
+    if ends_with_key && let Some(between) = separator(&keys) {
         parts.push((between.to_owned(), FieldKind::Value));
     }
 }
@@ -388,7 +420,7 @@ fn name_json(parts: &mut Parts) {
     let json: Vec<usize> = (0..parts.len())
         .filter(|index| parts[*index].1 == FieldKind::JsonValue)
         .collect();
-    let has_key = parts.iter().any(|(_, what)| *what == FieldKind::Key);
+    let has_key = parts.iter().any(|(_, kind)| *kind == FieldKind::Key);
     if let Some((_, others)) = json.split_last() {
         for (behind, index) in others.iter().rev().enumerate() {
             parts[*index].1 = if behind == 0 && !has_key {

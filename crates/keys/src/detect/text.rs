@@ -34,6 +34,10 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
 /// Finds the separator between key and value, if there is a value. It is usually the same as between the other fields.
 fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<String> {
     let (before, last) = parts.last()?;
+    if *last != FieldKind::Key {
+        return None;
+    }
+
     let index = parts.len() - 1;
     let cells: Vec<_> = records
         .iter()
@@ -49,26 +53,29 @@ fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<Stri
     } else {
         separator(&keys)
     };
-    between.filter(|_| *last == FieldKind::Key).map(str::to_owned)
+    between.map(str::to_owned)
 }
 
 /// Finds a text that separates key and value in almost all texts, such as a tab, two colons or an arrow.
 pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
     let first = texts.first()?;
-    let mut at = 0;
-    while let Some(start) = first[at..].find(is_separator_char).map(|start| at + start) {
+    let mut marks_end = 0;
+    while let Some(start) = first[marks_end..]
+        .find(is_separator_char)
+        .map(|start| marks_end + start)
+    {
         let length = first[start..]
             .find(|char| !is_separator_char(char))
             .unwrap_or(first.len() - start);
-        at = start + length;
-        let marks = &first[start + closing_brackets(&first[..start], &first[start..at])..at];
-        let is_made_for_it = marks.contains(['\t', '|', '\u{1}', '\u{1f}'])
-            || marks.len() > 1
-                && marks.contains([':', '=', '>', '~', '#'])
-                && !marks.starts_with(":/")
-                && !marks.starts_with(":\\");
-        let is_in = |text: &&&str| text.find(marks).is_some_and(|offset| offset > 0);
-        let count = texts.iter().filter(is_in).count();
+        marks_end = start + length;
+        let marks = &first[start + closing_brackets(&first[..start], &first[start..marks_end])..marks_end];
+        // `://` and `:\` belong to a URL or a path.
+        let is_in_path = marks.starts_with(":/") || marks.starts_with(":\\");
+        let looks_like_separator = marks.contains(['\t', '|', '\u{1}', '\u{1f}'])
+            || (marks.len() > 1 && marks.contains([':', '=', '>', '~', '#']) && !is_in_path);
+
+        let has_marks = |text: &&&str| text.find(marks).is_some_and(|offset| offset > 0);
+        let count = texts.iter().filter(has_marks).count();
         // Lines without the separator may continue a value. Only a tab never occurs in a key, so a tab needs fewer
         // lines.
         let min_count = if marks == "\t" {
@@ -76,7 +83,7 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
         } else {
             texts.len() - texts.len() / 20
         };
-        if start > 0 && is_made_for_it && count >= min_count {
+        if start > 0 && looks_like_separator && count >= min_count {
             return Some(marks);
         }
     }

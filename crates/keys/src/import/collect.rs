@@ -55,12 +55,12 @@ impl Collector {
     /// Counts a row without columns: a key, a JSON value, or a record that fits a pattern.
     pub(super) fn line(&mut self, line: u64, row: &[u8]) {
         if let Some(pattern) = &mut self.pattern {
-            let picked = match pattern.line(row) {
+            let fields = match pattern.line(row) {
                 Ok(cells) => {
-                    RowFields::from_columns(&self.layout, true, |column| cells.get(column).copied()).map(|picked| {
+                    RowFields::from_columns(&self.layout, true, |column| cells.get(column).copied()).map(|fields| {
                         RowFields {
-                            value_bytes: pattern.value_length(&cells).map_or(picked.value_bytes, u64::from),
-                            ..picked
+                            value_bytes: pattern.value_length(&cells).map_or(fields.value_bytes, u64::from),
+                            ..fields
                         }
                     })
                 }
@@ -74,40 +74,42 @@ impl Collector {
                 Err(NoRecord::Notice) => return self.notice(),
                 Err(NoRecord::Unknown) => Err(BadKind::MissingField),
             };
-            return self.row(line, row, picked);
+            return self.row(line, row, fields);
         }
+
         if self.layout.format.is_json() {
             // A value may have invalid bytes while the key beside it is valid text.
             let text = std::str::from_utf8(row).map_or_else(|_| String::from_utf8_lossy(row), Cow::Borrowed);
             let is_lossy = matches!(text, Cow::Owned(_));
-            let picked = json::pick(&text, &self.layout).and_then(|picked| match &picked.key {
+            let fields = json::pick(&text, &self.layout).and_then(|fields| match &fields.key {
                 Some(RawKey::Text(key)) if is_lossy && key.contains(char::REPLACEMENT_CHARACTER) => {
                     Err(BadKind::NotUtf8)
                 }
-                _ => Ok(picked),
+                _ => Ok(fields),
             });
-            return self.row(line, row, picked);
+            return self.row(line, row, fields);
         }
-        let picked = match std::str::from_utf8(row) {
+
+        let fields = match std::str::from_utf8(row) {
             Err(_) => Err(BadKind::NotUtf8),
             Ok(text) => Ok(RowFields {
                 key: Some(RawKey::Text(Cow::Borrowed(text))),
                 ..RowFields::default()
             }),
         };
-        self.row(line, row, picked);
+        self.row(line, row, fields);
     }
 
     /// Counts a row with columns. `row` has the bytes of the whole row, as in the file. `width` is the number of
     /// columns in the first row.
     pub(super) fn columns(&mut self, line: u64, row: &[u8], columns: &Columns<'_>, width: usize) {
         // A count such as 48,200 would be read as 48. Without a header, the first row may be the one that is too wide.
-        let is_misaligned = columns.ends.len() > width || columns.ends.len() < width && !self.layout.has_header;
+        let is_misaligned = columns.ends.len() > width || (columns.ends.len() < width && !self.layout.has_header);
         if is_misaligned && self.layout.weight.is_some() {
             return self.bad(line, BadKind::ColumnCount, row);
         }
-        let picked = RowFields::from_columns(&self.layout, false, |number| columns.column(number));
-        self.row(line, row, picked);
+        let fields = RowFields::from_columns(&self.layout, false, |number| columns.column(number));
+        self.row(line, row, fields);
     }
 
     /// Counts a row that cannot be split into fields.
@@ -124,22 +126,25 @@ impl Collector {
         self.import.notices += 1;
     }
 
-    fn row(&mut self, line: u64, row: &[u8], picked: Result<RowFields<'_>, BadKind>) {
-        if let Ok(RowFields { topic: Some(topic), .. }) = &picked {
+    /// Counts a row as good or bad, unless it is in another topic or is a total.
+    fn row(&mut self, line: u64, row: &[u8], fields: Result<RowFields<'_>, BadKind>) {
+        if let Ok(RowFields { topic: Some(topic), .. }) = &fields {
             let topic = topic.trim();
             self.add_topic(line, row, topic);
             if !self.layout.includes_topic(topic) {
                 self.import.in_other_topics += 1;
-                (self.latest_key, self.latest_partition) = (None, None);
+                // Lines that continue this value must not count for an earlier record.
+                self.latest_key = None;
+                self.latest_partition = None;
                 return;
             }
         }
-        if picked.as_ref().is_ok_and(|picked| self.is_total(picked)) {
+        if fields.as_ref().is_ok_and(|fields| self.is_total(fields)) {
             self.import.totals += 1;
             return;
         }
         self.import.rows += 1;
-        if let Err(kind) = picked.and_then(|picked| self.count(line, row, &picked)) {
+        if let Err(kind) = fields.and_then(|fields| self.count(line, row, &fields)) {
             self.import.bad.add(line, kind, row);
         }
     }
@@ -155,16 +160,16 @@ impl Collector {
     }
 
     /// Returns whether a row is labelled as a total, and has the sum of the rows above it.
-    fn is_total(&self, picked: &RowFields<'_>) -> bool {
-        picked.has_total_label() && picked.weight(self.layout.decimal_mark) == Ok(self.import.weight())
+    fn is_total(&self, fields: &RowFields<'_>) -> bool {
+        fields.has_total_label() && fields.weight(self.layout.decimal_mark) == Ok(self.import.weight())
     }
 
     /// Counts a row, or returns an error and counts nothing.
-    fn count(&mut self, line: u64, row: &[u8], picked: &RowFields<'_>) -> Result<(), BadKind> {
-        let weight = picked.weight(self.layout.decimal_mark)?;
-        let at_us = picked.at_us()?;
+    fn count(&mut self, line: u64, row: &[u8], fields: &RowFields<'_>) -> Result<(), BadKind> {
+        let weight = fields.weight(self.layout.decimal_mark)?;
+        let at_us = fields.at_us()?;
         let known_keys = self.import.keys.len();
-        let key = match &picked.key {
+        let key = match &fields.key {
             Some(RawKey::Text(text)) => key_of(text, &self.layout.key_form)
                 .map(|text| self.intern(&text))
                 .transpose()?,
@@ -176,28 +181,31 @@ impl Collector {
             Some(at) => self.import.keys.count(at, weight),
             None => self.import.without_key.add(weight),
         }
-        (self.latest_key, self.latest_partition) = (key, picked.partition());
+        self.latest_key = key;
+        self.latest_partition = fields.partition();
         if let Some(partition) = self.latest_partition {
             self.import.key_partitions.count_row(key, partition, weight);
         }
-        if picked.value_bytes > 0 && picked.weight.is_none() {
-            self.count_value(picked.value_bytes);
+        if fields.value_bytes > 0 && fields.weight.is_none() {
+            self.count_value(fields.value_bytes);
         }
-        if self.import.samples(self.import.keys.len() > known_keys) {
+
+        let is_new_key = self.import.keys.len() > known_keys;
+        if self.import.samples(is_new_key) {
             self.import.sample.push(SampleRecord {
                 line: SourceLine::new(line, row),
                 key,
                 partition: self.latest_partition,
-                weight: picked.weight.is_some().then_some(weight),
+                weight: fields.weight.is_some().then_some(weight),
             });
         }
         let heaviest = &mut self.import.heaviest_row;
-        if picked.weight.is_some() && heaviest.as_ref().is_none_or(|heaviest| weight > heaviest.weight) {
+        if fields.weight.is_some() && heaviest.as_ref().is_none_or(|heaviest| weight > heaviest.weight) {
             *heaviest = Some(HeaviestRow {
                 line: SourceLine::new(line, row),
                 position: self.import.rows,
                 weight,
-                has_total_label: picked.has_total_label(),
+                has_total_label: fields.has_total_label(),
             });
         }
 
@@ -247,6 +255,7 @@ impl Collector {
         self.intern_with(key, 4 * key.len(), |keys, hash| keys.insert_bytes(key, hash))
     }
 
+    /// Returns the index of `key`. If it is new, `insert` adds it, which takes at most `text_bytes` of the arena.
     fn intern_with(
         &mut self,
         key: &[u8],
@@ -255,8 +264,8 @@ impl Collector {
     ) -> Result<KeyIndex, BadKind> {
         let keys = &self.import.keys;
         let hash = hash_of(key);
-        let same = |at: &KeyIndex| keys.hash(*at) == hash && keys.is(*at, key);
-        match self.table.entry(spread(hash), same, |at| spread(keys.hash(*at))) {
+        let same = |index: &KeyIndex| keys.hash(*index) == hash && keys.is(*index, key);
+        match self.table.entry(spread(hash), same, |index| spread(keys.hash(*index))) {
             Entry::Occupied(entry) => Ok(*entry.get()),
             Entry::Vacant(entry) => {
                 if keys.len() >= MAX_DISTINCT_KEYS || keys.text_bytes() + text_bytes > MAX_ARENA_BYTES {

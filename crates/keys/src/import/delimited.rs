@@ -74,7 +74,9 @@ impl Delimited {
         let mut start = 0;
         loop {
             if self.taken == 0 {
-                start += if self.skipping { self.skip(&buffer[start..]) } else { 0 };
+                if self.skipping {
+                    start += self.skip(&buffer[start..]);
+                }
                 start += self.blank_lines(&buffer[start..], collector);
                 if start >= buffer.len() {
                     return buffer.len();
@@ -105,6 +107,7 @@ impl Delimited {
         if !complete {
             return Next::More;
         }
+
         let row = &rest[..length];
         if std::mem::take(&mut self.at_start) && separator_line(row).is_some() {
             // The separator line is not a row.
@@ -154,13 +157,17 @@ impl Delimited {
         self.after_cr = false;
         self.parser = parser(self.separator);
         self.forget_row();
-        let first_line = memchr(b'\n', &rest[..rest.len().min(MAX_ROW_BYTES)]);
-        if let Some(end) = first_line.filter(|_| self.backtracks < MAX_BACKTRACKS) {
+
+        let first_line_end = memchr(b'\n', &rest[..rest.len().min(MAX_ROW_BYTES)]);
+        if self.backtracks < MAX_BACKTRACKS
+            && let Some(end) = first_line_end
+        {
             self.backtracks += 1;
             collector.bad(self.line, BadKind::UnfinishedQuote, &rest[..end]);
             self.line += 1;
             return Next::Row(end + 1);
         }
+
         let kind = if rest.len() > MAX_ROW_BYTES {
             BadKind::RowTooLong
         } else {
@@ -250,6 +257,7 @@ pub(crate) fn sample_rows(start: &[u8], separator: u8, max_rows: usize) -> Vec<V
         rows.push(columns.collect());
         file.forget_row();
     }
+    // A file of one row may lack its line end.
     if rows.is_empty() && !rest.ends_with(b"\n") && file.parse(b"\n") {
         return sample_rows(&[start, b"\n"].concat(), separator, max_rows);
     }

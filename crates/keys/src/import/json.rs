@@ -34,27 +34,27 @@ pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<RowFields<'a>, 
         Some(Field::Column(_)) | None => None,
     });
     let [key, weight, timestamp, partition, value, topic] = find(line, &paths)?;
-    let is_there = |written: &&str| *written != "null";
-    let weight = match (&layout.weight, weight.filter(is_there)) {
+    let is_not_null = |written: &&str| *written != "null";
+    let weight = match (&layout.weight, weight.filter(is_not_null)) {
         (Some(_), None) => return Err(BadKind::MissingField),
         (_, weight) => weight.map(|written| text(written, BadKind::BadWeight)).transpose()?,
     };
     let timestamp = timestamp
-        .filter(is_there)
+        .filter(is_not_null)
         .map(|written| text(written, BadKind::BadTimestamp));
     Ok(RowFields {
         key: key
-            .filter(is_there)
+            .filter(is_not_null)
             .map(|key| text(key, BadKind::NotAKey).map(RawKey::Text))
             .transpose()?,
         weight,
         timestamp: timestamp.transpose()?,
         partition: partition.and_then(|written| text(written, BadKind::NotJson).ok()),
         topic: topic
-            .filter(is_there)
+            .filter(is_not_null)
             .and_then(|written| text(written, BadKind::NotJson).ok()),
         value_bytes: value
-            .filter(is_there)
+            .filter(is_not_null)
             .map_or(0, |value| value.trim_matches('"').len() as u64),
     })
 }
@@ -150,6 +150,8 @@ impl<'de> Visitor<'de> for Wanted<'_> {
                 object.next_value::<IgnoredAny>()?;
                 continue;
             }
+
+            // Some paths may lead into this value, and others may end at it.
             let value = object.next_value::<&RawValue>()?.get();
             let inside = steps.map(|step| {
                 if let Step::Inside(rest) = step {
@@ -265,7 +267,9 @@ impl<'de> Visitor<'de> for Listing<'_> {
                     steps: self.steps + 1,
                 };
                 list_in(value, listing).map_err(A::Error::custom)?;
-            } else if let Some(shown) = shown(value).filter(|_| self.fields.len() < self.max_fields) {
+            } else if let Some(shown) = shown(value)
+                && self.fields.len() < self.max_fields
+            {
                 self.fields.push((path, shown));
             }
         }

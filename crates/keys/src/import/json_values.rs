@@ -114,7 +114,7 @@ impl JsonValues {
     /// Returns whether `bracket`, at the current position, encloses rows. The innermost such bracket opens an array.
     fn is_around_rows(&self, bracket: u8) -> bool {
         let inside = self.around.len() + 1;
-        inside < self.depth || inside == self.depth && bracket == b'['
+        inside < self.depth || (inside == self.depth && bracket == b'[')
     }
 
     /// Reads one byte between values, the start of a value, or a line that is not JSON.
@@ -177,6 +177,7 @@ impl JsonValues {
         Step::Done(end)
     }
 
+    /// Continues the search for the end of the row at the start of `rest`, of which `looked_at` bytes are searched.
     fn row(
         &mut self,
         rest: &[u8],
@@ -195,6 +196,8 @@ impl JsonValues {
             self.state = State::Row(end, rest.len());
             return Step::More;
         }
+
+        // The value has no end. Unless that has happened too often, look for the next row inside it.
         let is_too_long = rest.len() > MAX_ROW_BYTES;
         let kind = if is_too_long {
             BadKind::RowTooLong
@@ -213,17 +216,18 @@ impl JsonValues {
 
     /// Resynchronises after an unterminated value: searches for a line with `{` at the same indentation.
     fn lost(&mut self, rest: &[u8], indent: usize, at_end: bool) -> Step {
-        for line in memchr_iter(b'\n', rest) {
-            let Some(begin) = rest.get(line + 1..line + indent + 2) else {
-                return match line {
+        for line_feed in memchr_iter(b'\n', rest) {
+            let Some(line_start) = rest.get(line_feed + 1..line_feed + indent + 2) else {
+                // The start of the next line has not arrived yet, so keep its line feed for the next chunk.
+                return match line_feed {
                     _ if at_end => Step::Done(rest.len()),
                     0 => Step::More,
-                    line => Step::Done(line),
+                    line_feed => Step::Done(line_feed),
                 };
             };
-            if begin.ends_with(b"{") && begin[..indent].iter().all(|byte| matches!(byte, b' ' | b'\t')) {
+            if line_start.ends_with(b"{") && line_start[..indent].iter().all(|byte| matches!(byte, b' ' | b'\t')) {
                 self.state = State::Between;
-                return Step::Done(line);
+                return Step::Done(line_feed);
             }
         }
         Step::Done(rest.len())

@@ -38,7 +38,7 @@ impl Lines {
         let mut start = 0;
         loop {
             let rest = buffer.get(start + self.searched..).unwrap_or_default();
-            let (end, next) = match find(rest, &self.end) {
+            let (row_end, next_start) = match find(rest, &self.end) {
                 Some(found) => (
                     start + self.searched + found,
                     start + self.searched + found + self.end.len(),
@@ -46,10 +46,10 @@ impl Lines {
                 None if at_end && start < buffer.len() => (start + self.last_row(&buffer[start..]), buffer.len()),
                 None => break,
             };
-            self.one(&buffer[start..end], collector);
-            self.line += self.lines_of(&buffer[start..next]);
+            self.one(&buffer[start..row_end], collector);
+            self.line += self.lines_of(&buffer[start..next_start]);
             self.searched = 0;
-            start = next;
+            start = next_start;
         }
         // The buffer may end in the middle of a row end, so its last bytes are searched again.
         self.searched = (buffer.len() - start).saturating_sub(self.end.len() - 1);
@@ -79,6 +79,7 @@ impl Lines {
         }
     }
 
+    /// Passes one complete row to the collector.
     fn one(&mut self, row: &[u8], collector: &mut Collector) {
         let is_too_long = row.len() > MAX_ROW_BYTES;
         if std::mem::take(&mut self.skipping) {
@@ -100,6 +101,7 @@ impl Lines {
         }
     }
 
+    /// Reports an over-long row once, however many chunks it spans.
     fn too_long(&mut self, start: &[u8], collector: &mut Collector) {
         if !std::mem::replace(&mut self.skipping, true) {
             self.header = false;
@@ -119,7 +121,8 @@ fn without_notices<'a>(row: &'a [u8], mut line: u64, collector: &mut Collector) 
         } else if !first.is_empty() {
             break;
         }
-        (row, line) = (&row[end + 1..], line + 1);
+        row = &row[end + 1..];
+        line += 1;
     }
     (row, line)
 }

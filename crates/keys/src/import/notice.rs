@@ -55,19 +55,21 @@ fn is_closing(line: &[u8]) -> bool {
 
 /// Recognises a log line of Kafka's tools: `[2026-12-17 19:46:16,886] ERROR Error processing message, …`.
 fn is_log(line: &[u8]) -> bool {
-    let Some((stamp, rest)) = line.split_at_checked(25) else {
+    /// The timestamp, with `d` for a digit.
+    const SHAPE: &[u8] = b"[dddd-dd-dd dd:dd:dd,ddd]";
+
+    let Some((stamp, rest)) = line.split_at_checked(SHAPE.len()) else {
         return false;
     };
-    let shape = stamp.iter().zip(b"[dddd-dd-dd dd:dd:dd,ddd]");
-    shape.into_iter().all(|(byte, shape)| {
+    let fits = |(byte, shape): (&u8, &u8)| {
         if *shape == b'd' {
             byte.is_ascii_digit()
         } else {
             byte == shape
         }
-    }) && [&b" ERROR "[..], b" WARN ", b" INFO "]
-        .iter()
-        .any(|level| rest.starts_with(level))
+    };
+    let levels = [&b" ERROR "[..], b" WARN ", b" INFO "];
+    stamp.iter().zip(SHAPE).all(fits) && levels.iter().any(|level| rest.starts_with(level))
 }
 
 /// Recognises messages of kcat, such as `% Reached end of topic orders [0] at offset 40`, and librdkafka's log lines:

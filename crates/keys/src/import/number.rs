@@ -22,6 +22,7 @@ pub(crate) fn parse_weight(text: &str, mark: DecimalMark) -> Option<Weight> {
     if whole.is_empty() && fraction.is_empty() {
         return None;
     }
+
     // The digits without the decimal mark, and the position of the sixth decimal, counted from the first digit.
     let digits = whole.bytes().chain(fraction.bytes());
     let end = i64::from(exponent) + whole.len() as i64 + 6;
@@ -41,6 +42,8 @@ pub(crate) fn parse_weight(text: &str, mark: DecimalMark) -> Option<Weight> {
             return None;
         }
     }
+
+    // Append the zeros that the text leaves out, up to the sixth decimal.
     let written = (whole.len() + fraction.len()) as i64;
     if value > 0 {
         for _ in written..end {

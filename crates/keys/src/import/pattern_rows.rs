@@ -34,7 +34,7 @@ pub(super) enum NoRecord {
 
 impl PatternRows {
     pub(crate) fn new(pattern: Pattern) -> Self {
-        let index_of = |wanted: FieldKind| pattern.fields().position(|what| what == wanted);
+        let index_of = |wanted: FieldKind| pattern.fields().position(|kind| kind == wanted);
         Self {
             counted_key: index_of(FieldKind::Count).and_then(|_| index_of(FieldKind::Key)),
             json_at_end: index_of(FieldKind::JsonValue).filter(|value| value + 1 == pattern.fields().len()),
@@ -55,6 +55,7 @@ impl PatternRows {
         std::str::from_utf8(cells[self.value_length?]).ok()?.parse().ok()
     }
 
+    /// Splits the next line into its fields, or says why it is not a record. The lines must come in order.
     pub(super) fn line<'a>(&mut self, line: &'a [u8]) -> Result<Cells<'a>, NoRecord> {
         // The inner lines of a JSON value are indented.
         if self.unfinished_json && matches!(line.first(), Some(b' ' | b'\t' | b'}' | b']')) {

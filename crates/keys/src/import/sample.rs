@@ -54,6 +54,6 @@ impl Import {
 
     /// Whether the record that was just counted belongs in the sample.
     pub(super) fn samples(&self, is_new_key: bool) -> bool {
-        self.sample.len() < FIRST_RECORDS || is_new_key && self.keys.len() <= SAMPLED_KEYS
+        self.sample.len() < FIRST_RECORDS || (is_new_key && self.keys.len() <= SAMPLED_KEYS)
     }
 }

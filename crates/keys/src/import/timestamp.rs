@@ -26,6 +26,7 @@ fn epoch(text: &str) -> Option<u64> {
         return None;
     }
     let number: u64 = whole.parse().ok()?;
+    // The size shows the unit: seconds, milliseconds, microseconds, or else nanoseconds.
     match number {
         0..100_000_000_000 => Some(number * 1_000_000 + scaled(fraction.as_bytes(), 6)),
         100_000_000_000..100_000_000_000_000 => Some(number * 1000 + scaled(fraction.as_bytes(), 3)),
@@ -54,6 +55,7 @@ fn rfc_3339(text: &str) -> Option<u64> {
         ("60", fraction) => ("59", fraction, Duration::SECOND),
         (second, fraction) => (second, fraction, Duration::ZERO),
     };
+    // No zone means UTC, and `+01` and `+0100` become `+01:00`.
     let zone = match zone.split_at_checked("+01".len()) {
         None if zone.is_empty() => ["Z", "", ""],
         Some((hours, "")) => [hours, ":", "00"],

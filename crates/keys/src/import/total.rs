@@ -34,6 +34,6 @@ impl Import {
         let row = self.heaviest_row.as_ref()?;
         let others = self.weight() - row.weight;
         let is_last_and_sum = row.position == self.rows && row.weight == others && others >= MIN_UNLABELLED;
-        (row.has_total_label || is_last_and_sum && self.rows > 2).then_some(&row.line)
+        (row.has_total_label || (is_last_and_sum && self.rows > 2)).then_some(&row.line)
     }
 }

@@ -15,15 +15,16 @@ impl ValueEnd {
     /// Scans the next chunk. Returns how many of its bytes belong to the value, or `None` if the value does not end in
     /// this chunk.
     pub(crate) fn find(&mut self, bytes: &[u8]) -> Option<usize> {
-        let mut at = 0;
-        while let Some(byte) = bytes.get(at) {
-            at += 1;
+        let mut position = 0;
+        while let Some(byte) = bytes.get(position) {
+            position += 1;
             if std::mem::take(&mut self.escaped) {
                 continue;
             }
             if self.in_text {
-                at += memchr2(b'"', b'\\', &bytes[at - 1..])?;
-                self.escaped = bytes[at - 1] == b'\\';
+                // Skip to the closing quote, or to the next escape.
+                position += memchr2(b'"', b'\\', &bytes[position - 1..])?;
+                self.escaped = bytes[position - 1] == b'\\';
                 self.in_text = self.escaped;
             } else {
                 match byte {
@@ -34,7 +35,7 @@ impl ValueEnd {
                 }
             }
             if self.open == 0 && !self.in_text {
-                return Some(at);
+                return Some(position);
             }
         }
         None
@@ -44,9 +45,10 @@ impl ValueEnd {
 /// Returns the end of the JSON object, array or string at the start of `bytes`. `None` if another kind of value is
 /// there, or if it is incomplete.
 pub(crate) fn value_end(bytes: &[u8]) -> Option<usize> {
-    matches!(bytes.first(), Some(b'{' | b'[' | b'"'))
-        .then(|| ValueEnd::default().find(bytes))
-        .flatten()
+    match bytes.first()? {
+        b'{' | b'[' | b'"' => ValueEnd::default().find(bytes),
+        _ => None,
+    }
 }
 
 #[cfg(test)]

@@ -23,7 +23,9 @@ pub(super) fn bench(programs: &[&Path]) -> Outcome {
         return Ok(());
     }
     let with_retention = format!("{SMALL_BATCHES};{SHORT_RETENTION}");
-    let (mut peaks, mut times, mut growths) = (Vec::new(), Vec::new(), Vec::new());
+    let mut peaks = Vec::new();
+    let mut times = Vec::new();
+    let mut growths = Vec::new();
     for program in programs {
         let usage = measure(program, SMALL_BATCHES, 15)?;
         peaks.push(usage.peak_mb);
@@ -36,6 +38,7 @@ pub(super) fn bench(programs: &[&Path]) -> Outcome {
     Ok(())
 }
 
+/// Runs `link` for `minutes` of simulated time, under GNU time.
 fn measure(program: &Path, link: &str, minutes: u32) -> Outcome<Usage> {
     let mut time = Command::new("time");
     time.args(["--format=%M %U %S", "--output", TIME_OUTPUT]).arg(program);

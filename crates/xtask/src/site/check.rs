@@ -14,26 +14,28 @@ pub(crate) fn check(dist: &str) -> Outcome<Tally> {
     let in_file = |name: &str, problems: Vec<String>| -> Vec<String> {
         problems.iter().map(|problem| format!("{name}: {problem}")).collect()
     };
-    let mut wrong = Vec::new();
+
+    let mut all_problems = Vec::new();
     for page in names.iter().filter(|name| name.ends_with(PAGE)) {
         // A chapter may link to its sources.
         let text = site.text(page)?.replace("<a href=\"https://", "");
-        wrong.extend(in_file(page, page_problems(&text)));
+        all_problems.extend(in_file(page, page_problems(&text)));
     }
     names.retain(|name| !articles::has(name));
     for name in &names {
         if ![PAGE, SERVICE_WORKER, SINGLE_FILE].contains(&name.as_str()) && !has_hash(name) {
-            wrong.push(format!("{name} has no hash in its name, so it would stay in caches"));
+            all_problems.push(format!("{name} has no hash in its name, so it would stay in caches"));
         }
         if name.ends_with(".css") {
-            wrong.extend(in_file(name, style_problems(&site.text(name)?)));
+            all_problems.extend(in_file(name, style_problems(&site.text(name)?)));
         }
     }
-    for problem in &wrong {
+
+    for problem in &all_problems {
         println!("  {problem}");
     }
     print_sizes(&site, &names)?;
-    match wrong.len() {
+    match all_problems.len() {
         0 => Ok(Tally::one(true)),
         n => Err(format!("{n} things are wrong in the production build.")),
     }
@@ -62,6 +64,7 @@ fn has_hash(name: &str) -> bool {
         .any(|word| word.len() >= 8 && word.bytes().all(|b| b.is_ascii_hexdigit()))
 }
 
+/// Lists the absolute addresses and inline scripts of an HTML page, and the problems of its policy.
 fn page_problems(page: &str) -> Vec<String> {
     let mut problems = Vec::new();
     for attribute in ["href", "src"] {
@@ -69,8 +72,8 @@ fn page_problems(page: &str) -> Vec<String> {
             problems.push(format!("{attribute}=\"{address}\" does not work from a subfolder"));
         }
     }
-    let opened = page.split("<script").skip(1).filter_map(|rest| rest.split('>').next());
-    for script in opened.filter(|script| values_of(script, "src").next().is_none()) {
+    let script_tags = page.split("<script").skip(1).filter_map(|rest| rest.split('>').next());
+    for script in script_tags.filter(|script| values_of(script, "src").next().is_none()) {
         problems.push(format!("<script{script}> is inline"));
     }
     match page
@@ -83,6 +86,7 @@ fn page_problems(page: &str) -> Vec<String> {
     problems
 }
 
+/// Lists the directives that a Content-Security-Policy lacks, or has with other sources.
 fn policy_problems(policy: &str) -> Vec<String> {
     let directive = |name: &str| {
         let mut all = policy.split(';').map(str::split_whitespace);

@@ -22,7 +22,9 @@ impl SiteFolder {
         let mut names = Vec::new();
         for entry in WalkDir::new(&self.0).sort_by_file_name() {
             let entry = entry.map_err(|e| format!("The site cannot be listed: {e}."))?;
-            if let (true, Ok(name)) = (entry.file_type().is_file(), entry.path().strip_prefix(&self.0)) {
+            if entry.file_type().is_file()
+                && let Ok(name) = entry.path().strip_prefix(&self.0)
+            {
                 names.push(name.to_string_lossy().replace('\\', "/"));
             }
         }

@@ -135,6 +135,7 @@ impl Tool {
         path::absolute(&root).unwrap_or(root)
     }
 
+    /// Whether the executable `file` is this tool, in a version that works.
     fn is_in(&self, file: &Path) -> bool {
         // A cargo subcommand expects its own name as the first argument.
         let name = self.program.strip_prefix("cargo-");
@@ -202,6 +203,7 @@ impl Tool {
         downloads
     }
 
+    /// Returns the command that compiles the tool from source, and installs it.
     fn build(&self) -> Command {
         let mut install = cargo([
             "install",
