@@ -101,6 +101,7 @@ impl Controller {
             leaderless.map(|(id, _)| *id).filter(allows).collect()
         };
         self.change_partitions(|id, _| allowed.contains(&id), PartitionChangeReason::Unclean, ctx);
+        self.await_unclean_election(ctx);
     }
 
     /// Allocates a new block of producer ids (KIP-730, `ProducerIdControlManager`).

@@ -207,3 +207,15 @@ fn a_request_for_an_unknown_topic_is_refused() {
     harness.admin(AdminRequest::ElectLeaders { topic, unclean: false });
     assert_eq!(last_refusal(&harness), Some(ErrorCode::UnknownTopicOrPartition));
 }
+
+#[test]
+fn the_check_for_unclean_elections_repeats() {
+    let mut harness = without_elr();
+    leaderless(&mut harness);
+    harness.beat_until(310 * SECOND, &[1]);
+    harness.admin(configure(Some(true), None));
+    harness.beat_until(599 * SECOND, &[1]);
+    assert_eq!(harness.leader(), None);
+    harness.beat_until(600 * SECOND, &[1]);
+    assert_eq!(harness.leader(), Some(2));
+}
