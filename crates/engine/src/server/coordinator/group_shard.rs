@@ -173,7 +173,7 @@ impl Shard for GroupShard {
         };
         for late in self.late.extract_if(.., is_committed) {
             if let Some(group) = numbered(&mut self.all, late.writer) {
-                group.offsets_stored(offsets_of(&late), turn);
+                group.apply_offsets(offsets_of(&late), turn);
             }
         }
 
@@ -190,7 +190,7 @@ impl Shard for GroupShard {
             (AfterWrite::Replacement { reply_to, former }, Some(group)) => {
                 group.replacement_stored(*reply_to, former.clone(), result, turn);
             }
-            (AfterWrite::Offsets(offsets), Some(group)) if result.is_ok() => group.offsets_stored(offsets, turn),
+            (AfterWrite::Offsets(offsets), Some(group)) if result.is_ok() => group.apply_offsets(offsets, turn),
             (AfterWrite::Offsets(_), Some(_)) if !is_undone => self.keep_late(write),
             (AfterWrite::Consumer { before, revision }, Some(group)) if is_undone => {
                 group.undo(before, *revision, turn);
@@ -214,6 +214,15 @@ impl Shard for GroupShard {
 }
 
 impl GroupShard {
+    /// Notifies a group that its write was appended, if the write is an OffsetCommit.
+    pub(super) fn on_appended(&mut self, write: &CoordinatorWriteEvent) {
+        if let AfterWrite::Offsets(offsets) = &write.then
+            && let Some(group) = numbered(&mut self.all, write.writer)
+        {
+            group.on_offsets_appended(offsets);
+        }
+    }
+
     /// Notifies the groups of a partition that a transaction marker was appended to it.
     pub(crate) fn on_marker_appended(&mut self, partition: PartitionId, marker: Marker) {
         let groups = self.all.iter_mut().filter(|group| group.partition == partition);

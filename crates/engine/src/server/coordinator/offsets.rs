@@ -104,17 +104,17 @@ impl Group {
         self.store(records, AfterWrite::Nothing, Some((reply_to, done)), turn);
     }
 
-    /// Applies offsets whose records are committed. They supersede pending transactional offsets that come earlier in
-    /// the log.
-    pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut ShardContext) {
+    /// Supersedes the pending transactional offsets that come before these offsets in the log, as a replay does. This
+    /// cannot wait until the offsets are committed, because later ones may be pending by then.
+    pub(super) fn on_offsets_appended(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)]) {
         for pending in &mut self.pending_offsets {
             if offsets.iter().any(|(partition, _)| *partition == pending.partition) {
                 pending.offset = None;
             }
         }
-        self.apply_offsets(offsets, turn);
     }
 
+    /// Applies offsets whose records are committed.
     pub(super) fn apply_offsets(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut ShardContext) {
         let group = turn.ctx.dictionary().find_key(&self.id);
         for &(partition, ref offset) in offsets {

@@ -251,6 +251,7 @@ impl Coordinator {
     pub fn appended(&mut self, token: u64, end: Offset) {
         if let Some(write) = self.writes.waiting.get_mut(&token) {
             write.end = end;
+            self.groups.on_appended(write);
         }
     }
 

@@ -2,7 +2,7 @@
 
 pub(super) use crate::base::SECOND;
 use crate::base::{ErrorCode, MemberId, Micros, NodeId, Offset, PartitionId, Random, Subscription, TopicId};
-use crate::log::CoordinatorRecord;
+use crate::log::{CoordinatorRecord, Marker};
 use crate::node::{Bench, CoordinatorTimer, ReplyTo, Timer};
 use crate::server::coordinator::partition_for::partition_for;
 use crate::server::coordinator::{
@@ -92,6 +92,13 @@ impl Harness {
         for token in std::mem::take(&mut self.held) {
             self.turn(CoordinatorEvent::Stored(token, result));
         }
+    }
+
+    /// Appends a transaction's marker, and commits it.
+    pub(super) fn commit_marker(&mut self, marker: Marker) {
+        let partition = offsets_partition();
+        self.coordinator.groups.on_marker_appended(partition, marker);
+        self.turn(CoordinatorEvent::MarkerCommitted(partition, marker.producer_id));
     }
 
     fn turn(&mut self, event: CoordinatorEvent) {

@@ -9,6 +9,7 @@ mod outsiders;
 mod protocols;
 mod replay;
 mod static_members;
+mod transactional_offsets;
 
 use super::GroupCoordinatorConfig;
 use crate::base::{ErrorCode, MemberId, NodeId};

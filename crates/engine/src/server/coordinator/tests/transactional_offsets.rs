@@ -1,0 +1,49 @@
+//! Tests of offsets that are committed in a transaction.
+
+use super::harness::{Harness, commit_request};
+use super::harness_with_one_member;
+use crate::log::Marker;
+use crate::wire::{OffsetCommitRequest, RequestBody, Transactional, TransactionalCommitRequest};
+
+fn send_in_transaction(harness: &mut Harness, commit: OffsetCommitRequest) -> u32 {
+    let producer = Transactional {
+        id: "shop".into(),
+        producer_id: 7,
+        epoch: 0,
+        bumps_epoch: false,
+    };
+    let request = TransactionalCommitRequest { producer, commit };
+    harness.send(9, RequestBody::TxnOffsetCommit(request.into()))
+}
+
+fn commit_transaction(harness: &mut Harness) {
+    harness.commit_marker(Marker {
+        producer_id: 7,
+        epoch: 0,
+        commit: true,
+        coordinator_epoch: 0,
+    });
+}
+
+#[test]
+fn a_plain_commit_does_not_supersede_a_later_transactional_one() {
+    let (mut harness, member) = harness_with_one_member();
+    harness.hold = true;
+    harness.send_commit(1, &member, 1, 5);
+    send_in_transaction(&mut harness, commit_request(&member, Some(1), 0, 9));
+    harness.commit_held(Ok(()));
+    assert_eq!(harness.committed(), Some(5));
+    commit_transaction(&mut harness);
+    assert_eq!(harness.committed(), Some(9));
+}
+
+#[test]
+fn a_plain_commit_supersedes_an_earlier_transactional_one() {
+    let (mut harness, member) = harness_with_one_member();
+    harness.hold = true;
+    send_in_transaction(&mut harness, commit_request(&member, Some(1), 0, 9));
+    harness.send_commit(1, &member, 1, 5);
+    harness.commit_held(Ok(()));
+    commit_transaction(&mut harness);
+    assert_eq!(harness.committed(), Some(5));
+}
