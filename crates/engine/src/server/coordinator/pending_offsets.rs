@@ -40,8 +40,11 @@ impl Group {
         };
         // Unlike a plain commit, a transactional one is accepted while the group waits for its assignment.
         let is_accepted = matches!(error, ErrorCode::None | ErrorCode::RebalanceInProgress);
-        if !is_accepted || commit.offsets.is_empty() {
+        if !is_accepted {
             return turn.reply(reply_to, ResponseBody::TxnOffsetCommit(error));
+        }
+        if commit.offsets.is_empty() {
+            return turn.reply(reply_to, ResponseBody::TxnOffsetCommit(ErrorCode::None));
         }
 
         let producer_id = producer.producer_id;

@@ -2,6 +2,7 @@
 
 use super::harness::{Harness, commit_request};
 use super::harness_with_one_member;
+use crate::base::ErrorCode;
 use crate::log::Marker;
 use crate::wire::{OffsetCommitRequest, RequestBody, Transactional, TransactionalCommitRequest};
 
@@ -46,4 +47,15 @@ fn a_plain_commit_supersedes_an_earlier_transactional_one() {
     harness.commit_held(Ok(()));
     commit_transaction(&mut harness);
     assert_eq!(harness.committed(), Some(5));
+}
+
+#[test]
+fn a_commit_without_offsets_is_accepted_while_the_group_awaits_its_assignment() {
+    let (mut harness, member) = harness_with_one_member();
+    harness.join(1, &member);
+    assert_eq!(harness.state(), "CompletingRebalance 2 1");
+    let mut commit = commit_request(&member, Some(2), 0, 9);
+    commit.offsets.clear();
+    let sent = send_in_transaction(&mut harness, commit);
+    assert_eq!(harness.error(sent), ErrorCode::None);
 }
