@@ -39,17 +39,20 @@ impl World {
             }
             AdminCall::UpdateFeatures => self.features_in(name, fields).map(Some),
             AdminCall::FindCoordinator | AdminCall::CommitOffsets | AdminCall::DeleteOffsets => {
-                self.partitions_in(fields).map(|offsets| {
+                self.partitions_in(fields).and_then(|offsets| {
                     let work = match call {
                         AdminCall::FindCoordinator => GroupOperation::Find,
                         AdminCall::DeleteOffsets => {
                             GroupOperation::DeleteOffsets(offsets.iter().map(|(id, _)| *id).collect())
                         }
-                        _ => GroupOperation::Commit(offsets.iter().map(|(id, at)| (*id, at.unwrap_or(0))).collect()),
+                        _ => {
+                            let given: Option<_> = offsets.iter().map(|(id, at)| Some((*id, (*at)?))).collect();
+                            GroupOperation::Commit(given.ok_or(ErrorCode::InvalidRequest)?)
+                        }
                     };
                     self.key(name);
                     self.ask_coordinator(name, work, command, cause);
-                    None
+                    Ok(None)
                 })
             }
             AdminCall::AlterShareOffsets => self

@@ -1,0 +1,33 @@
+//! Tests of commands in a whole world.
+
+use crate::base::SECOND;
+use crate::setup::{Setting, Setup, parse_action, validate};
+use crate::sim::World;
+
+/// A world with the topic `orders` that has run for five seconds.
+fn world(settings: &[(&str, &str)]) -> World {
+    let mut setup = Setup::new(1, "orders");
+    let common = [("own.keys", "anna,ben"), ("rate", "10"), ("partitions", "1")];
+    for (name, value) in common.iter().chain(settings) {
+        Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
+    }
+    validate(&setup).unwrap();
+    let mut world = World::new(&setup);
+    world.run_until(5 * SECOND);
+    world
+}
+
+/// Executes an action, and lets some seconds pass.
+fn act(world: &mut World, action: &str, seconds: u64) {
+    world.command(&parse_action(action).unwrap());
+    world.run_until(world.now() + seconds * SECOND);
+}
+
+#[test]
+fn a_commit_without_an_offset_is_refused() {
+    let mut world = world(&[]);
+    act(&mut world, "commit-offsets:billing:orders-0=3", 2);
+    assert_eq!(world.refused_requests(), 0);
+    act(&mut world, "commit-offsets:billing:orders-0", 2);
+    assert_eq!(world.refused_requests(), 1);
+}
