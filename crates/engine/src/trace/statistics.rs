@@ -90,8 +90,14 @@ impl Statistics {
     pub(crate) fn restart_topic(&mut self, topic: TopicIndex) {
         self.writes[topic] = TopicWrites::default();
         for reads in self.readers(topic) {
+            // The sequence numbers go on in the new topic, so the merge step must remember what it has released.
+            let mut merge = reads.merge.take();
+            if let Some(merge) = &mut merge {
+                merge.forget_in_flight();
+            }
             *reads = Reads {
                 of: reads.of,
+                merge,
                 ..Reads::default()
             };
         }

@@ -31,3 +31,18 @@ fn a_commit_without_an_offset_is_refused() {
     act(&mut world, "commit-offsets:billing:orders-0", 2);
     assert_eq!(world.refused_requests(), 1);
 }
+
+#[test]
+fn order_is_still_repaired_in_a_topic_that_is_created_again() {
+    let mut world = world(&[("order.repair", "on")]);
+    act(&mut world, "rate:0", 5);
+    let merged = |world: &World| world.first().reads().merge_metrics(world.now());
+    let before = merged(&world).unwrap();
+
+    act(&mut world, "delete-topic:orders", 2);
+    act(&mut world, "create-topic:orders:partitions=1,replication.factor=3", 20);
+    act(&mut world, "rate:10", 10);
+    let after = merged(&world).expect("the merge step is still there");
+    assert!(after.released > before.released, "{after:?}");
+    assert_eq!((after.held, after.given_up), (0, 0));
+}

@@ -136,6 +136,11 @@ impl Merge {
         }
     }
 
+    /// Forgets the records in flight when the producers are replaced, because the new ones start with ordinal 0.
+    pub(super) fn forget_in_flight(&mut self) {
+        self.lanes.clear();
+    }
+
     fn lane(&mut self, producer: NodeId, partition: PartitionId) -> Option<&mut InFlightRecords> {
         let NodeId::Producer(number) = producer else {
             return None;
