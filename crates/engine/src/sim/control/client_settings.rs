@@ -3,6 +3,7 @@
 use crate::base::{EventId, GroupIndex, NodeId};
 use crate::client::consumer::ConsumerConfig;
 use crate::node::NodeCommand;
+use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Command, World};
 use crate::wire::{Acl, AclOperation, ConfigEntry, QuotaType, ResourceType};
 use std::sync::Arc;
@@ -54,7 +55,8 @@ impl World {
         let ready_us = self.grant_acls(&|_| permission.iter().cloned().collect(), cause);
         if ready_us > self.now {
             // The command is repeated when the ACL for the new id has reached the brokers.
-            return self.schedule(ready_us, command.clone());
+            let repeated = QueuedEvent::RepeatedCommand(Box::new(command.clone()));
+            return self.queue.push(ready_us, repeated);
         }
         self.send_command(
             NodeId::Producer(producer),

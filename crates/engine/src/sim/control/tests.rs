@@ -46,3 +46,12 @@ fn order_is_still_repaired_in_a_topic_that_is_created_again() {
     assert!(after.released > before.released, "{after:?}");
     assert_eq!((after.held, after.given_up), (0, 0));
 }
+
+#[test]
+fn a_transactional_id_that_waits_for_its_acl_is_set_although_the_script_is_held() {
+    let mut world = world(&[("security.protocol", "SASL_SSL"), ("transactional.id", "shop")]);
+    act(&mut world, "hold-script", 0);
+    act(&mut world, "transactional-id:p1:other", 10);
+    let (id, _) = world.producer(1).unwrap().transaction().unwrap();
+    assert_eq!(&**id, "other");
+}

@@ -90,7 +90,7 @@ impl World {
                 Reachability::Void | Reachability::Refused(_) => {}
             },
             QueuedEvent::Command(_) if self.script_held_us.is_some() => {}
-            QueuedEvent::Command(command) => self.execute(&command),
+            QueuedEvent::Command(command) | QueuedEvent::RepeatedCommand(command) => self.execute(&command),
             QueuedEvent::Rate(topic) => self.follow_rate(topic),
             QueuedEvent::Task(task) => self.run_task(task),
             QueuedEvent::Restart { node, version, cause } => self.restart_with(node, version, cause),

@@ -41,6 +41,8 @@ pub(crate) enum QueuedEvent {
     },
     /// A command of the scenario, or of a replayed run.
     Command(Box<Command>),
+    /// A command that was given earlier, and had to wait. Holding the script does not cancel it.
+    RepeatedCommand(Box<Command>),
     /// The producers of the topic with this index start, or a burst of its workload begins or ends.
     Rate(TopicIndex),
     /// An administrator retries a request for which there was no active controller.
