@@ -5,6 +5,7 @@ use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, ShortMap, TopicI
 use partitura_engine::command::CommandFact;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
+use partitura_engine::wire::Acks;
 use std::collections::VecDeque;
 
 /// The first record of an acknowledged batch.
@@ -73,6 +74,10 @@ impl RoundTrips {
             Fact::BatchAcknowledged {
                 partition, base_offset, ..
             } if Some(partition.topic) == topic => {
+                // With `acks=0` the producer waits for nothing, and does not learn the offset.
+                if base_offset == 0 && focus.topic().producer.acks == Acks::None {
+                    return;
+                }
                 let Some(record) = focus.record_at(partition.index, base_offset) else {
                     return;
                 };

@@ -318,4 +318,16 @@ mod tests {
             assert!(Setting::find(name).is_some(), "{name}");
         }
     }
+
+    #[test]
+    fn an_acknowledgement_names_no_offset_that_may_be_unknown() {
+        let acknowledged = |base_offset| Fact::BatchAcknowledged {
+            partition: crate::base::TopicId(0).partition_at(0),
+            base_offset,
+            records: 1,
+            ordinal: 7,
+        };
+        assert!(!acknowledged(0).sentence().contains("offset"));
+        assert!(acknowledged(7).sentence().contains("offset"));
+    }
 }

@@ -65,7 +65,11 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
     /// producer does not learn it. `ordinal` is [`crate::log::Batch::ordinal`].
     49 BatchAcknowledged { partition: PartitionId, base_offset: Offset, records: u32, ordinal: u32 } =>
         trace "acknowledged {partition}@{base_offset} {records}",
-        page "treats {records} in {partition} as acknowledged, from offset {base_offset}",
+        page if base_offset == 0 {
+            "treats {records} in {partition} as acknowledged"
+        } else {
+            "treats {records} in {partition} as acknowledged, from offset {base_offset}"
+        },
         settings &["acks"],
         event "acknowledged" "the producer learns that a batch is stored",
     /// Broker: refused a batch.
