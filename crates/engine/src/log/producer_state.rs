@@ -361,11 +361,6 @@ impl ProducerStates {
         self.update_first_unstable();
     }
 
-    /// Whether no known producer has ended a transaction in this log.
-    pub(super) fn is_without_transactions(&self) -> bool {
-        self.producers.values().all(|state| state.coordinator_epoch.is_none())
-    }
-
     /// The aborted transactions, ascending by their markers.
     pub fn aborted(&self) -> &[AbortedTransaction] {
         &self.aborted

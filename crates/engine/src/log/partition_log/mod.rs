@@ -29,6 +29,8 @@ pub struct Log {
     pub(super) tiered_end: Offset,
     epochs: LeaderEpochs,
     pub(super) producers: ProducerStates,
+    /// Whether a marker was ever appended. `producers` cannot tell, because a marker outlives its producer's state.
+    may_have_markers: bool,
     /// The producer state as of the start of the first segment. Kafka keeps this in a snapshot file.
     pub(super) snapshot: ProducerStates,
     /// The offsets to which the log was truncated, ascending. Kafka writes a producer snapshot after each truncation,
@@ -73,6 +75,7 @@ impl Log {
             tiered_end: 0,
             epochs: LeaderEpochs::default(),
             producers: ProducerStates::default(),
+            may_have_markers: false,
             snapshot: ProducerStates::default(),
             snapshot_offsets: Vec::new(),
             page_cache: PageCache::new(start),
@@ -125,7 +128,7 @@ impl Log {
     /// The number of records in all segments.
     pub fn records(&self) -> u64 {
         // Without gaps and markers, the count follows from the offsets. Counting would be slow for a long log.
-        if self.gaps_before == 0 && self.producers.is_without_transactions() {
+        if self.gaps_before == 0 && !self.may_have_markers {
             return self.end - self.start;
         }
         self.entries.record_count_from(self.start)
@@ -442,6 +445,7 @@ impl Log {
         self.epochs.assign(entry.leader_epoch, entry.base_offset);
         self.end = entry.end_offset();
         self.producers.note(&entry.batch, entry.base_offset);
+        self.may_have_markers |= entry.batch.is_control();
         if let Some(active) = self.segments.last_mut() {
             active.add(&entry, &self.config);
         }

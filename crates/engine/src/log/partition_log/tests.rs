@@ -151,3 +151,18 @@ fn after_any_restart_a_log_knows_only_the_last_batch_of_a_producer() {
         assert_eq!(is_known(&log), [false, true]);
     }
 }
+
+#[test]
+fn a_marker_is_no_record_after_its_producer_has_expired() {
+    let mut log = Log::sample(&[2]);
+    let marker = crate::log::Marker {
+        producer_id: 1,
+        epoch: 0,
+        commit: true,
+        coordinator_epoch: 0,
+    };
+    log.append(Batch::of_marker(marker, crate::base::NodeId::Broker(1), 0), 0);
+    assert_eq!((log.end(), log.records()), (3, 2));
+    log.producers_mut().expire(10, 1);
+    assert_eq!(log.records(), 2);
+}
