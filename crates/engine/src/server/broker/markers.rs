@@ -35,6 +35,13 @@ impl Broker {
         let mut deleted = Vec::new();
 
         for decided in self.coordinator.transactions.decided() {
+            // A deposed broker fails its parked writes before the coordinator resigns. Its replica then has the
+            // successor's epoch already, and a marker with that epoch would not be fenced.
+            let replica = self.replicas.get(decided.partition);
+            let Some(leading) = replica.filter(|replica| replica.is_leader()) else {
+                continue;
+            };
+
             let is_sent = |partition: &PartitionId| {
                 let mut of_decision = peers.markers.iter().filter(|sent| sent.decision == decided.event);
                 of_decision.any(|sent| sent.partitions.contains(partition))
@@ -66,10 +73,7 @@ impl Broker {
                 producer_id: decided.metadata.producer_id,
                 epoch: decided.metadata.epoch,
                 commit: decided.metadata.decision() == Some(true),
-                coordinator_epoch: self
-                    .replicas
-                    .get(decided.partition)
-                    .map_or(0, |replica| replica.leader_epoch),
+                coordinator_epoch: leading.leader_epoch,
             };
             ctx.set_cause(decided.event);
             for (leader, partitions) in by_leader {

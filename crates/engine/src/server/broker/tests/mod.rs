@@ -4,6 +4,7 @@ mod fetch_session;
 mod isr;
 mod lab;
 mod leader_change;
+mod markers;
 mod produce;
 mod truncation;
 
