@@ -77,7 +77,8 @@ impl Connections {
         (state.connection == of.connection).then_some(&mut state.session)
     }
 
-    /// The session of a connection; `None` if it has none, or is closed.
+    /// The session of the client's current connection on this channel; `None` if it has none. That may be a later
+    /// connection than `of`, so that a request that outlives its connection still counts towards its user's quota.
     pub(super) fn session_of(&self, of: ReplyTo) -> Option<&Session> {
         self.channels.get(&(of.node, of.channel))?.session.as_deref()
     }
