@@ -133,9 +133,9 @@ impl Focus<'_> {
         let count = self.image().topics.get(&topic).map_or(0, |topic| topic.partitions);
         let seen = (0..count).filter_map(|index| {
             let id = PartitionId { topic, index };
-            let broker = self.broker(self.image().leader(id)?)?;
-            let high_watermark = broker.replica(id)?.high_watermark;
-            if let Some(shared) = broker.share_partition(group, id) {
+            let high_watermark = self.readable_end(id);
+            let leader = self.image().leader(id).and_then(|leader| self.broker(leader));
+            if let Some(shared) = leader.and_then(|leader| leader.share_partition(group, id)) {
                 return Some(partition_view(index, shared, high_watermark));
             }
             // A leader caches the state only while members fetch from it, but the lag grows without them, too.

@@ -71,13 +71,7 @@ impl World {
     #[must_use]
     pub fn share_offsets_in(&self, group: &str, partition: PartitionId) -> Option<ShareOffsets> {
         self.share_states
-            .describe(partition, &group.into(), self.high_watermark(partition))
-    }
-
-    fn high_watermark(&self, partition: PartitionId) -> Offset {
-        let leader = self.image().leader(partition);
-        let replica = leader.and_then(|leader| self.broker(leader)?.replica(partition));
-        replica.map_or(0, |replica| replica.high_watermark)
+            .describe(partition, &group.into(), self.readable_end(partition))
     }
 
     /// Describes a share group, as DescribeShareGroups does. `None` if the group does not exist.

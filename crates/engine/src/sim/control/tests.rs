@@ -1,6 +1,7 @@
 //! Tests of commands in a whole world.
 
 use crate::base::SECOND;
+use crate::observe::Metric;
 use crate::setup::{Setting, Setup, parse_action, validate};
 use crate::sim::World;
 
@@ -54,4 +55,27 @@ fn a_transactional_id_that_waits_for_its_acl_is_set_although_the_script_is_held(
     act(&mut world, "transactional-id:p1:other", 10);
     let (id, _) = world.producer(1).unwrap().transaction().unwrap();
     assert_eq!(&**id, "other");
+}
+
+/// Crashes the only replica of partition 0, and waits until the controller has noticed.
+fn take_offline(world: &mut World) {
+    let partition = world.first().topic_id().unwrap().partition_at(0);
+    let leader = world.image().leader(partition).unwrap();
+    act(world, &format!("crash:b{}", leader.0), 15);
+    assert_eq!(world.image().leader(partition), None);
+}
+
+#[test]
+fn the_lag_of_a_share_group_stays_while_its_partition_is_offline() {
+    let mut world = world(&[
+        ("replication.factor", "1"),
+        ("share.groups", "workers:1"),
+        ("share.auto.offset.reset", "earliest"),
+        ("processing.ms", "20"),
+    ]);
+    act(&mut world, "rate:150", 25);
+    take_offline(&mut world);
+    let described = world.share_offsets("workers")[0].1.unwrap().lag;
+    let measured = Metric::SHARE_LAG.read(world.first(), None, None);
+    assert!(described > 1_000 && measured > 1_000, "{described} and {measured}");
 }
