@@ -200,6 +200,11 @@ impl Readings<'_> {
         self.leader_logs().into_iter().map(value).sum()
     }
 
+    /// Returns `value` for the selected partition's leader; `None` if it has no leader.
+    pub(super) fn log(&self, value: impl Fn(&Replica) -> u64) -> Option<u64> {
+        self.leader_logs().into_iter().next().map(value)
+    }
+
     pub(super) fn remote_bytes(&self) -> u64 {
         let selected = self
             .focus

@@ -276,23 +276,23 @@ metrics! { |s|
     active_controller (Run) "number of the active controller; 0 for none" = s.view().active_controller.map(u64::from);
 
     // The logs of the leaders.
-    log_start (Partition) "the leader's log start offset" = s.logs(|leader| leader.log().start());
+    log_start (Partition) "the leader's log start offset" = s.log(|leader| leader.log().start());
     segments (RunOrPartition) "segments of the leader's log" = s.logs(|leader| leader.log().segments().len() as u64);
     bytes_per_record (RunOrPartition, Bytes) "size of the leader's log, divided by its offsets"
         = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| leader.log().end() - leader.log().local_start()));
     local_start (Partition) "the first offset on the leader's disk; earlier ones are only in the remote store"
-        = s.logs(|leader| leader.log().local_start());
+        = s.log(|leader| leader.log().local_start());
     local_bytes (RunOrPartition, Bytes) "size of the segments on the leader's disk"
         = s.logs(|leader| leader.log().bytes());
     remote_bytes (RunOrPartition, Bytes) "size of the segments in the remote store" = s.remote_bytes();
     stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored().values;
     tombstones (Any) "tombstones in the leader's log" = s.stored().tombstones;
     dirty (Partition, Permille) "the share of the closed segments that the cleaner has not compacted yet"
-        = s.logs(|leader| leader.log().cleanable(leader.high_watermark(), s.focus.now().cast_signed()).dirty_permille());
+        = s.log(|leader| leader.log().cleanable(leader.high_watermark(), s.focus.now().cast_signed()).dirty_permille());
 
     // Transactions.
     last_stable (Partition) "the leader's last stable offset: read_committed consumers read up to it"
-        = s.logs(|leader| leader.log().last_stable(leader.high_watermark()));
+        = s.log(|leader| leader.log().last_stable(leader.high_watermark()));
     unstable (RunOrPartition) "offsets between the last stable offset and the high watermark"
         = s.logs(|leader| leader.high_watermark() - leader.log().last_stable(leader.high_watermark()));
     calls_threw (Run) "calls of producers with transactions that threw an exception, in all topics"

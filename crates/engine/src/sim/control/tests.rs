@@ -1,7 +1,7 @@
 //! Tests of commands in a whole world.
 
 use crate::base::SECOND;
-use crate::observe::Metric;
+use crate::observe::{Metric, Readings};
 use crate::setup::{Setting, Setup, parse_action, validate};
 use crate::sim::World;
 
@@ -78,4 +78,18 @@ fn the_lag_of_a_share_group_stays_while_its_partition_is_offline() {
     let described = world.share_offsets("workers")[0].1.unwrap().lag;
     let measured = Metric::SHARE_LAG.read(world.first(), None, None);
     assert!(described > 1_000 && measured > 1_000, "{described} and {measured}");
+}
+
+#[test]
+fn an_offline_partition_has_no_readings_of_its_leader() {
+    let mut world = world(&[("replication.factor", "1")]);
+    take_offline(&mut world);
+    let mut readings = Readings::new(world.first());
+    for name in ["log_end", "log_start", "local_start", "last_stable", "dirty"] {
+        assert_eq!(
+            readings.get(Metric::named(name).unwrap(), Some(0), None),
+            None,
+            "{name}"
+        );
+    }
 }
