@@ -73,7 +73,9 @@ impl Focus<'_> {
         };
         let owned = own().map(|id| OwnedView {
             partition: id.index,
-            processed: self.position_of(member, id).unwrap_or(0),
+            processed: self
+                .position_of(member, id)
+                .unwrap_or_else(|| self.lag_start(group.id(), id, None)),
             committed: group.committed(id),
             buffered: 0,
         });
