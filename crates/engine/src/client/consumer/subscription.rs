@@ -112,14 +112,17 @@ impl Consumer {
     }
 
     /// Returns the partition's lag (`currentLag()`): from the position to the high watermark, or to the last stable
-    /// offset with `read_committed`. `None` if the partition is not owned or has no position.
+    /// offset with `read_committed`. `None` if the partition is not owned, has no position, or was not fetched yet.
     #[must_use]
     pub fn current_lag(&self, partition: PartitionId) -> Option<u64> {
         let owned = &self.fetcher.owned[self.fetcher.slot(partition)?];
+        if owned.position_state != PositionState::Known || !owned.knows_end {
+            return None;
+        }
         let end = match self.config.isolation {
             IsolationLevel::ReadUncommitted => owned.high_watermark,
             IsolationLevel::ReadCommitted => owned.last_stable,
         };
-        (owned.position_state == PositionState::Known).then(|| end.saturating_sub(owned.position))
+        Some(end.saturating_sub(owned.position))
     }
 }

@@ -130,10 +130,9 @@ impl Consumer {
 
         // An empty buffer may yet get an older record, so the task waits for it (`max.task.idle.ms`).
         for slot in empty {
-            let has_lag = self.current_lag(self.fetcher.owned[slot].id) != Some(0);
+            let may_have_lag = self.current_lag(self.fetcher.owned[slot].id) != Some(0);
             let owned = &mut self.fetcher.owned[slot];
-            // Until the first fetch response, a lag of 0 only means that the end of the log is unknown.
-            if has_lag || !owned.knows_end {
+            if may_have_lag {
                 owned.idle_since = None;
                 return None;
             }

@@ -159,3 +159,16 @@ fn timers_and_requests_do_not_pile_up() {
     world.pass(600 * SECOND);
     assert!(world.waiting() <= before + 2, "{} and {}", before, world.waiting());
 }
+
+#[test]
+fn the_lag_is_unknown_until_the_first_fetch_response() {
+    let mut world = LittleWorld::new(1);
+    world.write(0, 3);
+    world.lose_next = Some(Api::Fetch);
+    world.start(&[1], |_| {});
+    world.pass(4 * SECOND);
+    let consumer = world.consumers[&1].consumer();
+    let owned = consumer.owned().next().expect("it owns the partition");
+    assert!(owned.has_position);
+    assert_eq!(consumer.current_lag(owned.partition), None);
+}
