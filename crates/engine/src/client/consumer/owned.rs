@@ -27,7 +27,7 @@ pub(super) struct TopicPartitionState {
     /// The preferred read replica: the follower that the consumer reads from instead of the leader.
     pub(super) preferred: Option<PreferredReplica>,
     pub(super) position_state: PositionState,
-    /// Whether the partition has had a position since it was assigned.
+    /// Whether the partition has had a position since it was assigned, or since it went back to its committed offset.
     pub(super) had_position: bool,
     /// The offset reset that the application has requested, or `None` to follow `auto.offset.reset`.
     pub(super) reset: Option<OffsetSpec>,

@@ -90,6 +90,7 @@ impl Consumer {
             // The offset is only a placeholder: nothing is fetched while the position is unknown.
             owned.seek(owned.committed.unwrap_or(0));
             owned.position_state = PositionState::Unknown;
+            owned.had_position = false;
             owned.owes_commit = false;
         }
     }

@@ -172,3 +172,15 @@ fn the_lag_is_unknown_until_the_first_fetch_response() {
     assert!(owned.has_position);
     assert_eq!(consumer.current_lag(owned.partition), None);
 }
+
+#[test]
+fn a_seek_to_a_missing_commit_leaves_no_position_to_keep() {
+    let mut world = LittleWorld::new(1);
+    world.start(&[1], |_| {});
+    world.pass(4 * SECOND);
+    let mut consumer = world.consumers[&1].consumer().clone();
+    let owned = consumer.owned().next().expect("it owns the partition");
+    assert_eq!(owned.committed, None);
+    consumer.seek_to_committed();
+    assert!(!consumer.keep_position(owned.partition));
+}
