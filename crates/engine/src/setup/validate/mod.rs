@@ -451,11 +451,12 @@ fn workload(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
 
 fn links(setup: &Setup) -> Result<(), SetupProblem> {
     let network = &setup.network;
-    let too_fast = |link: &LinkConfig| link.latency_us < LinkConfig::MIN_LATENCY_US || link.bytes_per_s == 0;
-    if [network.client, network.broker, network.controller]
-        .iter()
-        .any(too_fast)
-    {
+    let links = [network.client, network.broker, network.controller];
+    if links.iter().any(|link| link.bytes_per_s == 0) {
+        let message = "network.bytes.per.second must be above 0, on every link".to_owned();
+        return problem(["network.bytes.per.second"], message);
+    }
+    if links.iter().any(|link| link.latency_us < LinkConfig::MIN_LATENCY_US) {
         let message = format!(
             "network.latency.ms must be at least {}, on every link",
             millis(LinkConfig::MIN_LATENCY_US)

@@ -154,3 +154,11 @@ fn commands_beyond_their_limits_are_rejected() {
     );
     assert_eq!(check_command(&Command::Key(KeyRule::Subject)), Ok(()));
 }
+
+#[test]
+fn a_link_without_bandwidth_is_reported_by_that_name() {
+    assert_eq!(
+        message(|setup| setup.network.client.bytes_per_s = 0),
+        "network.bytes.per.second must be above 0, on every link"
+    );
+}
