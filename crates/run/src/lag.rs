@@ -1,14 +1,32 @@
 //! The lag of the shown group, updated event by event: records below the high watermark that
 //! the group has not committed.
 
-use partitura_engine::base::{KeyId, Offset, TopicId};
-use partitura_engine::trace::{Event, Fact};
+use partitura_engine::base::{KeyId, Offset, TopicId, grown};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{Event, Fact, PositionWhy};
 
 /// High watermarks and committed offsets of one topic, by partition.
 #[derive(Debug, Clone, Default)]
 pub struct Lag {
-    partitions: Vec<(Offset, Offset)>,
+    partitions: Vec<PartitionLag>,
     total: u64,
+}
+
+#[derive(Debug, Clone, Default)]
+struct PartitionLag {
+    high_watermark: Offset,
+    committed: Option<Offset>,
+    log_start: Offset,
+    /// Where `auto.offset.reset` has last put the group.
+    reset_to: Offset,
+}
+
+impl PartitionLag {
+    /// Counts from the same offset as [`Focus::lag_start`].
+    fn records(&self) -> u64 {
+        let start = self.committed.unwrap_or(self.reset_to.max(self.log_start));
+        self.high_watermark.saturating_sub(start)
+    }
 }
 
 impl Lag {
@@ -19,12 +37,12 @@ impl Lag {
     }
 
     /// Applies an event. Returns whether the lag may have changed.
-    pub fn absorb(&mut self, event: &Event, topic: TopicId, shown: Option<KeyId>) -> bool {
+    pub fn absorb(&mut self, event: &Event, focus: Focus, topic: TopicId, shown: Option<KeyId>) -> bool {
         match event.fact {
             Fact::HighWatermarkMoved { partition, to } if partition.topic == topic => {
-                self.change(partition.index, |(high_watermark, _)| {
+                self.change(partition.index, |own| {
                     // Followers report their high watermark, too, and theirs lags behind the leader's.
-                    *high_watermark = to.max(*high_watermark);
+                    own.high_watermark = to.max(own.high_watermark);
                 });
                 true
             }
@@ -33,36 +51,58 @@ impl Lag {
                 partition,
                 offset,
             } if partition.topic == topic && group == shown => {
-                self.change(partition.index, |(_, committed)| *committed = offset);
+                self.change(partition.index, |own| own.committed = Some(offset));
+                true
+            }
+            Fact::PositionSet {
+                partition,
+                offset,
+                why: PositionWhy::Reset,
+            } if partition.topic == topic && focus.is_of_group(event) => {
+                self.change(partition.index, |own| own.reset_to = offset);
+                true
+            }
+            Fact::LogStartMoved { partition, to: start }
+            | Fact::SegmentsDeleted {
+                partition,
+                start,
+                as_leader: true,
+                ..
+            } if partition.topic == topic => {
+                self.change(partition.index, |own| own.log_start = start);
                 true
             }
             _ => false,
         }
     }
 
-    /// Starts over for a group that has committed nothing.
-    pub fn forget_commits(&mut self) {
-        for index in 0..self.partitions.len() {
-            self.change(index as u16, |(_, committed)| *committed = 0);
+    /// Starts over with the group of `focus`, whose earlier commits were not followed.
+    pub fn switch_group(&mut self, focus: Focus, topic: TopicId) {
+        // The view is costly, and each run begins with a switch to its first group.
+        if self.partitions.is_empty() {
+            return;
+        }
+        for row in focus.view().partitions {
+            self.change(row.index, |own| {
+                own.committed = row.committed;
+                own.reset_to = focus.lag_start(focus.group().name(), topic.partition_at(row.index), None);
+            });
         }
     }
 
-    fn change(&mut self, index: u16, change: impl FnOnce(&mut (Offset, Offset))) {
-        let index = usize::from(index);
-        if index >= self.partitions.len() {
-            self.partitions.resize(index + 1, (0, 0));
-        }
-        let lag = |(high_watermark, committed): (Offset, Offset)| high_watermark.saturating_sub(committed);
-        let partition = &mut self.partitions[index];
-        self.total -= lag(*partition);
+    fn change(&mut self, index: u16, change: impl FnOnce(&mut PartitionLag)) {
+        let partition = grown(&mut self.partitions, index.into());
+        self.total -= partition.records();
         change(partition);
-        self.total += lag(*partition);
+        self.total += partition.records();
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Run;
+    use crate::link::Link;
     use partitura_engine::base::{Dictionary, NodeId, PartitionId};
 
     #[test]
@@ -72,6 +112,7 @@ mod tests {
         let mut dictionary = Dictionary::default();
         let shown = dictionary.key("readers");
         let other = dictionary.key("billing");
+        let run = open("consumers=1");
         let mut absorb = |fact| {
             lag.absorb(
                 &Event {
@@ -81,6 +122,7 @@ mod tests {
                     cause: 0,
                     fact,
                 },
+                run.focus(),
                 topic,
                 shown,
             )
@@ -125,5 +167,38 @@ mod tests {
             "of another group"
         );
         assert_eq!(lag.total(), 7);
+    }
+
+    fn open(settings: &str) -> Run {
+        let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;partitions=1;rate=20;{settings}"));
+        assert_eq!(problems, []);
+        Run::open(link.plan(link.lesson())).unwrap()
+    }
+
+    /// Returns the lag of the timeline and the lag of the partition at `second`.
+    fn lags_at(run: &mut Run, second: u64) -> (u64, u64) {
+        assert!(run.advance_to(second * 1_000_000, || true));
+        (run.projections().lag(), run.focus().view().partitions[0].lag)
+    }
+
+    #[test]
+    fn without_a_commit_the_lag_counts_from_the_reset_position() {
+        let mut run = open("consumers=0;auto.offset.reset=latest;@5=rate:0;@6=consumers:1");
+        assert_eq!(lags_at(&mut run, 10), (0, 0));
+        assert_eq!(run.focus().view().partitions[0].committed, None);
+    }
+
+    #[test]
+    fn without_a_commit_the_lag_counts_from_the_log_start() {
+        for deletion in [
+            "@6=delete-records:0:17",
+            "segment.ms=1000;retention.ms=7000;log.retention.check.interval.ms=500",
+        ] {
+            let mut run = open(&format!("consumers=0;@5=rate:0;{deletion}"));
+            let (_, before) = lags_at(&mut run, 5);
+            let (timeline, partition) = lags_at(&mut run, 40);
+            assert!(partition < before, "{deletion}");
+            assert_eq!(timeline, partition, "{deletion}");
+        }
     }
 }

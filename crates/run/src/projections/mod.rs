@@ -170,7 +170,9 @@ impl Projections {
             self.reading = ProcessedRecords::default();
             self.retries = FailedRecords::default();
             self.last_action = None;
-            self.lag.forget_commits();
+            if let Some(topic) = topic {
+                self.lag.switch_group(focus, topic);
+            }
             self.traffic.forget_group();
         }
 
@@ -300,7 +302,7 @@ impl Projections {
         if let Fact::BatchAcknowledged { records, .. } = event.fact {
             self.history.acknowledged(event.at, records);
         }
-        if topic.is_some_and(|topic| self.lag.absorb(event, topic, group)) {
+        if topic.is_some_and(|topic| self.lag.absorb(event, focus, topic, group)) {
             self.history.lag(event.at, self.lag.total());
         }
     }
