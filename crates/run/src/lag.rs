@@ -1,6 +1,7 @@
 //! The lag of the shown group, updated event by event: records below the high watermark that
 //! the group has not committed.
 
+use crate::high_watermark::HighWatermark;
 use partitura_engine::base::{KeyId, Offset, TopicId, grown};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, PositionWhy};
@@ -14,7 +15,7 @@ pub struct Lag {
 
 #[derive(Debug, Clone, Default)]
 struct PartitionLag {
-    high_watermark: Offset,
+    high_watermark: HighWatermark,
     committed: Option<Offset>,
     log_start: Offset,
     /// Where `auto.offset.reset` has last put the group.
@@ -25,7 +26,7 @@ impl PartitionLag {
     /// Counts from the same offset as [`Focus::lag_start`].
     fn records(&self) -> u64 {
         let start = self.committed.unwrap_or(self.reset_to.max(self.log_start));
-        self.high_watermark.saturating_sub(start)
+        self.high_watermark.offset.saturating_sub(start)
     }
 }
 
@@ -39,11 +40,10 @@ impl Lag {
     /// Applies an event. Returns whether the lag may have changed.
     pub fn absorb(&mut self, event: &Event, focus: Focus, topic: TopicId, shown: Option<KeyId>) -> bool {
         match event.fact {
-            Fact::HighWatermarkMoved { partition, to } if partition.topic == topic => {
-                self.change(partition.index, |own| {
-                    // Followers report their high watermark, too, and theirs lags behind the leader's.
-                    own.high_watermark = to.max(own.high_watermark);
-                });
+            Fact::HighWatermarkMoved { partition, .. } | Fact::BecameLeader { partition, .. }
+                if partition.topic == topic =>
+            {
+                self.change(partition.index, |own| own.high_watermark.absorb(event, focus.world()));
                 true
             }
             Fact::OffsetCommitted {
@@ -200,5 +200,15 @@ mod tests {
             assert!(partition < before, "{deletion}");
             assert_eq!(timeline, partition, "{deletion}");
         }
+    }
+
+    #[test]
+    fn records_lost_with_a_disk_are_no_lag() {
+        let mut run = open(
+            "min.insync.replicas=1;replication.factor=1;consumers=0;@5=rate:0;@6=lose-disk:b1;@7=start:b1;\
+            @8=lose-disk:b2;@9=start:b2;@10=lose-disk:b3;@11=start:b3",
+        );
+        assert!(lags_at(&mut run, 5).0 > 0);
+        assert_eq!(lags_at(&mut run, 40), (0, 0));
     }
 }

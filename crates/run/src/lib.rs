@@ -24,6 +24,7 @@ pub mod guess;
 pub mod handout;
 pub mod headline;
 pub mod heap;
+mod high_watermark;
 pub mod history;
 pub mod intent;
 pub mod journal;

@@ -111,7 +111,8 @@ impl Backlog {
         samples[0] = (high_watermark, records);
         let (_, last_records) = samples[1];
         let (old_end, old_records) = samples[SAMPLES - 1];
-        change.arrived += high_watermark - old_end;
+        // The high watermark goes back when committed records are lost.
+        change.arrived += high_watermark.saturating_sub(old_end);
         change.grown += records.cast_signed() - old_records.cast_signed();
         change.grown_lately += records.cast_signed() - last_records.cast_signed();
     }
@@ -130,7 +131,7 @@ impl Backlog {
             None => (MIN_RECORDS, last_end),
             Some(_) => (MIN_RECORDS / 2, last_end.midpoint(high_watermark)),
         };
-        let per_s = (high_watermark - old_end) * 1_000_000 / (Self::SAMPLE_US * (SAMPLES as u64 - 1));
+        let per_s = high_watermark.saturating_sub(old_end) * 1_000_000 / (Self::SAMPLE_US * (SAMPLES as u64 - 1));
         if records < min_records.max(application.usual_batch_backlog(per_s)) || self.position >= recent_end {
             self.kept_up_us = now_us;
             self.is_starting = false;

@@ -11,10 +11,9 @@ mod unacknowledged;
 pub(crate) use backlog::LagTrend;
 pub(crate) use unacknowledged::Unacknowledged;
 
+use crate::high_watermark::HighWatermark;
 use backlog::{Backlog, BacklogChange};
-use partitura_engine::base::{
-    BrokerId, GroupIndex, Micros, NodeId, NodeSet, Offset, PartitionId, ShortMap, TopicIndex, grown,
-};
+use partitura_engine::base::{BrokerId, GroupIndex, Micros, NodeId, NodeSet, PartitionId, ShortMap, TopicIndex, grown};
 use partitura_engine::command::CommandFact;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{Event, Fact};
@@ -58,7 +57,7 @@ pub struct SymptomWatch {
 
 #[derive(Debug, Clone, Default)]
 struct PartitionWatch {
-    high_watermark: Offset,
+    high_watermark: HighWatermark,
     /// The unacknowledged records of each producer that has sent to the partition.
     unacknowledged: Vec<Unacknowledged>,
     /// The backlog of each group that has had a position in the partition.
@@ -79,10 +78,8 @@ impl SymptomWatch {
             _ => {}
         }
         match event.fact {
-            Fact::HighWatermarkMoved { partition, to } => {
-                let known = &mut self.at(partition).high_watermark;
-                // A follower's high watermark lags behind the leader's.
-                *known = to.max(*known);
+            Fact::HighWatermarkMoved { partition, .. } | Fact::BecameLeader { partition, .. } => {
+                self.at(partition).high_watermark.absorb(event, world);
             }
             Fact::Throttled { client, throttle_ms } => {
                 let until_us = event.at + Micros::from(throttle_ms) * 1_000 + THROTTLED_US;
@@ -203,10 +200,10 @@ impl SymptomWatch {
                 Some(change) if application.workers > 1 => backlog
                     .position
                     .saturating_add_signed(change)
-                    .min(watched.high_watermark),
+                    .min(watched.high_watermark.offset),
                 _ => position,
             };
-            backlog.read(event.node.number(), position, watched.high_watermark);
+            backlog.read(event.node.number(), position, watched.high_watermark.offset);
         }
     }
 
@@ -215,7 +212,10 @@ impl SymptomWatch {
         let mut changes: Vec<BacklogChange> = Vec::new();
         for partition in self.partitions.iter_mut().flatten() {
             for backlog in &mut partition.backlogs {
-                backlog.sample(partition.high_watermark, grown(&mut changes, backlog.consumer.into()));
+                backlog.sample(
+                    partition.high_watermark.offset,
+                    grown(&mut changes, backlog.consumer.into()),
+                );
             }
         }
         for backlog in self
