@@ -61,24 +61,40 @@ fn silent(event: &Event, heard_last: Option<&Event>) -> Vec<NodeId> {
 /// Returns the fault that keeps the messages of `node` from reaching the node of `event`, or `None` if the fault has
 /// ended.
 fn what_broke<'t>(trace: &'t Trace, event: &Event, node: NodeId) -> Option<&'t Event> {
-    let before = trace.before(event.id).rev();
-    for other in before {
+    // The search goes back in time, so it meets the end of a fault before the fault.
+    let mut is_running = false;
+    let mut is_disk_fast = false;
+    let mut is_healed = false;
+    for other in trace.before(event.id).rev() {
         match other.fact {
             Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused | Fact::DiskLost
-                if other.node == node =>
+                if other.node == node && !is_running =>
             {
                 return Some(other);
             }
-            Fact::BrokerStarted | Fact::ProcessResumed if other.node == node => return None,
-            Fact::Commanded(command) if command.slowed_broker().map(NodeId::from) == Some(node) => return Some(other),
+            // A controller has no event for its start, but only one that runs changes its role.
+            Fact::BrokerStarted | Fact::SystemStarted | Fact::ProcessResumed | Fact::QuorumChanged { .. }
+                if other.node == node =>
+            {
+                is_running = true
+            }
+            // A restarted consumer joins as a new member. The session of the old one still expires because of the crash.
+            Fact::ConsumerStarted if other.node == node && other.id <= event.cause => is_running = true,
+            Fact::Commanded(command) if command.slowed_broker().map(NodeId::from) == Some(node) && !is_disk_fast => {
+                return Some(other);
+            }
             Fact::Commanded(command) => match command {
-                CommandFact::Cut { from, to, .. } | CommandFact::Impair { from, to, .. } => {
+                CommandFact::SlowDisk {
+                    broker,
+                    bytes_per_s: None,
+                } if node == broker.into() => is_disk_fast = true,
+                CommandFact::Cut { from, to, .. } | CommandFact::Impair { from, to, .. } if !is_healed => {
                     let apart = |a: NodeId, b: NodeId| from.contains(a) && to.contains(b);
                     if apart(node, event.node) || apart(event.node, node) {
                         return Some(other);
                     }
                 }
-                CommandFact::Heal => return None,
+                CommandFact::Heal => is_healed = true,
                 _ => {}
             },
             _ => {}

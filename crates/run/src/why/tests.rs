@@ -214,3 +214,48 @@ fn every_event_of_a_run_has_a_non_empty_sentence() {
         );
     }
 }
+
+#[test]
+fn each_fault_lasts_until_its_own_end() {
+    let broker = NodeId::Broker(3);
+    let command = |fact| (NodeId::User, 0, Fact::Commanded(fact));
+    let told = fenced_after(&[(broker, 0, Fact::ProcessCrashed), command(CommandFact::Heal)]);
+    assert_eq!(told[1..], ["Broker 3 was killed"]);
+
+    let cut = command(CommandFact::Cut {
+        from: NodeSet::only(broker),
+        to: NodeSet::ALL,
+        both_ways: true,
+    });
+    let told = fenced_after(&[cut, (broker, 0, Fact::ProcessCrashed), (broker, 0, Fact::BrokerStarted)]);
+    assert_eq!(told[1..], ["You cut the network between broker 3 and all others"]);
+
+    let disk = |bytes_per_s| {
+        command(CommandFact::SlowDisk {
+            broker: BrokerId(3),
+            bytes_per_s,
+        })
+    };
+    assert_ne!(fenced_after(&[disk(Some(5_000))]), fenced_after(&[]));
+    assert_eq!(fenced_after(&[disk(Some(5_000)), disk(None)]), fenced_after(&[]));
+}
+
+#[test]
+fn a_crash_explains_only_the_removal_of_the_member_that_crashed() {
+    let link = "v1;scenario=empty-cluster;rate=1;consumers=1;session.timeout.ms=6000;@6=crash:c1;@7=start:c1";
+    let (link, problems) = crate::link::Link::parse(link);
+    assert_eq!(problems, []);
+    let mut run = crate::Run::open(link.plan(link.lesson())).unwrap();
+    run.advance_to(15_000_000, || true);
+    let mut trace = run.world().trace().clone();
+    let is_removal = |event: &&Event| matches!(event.fact, Fact::MemberRemoved { .. });
+    let removed = *trace.since(0).find(is_removal).unwrap();
+    let blames_crash =
+        |trace: &Trace, event: &Event| chain(trace, event).iter().any(|link| link.fact == Fact::ProcessCrashed);
+    assert!(blames_crash(&trace, &removed));
+
+    // The coordinator has heard from the new process, so the crash is over.
+    let heard = trace.record(16_000_000, NodeId::Consumer(1), 0, fetch(false));
+    let again = trace.record(22_000_000, removed.node, heard, removed.fact);
+    assert!(!blames_crash(&trace, trace.get(again).unwrap()));
+}
