@@ -94,6 +94,8 @@ pub struct ConsumerActivity {
     /// The offset ranges that workers have not finished although they have finished a later record, with their
     /// partition, oldest first.
     overtaken: VecDeque<(u16, Range<Offset>)>,
+    /// The last offset ranges that the group has jumped over, with their partition, oldest first.
+    jumps: VecDeque<(u16, Range<Offset>)>,
 }
 
 impl ConsumerActivity {
@@ -102,6 +104,8 @@ impl ConsumerActivity {
     /// The maximum number of overtaken offset ranges kept. Transaction markers are never processed, so their offsets
     /// would stay forever.
     const MAX_OVERTAKEN: usize = 2_048;
+    /// The maximum number of jumps kept. The records of an older one count as skipped until a return to offset 0.
+    const MAX_JUMPS: usize = 256;
 
     /// Returns the most recent records of `handler`, newest first.
     pub fn last(&self, handler: Handler) -> impl Iterator<Item = &HandledRecord> {
@@ -199,6 +203,16 @@ impl ConsumerActivity {
     /// Records that a consumer's position was set to `offset`, and counts the records that it jumps over.
     pub(super) fn move_to(&mut self, partition: u16, offset: Offset) {
         let work = grown(&mut self.partitions, partition.into());
+        // The group is going to read what it has skipped from `offset` on. What retention has deleted stays skipped.
+        for (own, jump) in &mut self.jumps {
+            if *own == partition && offset < jump.end {
+                let end = offset.max(jump.start);
+                work.skipped -= jump.end - end;
+                jump.end = end;
+            }
+        }
+        self.jumps.retain(|(_, jump)| !jump.is_empty());
+
         if offset == 0 {
             // The group reads the partition again from the start.
             work.skipped = 0;
@@ -207,6 +221,10 @@ impl ConsumerActivity {
             if first_unread < offset {
                 work.last_skipped = Some(first_unread);
                 work.skipped += offset - first_unread;
+                if self.jumps.len() == Self::MAX_JUMPS {
+                    self.jumps.pop_front();
+                }
+                self.jumps.push_back((partition, first_unread..offset));
             }
         }
         work.position = Some(offset);
