@@ -4,7 +4,7 @@ use crate::drawing::{RowBounds, Sheet, StripContent};
 use crate::rates::stored_per_s;
 use crate::views::flow::{Flow, names};
 use partitura_draw::{Pitch, Rect, Strip};
-use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{PartitionView, SharePartitionView};
 use partitura_lesson::Detail;
@@ -180,8 +180,10 @@ fn stuck_writes<'f>(sheet: &Sheet, flow: &'f Flow, index: u16) -> (u64, Option<&
 
     // An open lesson question hides the symptoms, but not the stuck records.
     let all_symptoms = &sheet.shown.symptoms;
-    let is_held_back = all_symptoms.of_kind(SymptomKind::Throttled).is_some()
-        || all_symptoms.of_kind(SymptomKind::SendBlocked).is_some();
+    let is_producer = |node: &NodeId| matches!(node, NodeId::Producer(_));
+    let throttled = all_symptoms.of_kind(SymptomKind::Throttled);
+    let is_producer_throttled = throttled.is_some_and(|symptom| symptom.nodes.iter().any(is_producer));
+    let is_held_back = is_producer_throttled || all_symptoms.of_kind(SymptomKind::SendBlocked).is_some();
     if !is_held_back {
         return (all_symptoms.waiting_for(index), symptom);
     }

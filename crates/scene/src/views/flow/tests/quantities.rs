@@ -246,3 +246,25 @@ fn records_that_retention_has_deleted_do_not_count_as_uncommitted() {
         partition.lag
     );
 }
+
+#[test]
+fn the_quota_of_a_consumer_holds_up_no_writes() {
+    let playback = open(
+        "empty-cluster;rate=10;value.bytes=1000;linger.ms=500;consumer_byte_rate=500",
+        15 * SECOND,
+    );
+    let symptoms = partitura_run::symptom::Symptoms::from_run(playback.run());
+    assert!(
+        symptoms
+            .of_kind(partitura_run::symptom::SymptomKind::Throttled)
+            .is_some()
+    );
+    let traffic = &playback.run().projections().traffic;
+    assert!((0..3).any(|partition| traffic.unacknowledged(partition) > 0));
+    assert!(
+        !picture(&playback)
+            .layers
+            .iter()
+            .any(|layer| layer.id.ends_with("-stuck"))
+    );
+}
