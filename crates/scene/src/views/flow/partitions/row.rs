@@ -113,7 +113,7 @@ impl<'f> Row<'f> {
             shared,
             waiting: shared.map_or(partition.unprocessed, |state| state.lag),
             skipped,
-            // Without a commit, the cursor can be a mere 0, and the records before the log start were not missed.
+            // Without a commit, the records before the log start are no part of the lag.
             expired: if partition.committed.is_some() { expired } else { 0 },
             stuck,
             write_symptom,
@@ -140,11 +140,11 @@ fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Opt
         let partition = group.view.partitions.get(usize::from(index))?;
         let name = group.focus.group().name();
         let has_consumers = group.view.consumers.iter().any(|consumer| *consumer.group == *name);
-        // A group that has not read anything yet stands at the start. The caller clamps 0 to the log start.
-        partition
-            .position
-            .or(partition.committed)
-            .or(has_consumers.then_some(0))
+        let next = partition.position.or(partition.committed);
+        if next.is_none() && has_consumers {
+            return Some(group.focus.lag_start(name, flow.topic.partition_at(index), None));
+        }
+        next
     });
     let mut cursors: Vec<Option<Offset>> = cursors.collect();
 

@@ -268,3 +268,18 @@ fn the_quota_of_a_consumer_holds_up_no_writes() {
             .any(|layer| layer.id.ends_with("-stuck"))
     );
 }
+
+#[test]
+fn what_a_reset_to_latest_has_skipped_is_no_backlog_without_a_commit() {
+    let link = "empty-cluster;partitions=1;rate=2;consumers=0;auto.offset.reset=latest;session.timeout.ms=6000;\
+        @5=rate:0;@6=consumers:1;@10=crash:c1;@20=start:c1";
+    let playback = open(link, 20 * SECOND + 1_000);
+    let partition = &playback.run().focus().view().partitions[0];
+    assert_eq!((partition.position, partition.committed), (None, None));
+    let picture = picture(&playback);
+    let looks = &picture.log("lane-0").looks;
+    assert!(
+        !looks.is_empty() && looks.iter().all(|look| *look == RecordLook::Read),
+        "{looks:?}"
+    );
+}
