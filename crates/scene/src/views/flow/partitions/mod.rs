@@ -20,6 +20,7 @@ use crate::target::Target;
 use partitura_draw::{Ink, Pitch, RecordLook, Strip};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::Log;
+use partitura_engine::observe::SharePartitionView;
 use partitura_engine::server::share::RecordState;
 use partitura_run::forecast::ClipLoad;
 
@@ -114,6 +115,18 @@ pub(super) fn draw(
     overview::draw(sheet, flow, layout);
 }
 
+/// Whether a record that `state` does not list is known to be finished.
+fn is_unlisted_finished(state: &SharePartitionView, offset: u64) -> bool {
+    // No member has ever acquired a record from `end` on.
+    if !(state.start..state.end).contains(&offset) {
+        return offset < state.start;
+    }
+    // Only the first records of the window are listed. Of the later ones, only the counts are known.
+    let states = state.records.iter().map(|record| record.state);
+    let unfinished = states.filter(|state| matches!(state, RecordState::Acquired | RecordState::Available));
+    unfinished.count() == (state.acquired + state.available) as usize
+}
+
 /// Returns the state of a stored record for the shown group. `has_handled` tells whether the group has got an offset.
 fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> RecordLook {
     let offset = record.offset;
@@ -126,8 +139,7 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> 
                 return RecordLook::Acquired(member);
             }
             Some(in_flight) => in_flight.state != RecordState::Available,
-            // No member has ever acquired a record from `end` on.
-            None => offset < state.end,
+            None => is_unlisted_finished(state, offset),
         }
     } else if row.skipped > 0 || !row.partition.begun.is_empty() {
         // The cursor does not tell which records were skipped, or which ones the workers have finished early.
@@ -149,4 +161,32 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> 
         return RecordLook::Uncommitted;
     }
     RecordLook::read_if(is_read)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::observe::SharedRecordView;
+
+    #[test]
+    fn an_unlisted_record_of_the_window_is_finished_only_if_all_of_them_are() {
+        let acquired = |offset| SharedRecordView {
+            offset,
+            state: RecordState::Acquired,
+            member: NodeId::ShareConsumer(1),
+        };
+        let mut state = SharePartitionView {
+            partition: 0,
+            start: 10,
+            end: 110,
+            lag: 100,
+            acquired: 100,
+            available: 0,
+            records: (10..74).map(acquired).collect(),
+        };
+        let finished = |state: &SharePartitionView| [9, 80, 110].map(|offset| is_unlisted_finished(state, offset));
+        assert_eq!(finished(&state), [true, false, false]);
+        state.acquired = 64;
+        assert_eq!(finished(&state), [true, true, false]);
+    }
 }
