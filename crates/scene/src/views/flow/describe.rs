@@ -37,21 +37,21 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
     sentences.extend(busiest_key(sheet, flow));
     sentences.append(&mut sheet.drawing.sentences);
 
-    let group_lags = flow
-        .view
-        .partitions
-        .iter()
-        .map(|partition| (partition.unprocessed, partition.index));
-    // A share group is drawn instead of the consumer group, so its lags come first.
-    let share_group_lags = flow
-        .share_group
-        .iter()
-        .flat_map(|group| &group.partitions)
-        .map(|state| (state.lag, state.partition));
-    sentences.push(match share_group_lags.max().or_else(|| group_lags.max()) {
-        Some((lag @ 1.., index)) => format!("The highest lag is in P{index}: {}.", counted(lag, "record")),
-        _ => "No record waits for a consumer.".to_owned(),
-    });
+    let highest_lag = match &flow.share_group {
+        Some(group) => group.partitions.iter().map(|state| (state.lag, state.partition)).max(),
+        None => flow
+            .view
+            .partitions
+            .iter()
+            .map(|partition| (partition.unprocessed, partition.index))
+            .max(),
+    };
+    match highest_lag {
+        Some((0, _)) => sentences.push("No record waits for a consumer.".to_owned()),
+        Some((lag, index)) => sentences.push(format!("The highest lag is in P{index}: {}.", counted(lag, "record"))),
+        // A share group has no known lag before its first fetch, or without a leader.
+        None => {}
+    }
     let waiting = side_topics.iter().filter(|topic| topic.waiting > 0);
     sentences.extend(waiting.map(|topic| topic.description() + "."));
     sentences.extend(output.and_then(Output::description));

@@ -62,6 +62,7 @@ impl<'f> Row<'f> {
         let has_commits = sheet.style.details.has(Detail::Commits) && flow.share_group.is_none();
         let mut cursors = match shared {
             Some(state) => vec![Some(state.start)],
+            None if flow.share_group.is_some() => vec![None],
             None => cursors(sheet, flow, index, has_commits),
         };
         let expired = cursors[0].map_or(0, |cursor| start.saturating_sub(cursor));
@@ -73,6 +74,11 @@ impl<'f> Row<'f> {
         let committed = if has_commits { partition.committed } else { None };
         let committed = committed.map(|offset| offset.max(start));
 
+        let waiting = match shared {
+            Some(state) => state.lag,
+            None if flow.share_group.is_some() => 0,
+            None => partition.unprocessed,
+        };
         let skipped = skipped(sheet, flow, index);
         let named = names::named(sheet, flow)
             .into_iter()
@@ -111,7 +117,7 @@ impl<'f> Row<'f> {
             cursors,
             committed,
             shared,
-            waiting: shared.map_or(partition.unprocessed, |state| state.lag),
+            waiting,
             skipped,
             // Without a commit, the records before the log start are no part of the lag.
             expired: if partition.committed.is_some() { expired } else { 0 },

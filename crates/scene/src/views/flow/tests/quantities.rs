@@ -283,3 +283,19 @@ fn what_a_reset_to_latest_has_skipped_is_no_backlog_without_a_commit() {
         "{looks:?}"
     );
 }
+
+#[test]
+fn a_share_group_that_has_not_fetched_has_no_lag() {
+    let playback = open(
+        "empty-cluster;rate=20;consumers=0;share.groups=workers:1;@0=crash:s1",
+        5 * SECOND,
+    );
+    assert_eq!(playback.run().focus().share_groups()[0].partitions, []);
+    let picture = picture(&playback);
+    let sentences = picture.sentences.join(" ");
+    assert!(
+        sentences.contains("share group") && !sentences.contains("highest lag"),
+        "{sentences}"
+    );
+    assert_eq!(picture.hotspot("lane-0").value, Some(0));
+}
