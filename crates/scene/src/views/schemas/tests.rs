@@ -87,3 +87,16 @@ fn other_runs_are_legible() {
         }
     }
 }
+
+#[test]
+fn a_readable_record_does_not_fail_with_one_in_another_partition() {
+    let playback = open(
+        "schema-registry;partitions=3;service.rate=2;@16.6=service.schema:optional-field;@19=slow:c1:5000",
+        23_000_000,
+    );
+    let logs = schemas(&playback).logs;
+    let count = |look: fn(&RecordLook) -> bool| logs.iter().filter(|log| log.looks.iter().any(look)).count();
+    let stopped = count(|look| *look != RecordLook::Read);
+    let failed = count(|look| *look == RecordLook::Failed);
+    assert!(0 < failed && failed < stopped, "{failed} of {stopped}");
+}

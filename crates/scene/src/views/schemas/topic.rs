@@ -48,13 +48,17 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
             sheet.cell_width(row.strip, log.end(), false),
             &content,
         );
+        // A misfit stops all partitions of its consumer, but the next record of the others may be readable.
+        let writer =
+            schema_id(model.topic, log, next).and_then(|id| model.versions.get(usize::from(id).checked_sub(1)?));
+        let is_unreadable = writer.is_some_and(|writer| !model.reader.schema.can_read(*writer));
         let id = format!("lane-{place}");
         let picture = LogPicture {
             shows_keys: false,
             symptom: halt.map(Halt::ink),
             text: &|record| Some(format!("#{}", schema_id(model.topic, log, record.offset)?)),
             look: &|record| {
-                if record.offset == next && halt == Some(Halt::Misfit) {
+                if record.offset == next && halt == Some(Halt::Misfit) && is_unreadable {
                     RecordLook::Failed
                 } else {
                     RecordLook::read_if(record.offset < next)
