@@ -196,3 +196,10 @@ fn a_mirrored_record_is_below_its_original_even_if_its_offset_differs() {
         assert_eq!(picture.faults(), [""; 0]);
     }
 }
+
+#[test]
+fn a_translated_offset_ahead_of_the_group_is_not_too_early() {
+    let link = "region-fails;@11=consumers:0;@12=reset-offsets:billing:earliest";
+    let picture = wide(&open(link, 14_000_000));
+    assert!(says(&picture, "ahead of the group"), "{:?}", picture.sentences);
+}

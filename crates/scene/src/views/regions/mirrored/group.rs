@@ -102,9 +102,15 @@ fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Ve
     };
     let label = text_at(to.x - 4.0, 0.0, layout.font, text).end();
     column.caption(sheet, label.ink(Ink::Warn), &[layout.gap_y(target), layout.middle_y()]);
-    let early = counted(position.saturating_sub(translated), "offset");
+    let distance = counted(position.abs_diff(translated), "offset");
+    // The group can go back in the source after its offset was translated.
+    let direction = if translated > position {
+        "ahead of the group"
+    } else {
+        "too early"
+    };
     sheet.say(format!(
-        "The translated offset in {} is {early} too early.",
+        "The translated offset in {} is {distance} {direction}.",
         target.name()
     ));
     Some(shapes)
