@@ -107,7 +107,9 @@ fn sums(summary: &Topic) -> String {
     sums.push(("slowest ack", slowest));
 
     let written = summary.written_by_applications;
-    let is_shortened = summary.partitions.iter().map(|p| p.log_end).sum::<u64>() != summary.stored;
+    // `stored` counts the log of a crashed leader until it is replaced, but that leader reports no log end.
+    let are_ends_known = summary.partitions.iter().all(|p| p.has_offsets || p.leader.is_none());
+    let is_shortened = are_ends_known && summary.partitions.iter().map(|p| p.log_end).sum::<u64>() != summary.stored;
     // These explain why fewer or more records are consumed than acknowledged.
     if written > 0 {
         sums.push(("from applications", written.to_string()));
