@@ -76,6 +76,7 @@ fn leader_of(world: &World, id: PartitionId) -> Option<&Replica> {
     world.broker_of(world.authoritative_image().leader(id)?)?.replica(id)
 }
 
+/// Returns the high watermark, or 0 without a leader. `unconverged` reports a missing leader before it gets here.
 fn end_of(world: &World, id: PartitionId) -> Offset {
     leader_of(world, id).map_or(0, |replica| replica.high_watermark)
 }

@@ -43,7 +43,8 @@ pub struct ComparedRow {
 }
 
 impl ComparedRow {
-    /// Whether the two sides differ in both text and value. A missing value counts as 0.
+    /// Whether the two sides differ in both text and value. A missing value counts as 0, so that a row such as
+    /// "keys moved", which has no left value, differs only if any have moved.
     pub fn differs(&self) -> bool {
         self.left.text != self.right.text && self.left.value.unwrap_or(0) != self.right.value.unwrap_or(0)
     }
