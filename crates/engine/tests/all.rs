@@ -10,6 +10,7 @@ mod capacity;
 mod clean_stop;
 mod client_ids;
 mod client_quirks;
+mod commands;
 mod compression;
 mod consumer_faults;
 mod determinism;

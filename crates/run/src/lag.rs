@@ -102,7 +102,7 @@ impl Lag {
 mod tests {
     use super::*;
     use crate::Run;
-    use crate::link::Link;
+    use crate::tests::open_link;
     use partitura_engine::base::{Dictionary, NodeId, PartitionId};
 
     #[test]
@@ -170,9 +170,7 @@ mod tests {
     }
 
     fn open(settings: &str) -> Run {
-        let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;partitions=1;rate=20;{settings}"));
-        assert_eq!(problems, []);
-        Run::open(link.plan(link.lesson())).unwrap()
+        open_link(&format!("empty-cluster;partitions=1;rate=20;{settings}"))
     }
 
     /// Returns the lag of the timeline and the lag of the partition at `second`.

@@ -242,10 +242,8 @@ fn each_fault_lasts_until_its_own_end() {
 
 #[test]
 fn a_crash_explains_only_the_removal_of_the_member_that_crashed() {
-    let link = "v1;scenario=empty-cluster;rate=1;consumers=1;session.timeout.ms=6000;@6=crash:c1;@7=start:c1";
-    let (link, problems) = crate::link::Link::parse(link);
-    assert_eq!(problems, []);
-    let mut run = crate::Run::open(link.plan(link.lesson())).unwrap();
+    let link = "empty-cluster;rate=1;consumers=1;session.timeout.ms=6000;@6=crash:c1;@7=start:c1";
+    let mut run = crate::tests::open_link(link);
     run.advance_to(15_000_000, || true);
     let mut trace = run.world().trace().clone();
     let is_removal = |event: &&Event| matches!(event.fact, Fact::MemberRemoved { .. });

@@ -17,8 +17,6 @@ pub(super) mod redeploy;
 mod run_commands;
 pub(super) mod share_by_hand;
 mod stored_configs;
-#[cfg(test)]
-mod tests;
 mod topic_commands;
 mod versions;
 mod zones;

@@ -48,7 +48,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
             sheet.cell_width(row.strip, log.end(), false),
             &content,
         );
-        // A misfit stops all partitions of its consumer, but the next record of the others may be readable.
+        // The halt is the whole consumer's, but the next record of this partition may be readable.
         let writer =
             schema_id(model.topic, log, next).and_then(|id| model.versions.get(usize::from(id).checked_sub(1)?));
         let is_unreadable = writer.is_some_and(|writer| !model.reader.schema.can_read(*writer));
