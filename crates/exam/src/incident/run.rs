@@ -135,10 +135,10 @@ impl IncidentRun {
     /// Plays one second, unless the run has come to its stop.
     pub fn play_second(&mut self) {
         if !self.is_over() {
-            let next_event = self.world.trace().count() + 1;
+            let events_before = self.world.trace().count();
             self.world.run_until(self.world.now() + SECOND);
             self.keep_host_slow();
-            self.samples.push(self.sample(next_event));
+            self.samples.push(self.sample(events_before));
         }
     }
 
@@ -161,7 +161,7 @@ impl IncidentRun {
     }
 
     /// Reads the current counters, and counts the events of the last second.
-    fn sample(&self, first_event: u64) -> Sample {
+    fn sample(&self, events_before: u64) -> Sample {
         let focus = self.world.first();
         let mut readings = observe::Readings::new(focus);
         let indexes = 0..focus.partition_count();
@@ -185,7 +185,7 @@ impl IncidentRun {
             *sample.database_us.or_default(number) = app.processing_us() - own_us;
         }
 
-        for event in self.world.trace().since(first_event) {
+        for event in self.world.trace().since(events_before) {
             match (event.fact, event.node) {
                 (Fact::RecordProcessed { .. }, NodeId::Consumer(number)) => {
                     *sample.by_consumer.or_default(number) += 1;

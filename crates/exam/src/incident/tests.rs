@@ -189,6 +189,14 @@ fn without_a_leader_the_lines_end_and_the_alert_clears() {
 }
 
 #[test]
+fn the_samples_count_each_processed_record() {
+    let run = at_inspection(first_seed(LagCause::HotKey));
+    let by_consumer = run.samples.iter().flat_map(|sample| sample.by_consumer.iter());
+    let counted: u64 = by_consumer.map(|(_, records)| records).sum();
+    assert_eq!(counted, run.samples.last().unwrap().processed.iter().sum::<u64>());
+}
+
+#[test]
 fn the_tables_agree_with_kafkas_tools() {
     for cause in [LagCause::NoLeader, LagCause::UnevenAssignment, LagCause::RebalanceLoop] {
         let run = at_inspection(first_seed(cause));

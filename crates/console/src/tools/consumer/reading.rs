@@ -36,7 +36,7 @@ pub(super) struct ConsoleReader {
     /// The number of consumed records handled so far.
     count: u64,
     last_us: Micros,
-    first_event: EventId,
+    events_before: EventId,
     skips_errors: bool,
     has_explained: bool,
     /// The result with which the tool exits once its consumer has closed. `None` until the tool starts to stop.
@@ -60,7 +60,7 @@ impl ConsoleReader {
             count: 0,
             last_us: call.world().now(),
             skips_errors: call.options.has("skip-message-on-error"),
-            first_event: call.world().trace().count(),
+            events_before: call.world().trace().count(),
             has_explained: false,
             end: None,
         }
@@ -132,7 +132,10 @@ impl ConsoleReader {
     fn without_offset(&self, call: &Call) -> Option<String> {
         let world = call.world();
         let node = NodeId::Consumer(self.consumer?);
-        let mut recent = world.trace().since(self.first_event).filter(|event| event.node == node);
+        let mut recent = world
+            .trace()
+            .since(self.events_before)
+            .filter(|event| event.node == node);
         recent.find_map(|event| match event.fact {
             Fact::NoOffsetForPartition { partition } => Some(world.names().partition(partition)),
             _ => None,

@@ -37,8 +37,8 @@ pub(in crate::tools) struct ConsoleProducerJob {
     status: Option<i32>,
     is_open: bool,
     is_busy: bool,
-    /// The next trace event to log.
-    next_event: EventId,
+    /// The last trace event that has been checked for errors to log.
+    seen: EventId,
     /// The number of the simulated producer's failed records that are logged already.
     logged_failures: usize,
     /// The partition of the producer's last event.
@@ -70,7 +70,7 @@ impl ConsoleProducerJob {
             status: call.input.map(|_| 0),
             is_open: false,
             is_busy: false,
-            next_event: call.world().trace().count(),
+            seen: call.world().trace().count(),
             logged_failures: 0,
             last_partition: String::new(),
             is_out_of_retries: false,
@@ -190,7 +190,7 @@ impl ConsoleProducerJob {
         let retries = self.properties.number(Setting::RETRIES).unwrap_or(3);
         for event in world
             .trace()
-            .since(self.next_event)
+            .since(self.seen)
             .filter(|event| event.node == NodeId::System(System::Console))
         {
             if let Some(partition) = event.fact.partition() {
@@ -221,7 +221,7 @@ impl ConsoleProducerJob {
             };
             self.log_failure(call, key, value, &self.exception(call, record, exception.code()));
         }
-        self.next_event = world.trace().count();
+        self.seen = world.trace().count();
         self.logged_failures = failed.len();
         self.is_busy = producer.is_some_and(ConsoleProducer::is_busy);
     }
