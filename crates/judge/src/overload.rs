@@ -71,7 +71,8 @@ impl OverloadTracker {
 
     /// Returns the records per second appended to each partition of a topic since the first sample, by any writer.
     fn rates_of(&mut self, focus: Focus) -> Vec<f64> {
-        let end = |index| focus.leader_of(index).map_or(0, |leader| leader.log().end());
+        // A partition that has lost its leader still has its records.
+        let end = |index| focus.longest_log(index).map_or(0, |replica| replica.log().end());
         let now = focus.now();
         let ends = (0..focus.topic().partitions).map(end);
         let first = self.first_ends.entry(focus.topic);
@@ -279,4 +280,39 @@ fn narrow_writer(design: &Design, topic: TopicIndex) -> Option<&str> {
     };
     let writer = setup.writers_of(topic).find(is_narrow)?;
     Some(setup.groups[writer].name())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::base::SECOND;
+    use partitura_engine::setup::{ScopedSetting, Setup, apply_all, parse_action};
+
+    #[test]
+    fn a_partition_keeps_its_rate_when_it_loses_its_leader() {
+        let settings = [
+            ("controllers", "1"),
+            ("process.roles", "controller"),
+            ("partitions", "1"),
+            ("consumers", "0"),
+            ("rate", "20"),
+        ];
+        let settings = settings.map(|(name, value)| (ScopedSetting::named(name).unwrap(), value.to_owned()));
+        let mut setup = Setup::new(1, "orders");
+        apply_all(&settings, &mut setup).unwrap();
+        let mut world = World::new(&setup);
+        let mut tracker = OverloadTracker::default();
+        world.run_until(5 * SECOND);
+        tracker.rates_of(world.first());
+
+        world.run_until(20 * SECOND);
+        for action in ["crash:b1", "crash:b2", "crash:b3"] {
+            world.command(&parse_action(action).unwrap());
+        }
+        world.run_until(35 * SECOND);
+        assert!(world.first().leader_of(0).is_none());
+        // The producer has written for half of the time.
+        let rates = tracker.rates_of(world.first());
+        assert!((8.0..12.0).contains(&rates[0]), "{rates:?}");
+    }
 }

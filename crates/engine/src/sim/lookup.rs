@@ -43,19 +43,19 @@ impl<'w> Focus<'w> {
         (0..partitions).map(move |index| topic.partition_at(index))
     }
 
-    /// Returns one replica of each partition: the leader's, or without a leader the one with the longest log.
+    /// Returns the [longest log](Self::longest_log) of each partition.
     pub fn longest_logs(self) -> impl Iterator<Item = &'w Replica> {
-        (0..self.partition_count()).filter_map(move |index| {
-            let partition = self.topic_id()?.partition_at(index);
-            let replicas = self
-                .world()
-                .nodes
-                .brokers
-                .iter()
-                .filter_map(|(broker, _)| broker.replica(partition));
-            self.world()
-                .leader_replica(partition)
-                .or_else(|| replicas.max_by_key(|replica| replica.log().end()))
-        })
+        (0..self.partition_count()).filter_map(move |index| self.longest_log(index))
+    }
+
+    /// Returns one replica of a partition: the leader's, or without a leader the one with the longest log.
+    #[must_use]
+    pub fn longest_log(self, index: u16) -> Option<&'w Replica> {
+        let partition = self.topic_id()?.partition_at(index);
+        let brokers = self.world().nodes.brokers.iter();
+        let replicas = brokers.filter_map(|(broker, _)| broker.replica(partition));
+        self.world()
+            .leader_replica(partition)
+            .or_else(|| replicas.max_by_key(|replica| replica.log().end()))
     }
 }
