@@ -68,6 +68,14 @@ impl Component for SendForm {
         true
     }
 
+    fn changed(&mut self, ctx: &Context<Self>, _old: &SendProps) -> bool {
+        // The form outlives a change of the topic or of its partition count.
+        if self.partition.is_some_and(|chosen| chosen >= ctx.props().partitions) {
+            self.partition = None;
+        }
+        true
+    }
+
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let text = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
