@@ -100,6 +100,12 @@ impl Program {
         }
     }
 
+    /// Whether this block sets `$?` to 0 before any of its commands runs. `while true` and `while read` do, because
+    /// their condition has succeeded. A loop without iterations succeeds, too.
+    pub(crate) fn resets_status(&self) -> bool {
+        self.repeats || !self.reads.is_empty() || self.iterations.is_empty()
+    }
+
     pub(crate) fn made_of_input(self) -> Self {
         Self {
             takes_input: true,

@@ -49,6 +49,8 @@ pub(super) struct Script {
     has_timed_out: bool,
     depth: usize,
     status: i32,
+    /// The value of `$?` in the running pipeline: the exit status of the one before it.
+    previous_status: i32,
     pub(super) screen: Screen,
 }
 
@@ -188,6 +190,7 @@ impl Script {
             return;
         };
         let brokers = (1..=world.setup().brokers).map(|broker| Call::address(BrokerId(broker)));
+        self.previous_status = self.status;
         session.pipelines += 1;
         let random = Random::named(session.pipelines, "shell").below(32_768);
         let variables = &mut session.variables;
@@ -224,7 +227,7 @@ impl Script {
                 self.rest = Some((operator, text));
                 self.stage = Stage::default();
                 self.running = self
-                    .inner(Program::once(&commands), None, world)
+                    .inner(Program::once(&commands), None, self.previous_status, world)
                     .map(Running::Substitution);
             }
             Err(ShellParseError::Invalid(why)) => self.fail(Stream::Note, why),
@@ -239,8 +242,9 @@ impl Script {
         self.outputs.clear();
     }
 
-    /// Creates the nested script that runs `program`. Fails this script and returns `None` if the nesting is too deep.
-    fn inner(&mut self, program: Program, input: Option<String>, world: &World) -> Option<Box<Self>> {
+    /// Creates the nested script that runs `program`, with `status` as its first `$?`. Fails this script and returns
+    /// `None` if the nesting is too deep.
+    fn inner(&mut self, program: Program, input: Option<String>, status: i32, world: &World) -> Option<Box<Self>> {
         if self.depth == MAX_DEPTH {
             self.fail(Stream::Note, "Too many commands are inside each other.");
             self.program = Program::default();
@@ -255,6 +259,7 @@ impl Script {
             input: if is_read { None } else { input },
             container: self.container.clone(),
             depth: self.depth + 1,
+            status,
             ..Self::default()
         }))
     }
@@ -290,7 +295,14 @@ impl Script {
         self.stage = stage;
         self.has_explained_pipe = false;
         self.running = match block {
-            Some(program) => self.inner(program, input, world).map(Running::Script),
+            Some(program) => {
+                let status = if program.resets_status() {
+                    0
+                } else {
+                    self.previous_status
+                };
+                self.inner(program, input, status, world).map(Running::Script)
+            }
             None if words.is_empty() => None,
             None => self.start_command(words, input, session, world),
         };
@@ -338,7 +350,8 @@ impl Script {
                         self.screen.line(Stream::Note, line);
                     }
                     let input = if program.takes_input { None } else { input };
-                    let mut running = self.inner(program, input, world).map(Running::Script);
+                    // Unlike a block, this is a new shell, in which no command has run yet.
+                    let mut running = self.inner(program, input, 0, world).map(Running::Script);
                     if let Some(Running::Script(inner)) = &mut running {
                         inner.container = container;
                     }
