@@ -4,6 +4,7 @@ use super::{Tool, message_and_trace, option_error_with_trace};
 use crate::call::Call;
 use crate::subcommands::Syntax;
 use crate::thrown::{JavaException, Outcome, Stop};
+use partitura_engine::base::NodeId;
 use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::wire::{
@@ -129,8 +130,16 @@ fn describe(call: &Call) -> Outcome {
     let (version, levels, epoch) = if call.options.has("bootstrap-controller") {
         call.need_controller("describeFeatures")?;
         let is_named = |one: &&Controller| id == Some(world.setup().controller_id(one.number()).into());
-        let controller = world.controllers().find(is_named).or(world.quorum_leader());
-        let controller = controller.ok_or(Stop::Exit(1))?;
+        let is_running = |one: &&Controller| world.is_alive(NodeId::Controller(one.number()));
+        let controller = if id.is_some() {
+            world.controllers().filter(is_running).find(is_named)
+        } else {
+            world.quorum_leader()
+        };
+        let controller = controller.ok_or(Stop::Wait {
+            why: "No controller with that id runs.".to_owned(),
+            call: "describeFeatures",
+        })?;
         (controller.version(), controller.features(), controller.image().offset)
     } else {
         let broker = id.map_or(Some(call.broker), |id| call.registered(id));

@@ -4,7 +4,8 @@ mod perf_tests;
 mod users;
 
 use partitura_console::{Prompt, Stream, Terminal};
-use partitura_engine::setup::{ScopedSetting, Setup, apply_all};
+use partitura_engine::base::NodeId;
+use partitura_engine::setup::{ScopedSetting, Setup, apply_all, parse_action};
 use partitura_engine::sim::World;
 
 const STEP_US: u64 = 20_000;
@@ -96,6 +97,26 @@ fn pasted_commands_do_what_their_tutorial_means() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn features_are_described_only_by_the_controller_that_is_named() {
+    let mut typist = Typist::new();
+    let describe = |id: u32| format!("kafka-features --bootstrap-controller localhost:9093 describe --node-id {id}");
+    let follower = (1..=3).find(|number| Some(*number) != typist.world.active_controller());
+    let follower = follower.unwrap();
+    let id = typist.world.setup().controller_id(follower);
+    let printed = typist.paste(&describe(id));
+    assert!(printed.contains("Feature: metadata.version"), "{printed}");
+
+    typist
+        .world
+        .command(&parse_action(&format!("crash:{}", NodeId::Controller(follower))).unwrap());
+    for id in [999, id] {
+        let printed = typist.paste(&describe(id));
+        assert!(printed.contains("No controller with that id runs."), "{printed}");
+        assert!(printed.ends_with("status 1"), "{printed}");
+    }
 }
 
 /// The scripts in `bin/` of Kafka 4, some older ones, and the tools of others.
