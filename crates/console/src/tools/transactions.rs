@@ -255,18 +255,18 @@ fn abort(call: &mut Call) -> Outcome {
         return fail(&format!("Missing required argument --{name}"));
     }
 
-    let open = producers(call, &partition)?
-        .into_iter()
-        .filter_map(|(id, state)| Some((id as i64, state.open_from?)));
-    let Some((_, start)) = open.into_iter().find(|(id, start)| {
-        start_offset.map_or(Some(*id) == producer, |start_offset| {
-            start_offset == start.cast_signed()
-        })
-    }) else {
-        let start_offset = start_offset.unwrap_or(-1);
-        return fail(&format!(
-            "Could not find any open transactions starting at offset {start_offset} on partition {partition}"
-        ));
+    let producers = producers(call, &partition)?;
+    let start = match start_offset {
+        Some(start) => {
+            let starts_there = |state: &ProducerState| state.open_from.map(u64::cast_signed) == Some(start);
+            if !producers.iter().any(|(_, state)| starts_there(state)) {
+                return fail(&format!(
+                    "Could not find any open transactions starting at offset {start} on partition {partition}"
+                ));
+            }
+            start
+        }
+        None => start_by_producer(call, &producers)?,
     };
 
     call.authorize(AdminApi::AbortTransaction, "")?;
@@ -277,6 +277,30 @@ fn abort(call: &mut Call) -> Outcome {
         "Only this partition has the marker. If the producer still commits, its other partitions keep their records.",
     );
     Ok(())
+}
+
+/// Returns the start offset of the open transaction that `--producer-id` and the two epochs name.
+///
+/// Kafka's tool sends a marker with these values unchecked (`AbortTransactionCommand`). The leader rejects a lower
+/// epoch, and accepts a higher one (`ProducerAppendInfo`). The simulated broker writes only the epochs that it has, so
+/// others are refused.
+fn start_by_producer(call: &Call, producers: &[(ProducerId, ProducerState)]) -> Outcome<i64> {
+    let id = call.options.number("producer-id")?;
+    let epoch = call.options.number("producer-epoch")?;
+    // `describe-producers` shows -1 before the first marker, and the tool sends 0 for that.
+    let coordinator = call.options.number("coordinator-epoch")?.map(|epoch| epoch.max(0));
+    let named = producers.iter().find(|(known, _)| Some(known.cast_signed()) == id);
+    if let Some((_, state)) = named
+        && let Some(start) = state.open_from
+        && epoch == Some(state.epoch.into())
+        && coordinator == Some(coordinator_epoch(state).max(0))
+    {
+        return Ok(start.cast_signed());
+    }
+    Err(Stop::Unsupported(
+        "No open transaction here has this producer id and these epochs. Use the values that describe-producers shows."
+            .to_owned(),
+    ))
 }
 
 /// Prints the hanging transactions: those that are open in a partition although their coordinator has no record of

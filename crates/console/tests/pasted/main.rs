@@ -119,6 +119,39 @@ fn features_are_described_only_by_the_controller_that_is_named() {
     }
 }
 
+#[test]
+fn a_transaction_is_aborted_only_with_its_own_epochs() {
+    let mut typist = Typist::new();
+    typist.terminal.enter(
+        "kafka-producer-perf-test $B --topic orders --record-size 10 --num-records 500 --throughput 10 \
+         --transactional-id open --transaction-duration-ms 50000",
+    );
+    while typist.world.now() < 15_000_000 {
+        typist.terminal.poll(&mut typist.world);
+        typist.world.run_until(typist.world.now() + STEP_US);
+    }
+
+    // A second terminal, while the transaction is open.
+    typist.terminal = Terminal::default();
+    let leader = typist.world.brokers().next().unwrap();
+    let orders = typist.world.authoritative_image().topic("orders").unwrap().0;
+    let producers = leader.replica(orders.partition_at(0)).unwrap().log().producers();
+    let (id, state) = producers.iter().find(|(_, state)| state.open_from.is_some()).unwrap();
+    let epoch = i64::from(state.epoch);
+    let mut abort = |id, epoch, coordinator_epoch| {
+        typist.paste(&format!(
+            "kafka-transactions --bootstrap-server localhost:9092 abort --topic orders --partition 0 \
+             --producer-id {id} --producer-epoch {epoch} --coordinator-epoch {coordinator_epoch}"
+        ))
+    };
+    for printed in [abort(id, epoch + 1, -1), abort(id, epoch, 7), abort(id + 1, epoch, -1)] {
+        assert!(printed.contains("describe-producers"), "{printed}");
+        assert!(printed.ends_with("status 1"), "{printed}");
+    }
+    let printed = abort(id, epoch, -1);
+    assert!(printed.contains("Only this partition has the marker"), "{printed}");
+}
+
 /// The scripts in `bin/` of Kafka 4, some older ones, and the tools of others.
 const WELL_KNOWN: &str = "connect-distributed connect-mirror-maker connect-plugin-path connect-standalone kafka-acls
     kafka-broker-api-versions kafka-client-metrics kafka-cluster kafka-configs kafka-console-consumer
