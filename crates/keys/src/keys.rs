@@ -205,7 +205,8 @@ impl Keys {
         old
     }
 
-    /// The partition that the [partitioner](Self::partitioner) chooses for a key; 0 if it chooses none.
+    /// The partition that the [partitioner](Self::partitioner) chooses for a key; 0 if it chooses none, as for an empty
+    /// key that it treats as no key. [`Self::top`] leaves that key out.
     #[must_use]
     pub fn partition(&self, index: KeyIndex, partitions: u32) -> u32 {
         let partition = match self.partitioner().key_hash() {
@@ -229,18 +230,24 @@ impl Keys {
         0..self.ends.len() as KeyIndex
     }
 
+    /// The indices of the keys that have a partition: all but an empty key that the partitioner treats as no key.
+    pub(crate) fn partitioned_ids(&self) -> impl Iterator<Item = KeyIndex> + use<> {
+        let keyless = self.empty_key.map(|(index, _)| index);
+        self.ids().filter(move |index| Some(*index) != keyless)
+    }
+
     /// Returns up to `max_keys` keys, spread evenly over the file. Its first keys may all be from one partition.
     pub(crate) fn sample(&self, max_keys: usize) -> impl Iterator<Item = KeyIndex> + use<> {
         self.ids().step_by(self.len().div_ceil(max_keys).max(1))
     }
 
     /// Returns up to `max_keys` keys with the largest weights, the heaviest first. Ties are in order of first
-    /// appearance.
+    /// appearance. An empty key is left out if the partitioner treats it as no key.
     #[must_use]
     pub fn top(&self, max_keys: usize) -> Vec<KeyIndex> {
         // The lightest of the kept keys is on top of the heap, so most keys of a long list need only one comparison.
         let mut kept = BinaryHeap::with_capacity(max_keys.min(self.len()) + 1);
-        for index in self.ids() {
+        for index in self.partitioned_ids() {
             let entry = Reverse((self.weights[index as usize], Reverse(index)));
             if kept.len() < max_keys {
                 kept.push(entry);

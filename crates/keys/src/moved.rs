@@ -77,7 +77,7 @@ impl Keys {
     /// The keys that move when the number of partitions changes from `from` to `to`, in the order of their first rows.
     pub fn moves(&self, from: u32, to: u32) -> impl Iterator<Item = Move> + '_ {
         let key_count = if from > 0 && to > 0 { self.len() } else { 0 };
-        let keys = self.ids().take(key_count);
+        let keys = self.partitioned_ids().take(key_count);
         let moves = keys.map(move |key| Move {
             key,
             from: self.partition(key, from),

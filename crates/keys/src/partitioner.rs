@@ -88,6 +88,19 @@ mod tests {
     }
 
     #[test]
+    fn an_empty_key_is_in_no_partition_for_librdkafka() {
+        let mut keys = Keys::weighted([("", 9 * ONE), ("user-1", ONE)]);
+        keys.add_value_bytes(0, 900);
+        keys.set_partitioner(ClientHash::ConsistentRandom);
+        assert_eq!(shares(&keys, 7).partitions[0], crate::PartitionShare::default());
+        assert_eq!(keys.top(10), [1]);
+        assert_eq!(keys.moves(6, 7).filter(|moved| moved.key == 0).count(), 0);
+        for which in [SaltWhich::All, SaltWhich::Top(2)] {
+            assert_eq!(salted(&keys, 7, 2, which).salted, 1);
+        }
+    }
+
+    #[test]
     fn an_empty_key_is_no_hot_key_for_librdkafka() {
         let mut keys = Keys::weighted([("", 9 * ONE), ("user-1", ONE)]);
         keys.set_partitioner(ClientHash::ConsistentRandom);

@@ -47,7 +47,7 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
     let hash = keys.partitioner().key_hash();
     // Without partitions, no key can be placed.
     let key_count = if partitions > 0 { keys.len() } else { 0 };
-    for index in keys.ids().take(key_count) {
+    for index in keys.partitioned_ids().take(key_count) {
         let weight = keys.tally(index).weight;
         let partition = keys.partition(index, partitions) as usize;
         let scaled_weight = weight * Weight::from(shards);
@@ -72,7 +72,10 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
     let permille = |part: Weight| (part * 1000).checked_div(total).unwrap_or(0) as u32;
     Salted {
         shards,
-        salted: is_salted.iter().filter(|is| **is).count() as u64,
+        salted: keys
+            .partitioned_ids()
+            .filter(|index| is_salted[*index as usize])
+            .count() as u64,
         permille: after.iter().copied().map(permille).collect(),
         before: Skew::from_parts(before),
         after: Skew::from_parts(after),

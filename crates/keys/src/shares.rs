@@ -97,7 +97,7 @@ pub fn shares(keys: &Keys, partitions: u32) -> Shares {
         return Shares::new(shares, keys.hottest());
     }
 
-    for key in keys.ids() {
+    for key in keys.partitioned_ids() {
         let share = &mut shares[keys.partition(key, partitions) as usize];
         let Tally { rows, weight } = keys.tally(key);
         share.keys += 1;
