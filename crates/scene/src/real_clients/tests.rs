@@ -7,7 +7,7 @@ use crate::playing::WIDE;
 use crate::shown::ShownRun;
 use crate::topic_bar::TopicBar;
 use crate::views::log::writers::writers;
-use partitura_engine::base::{BrokerId, OffsetAndMetadata, PartitionId};
+use partitura_engine::base::{Assignment, BrokerId, MemberId, OffsetAndMetadata, PartitionId, Subscription};
 use partitura_engine::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
 use partitura_engine::sim::{Selection, World};
 use partitura_engine::wire::*;
@@ -145,6 +145,81 @@ impl Live {
                 ExternalRequest::OffsetCommit(self.offsets(group, topic)),
             );
         }
+    }
+
+    fn coordinator(&mut self, client_id: &str, group: &str) -> BrokerId {
+        self.ask(client_id, BrokerId(1), ExternalRequest::FindCoordinator(group.into()));
+        self.enter(JournalInput::End, 2_000);
+        let mut brokers = self.world.brokers();
+        brokers.find(|broker| broker.coordinates(group)).unwrap().id()
+    }
+
+    /// Joins an empty group, and takes the partition.
+    fn join(&mut self, client_id: &str, group: &str, partition: PartitionId) -> MemberId {
+        let protocol = GroupProtocol {
+            name: "range".into(),
+            metadata: Subscription::to([partition.topic]),
+        };
+        let join = JoinGroupRequest {
+            group: group.into(),
+            member: "".into(),
+            session_timeout_us: 45_000_000,
+            rebalance_timeout_us: 45_000_000,
+            instance: None,
+            protocols: [protocol].into(),
+            client_id: client_id.into(),
+            protocol_type: "consumer".into(),
+            requires_known_member_id: false,
+        };
+        let coordinator = self.coordinator(client_id, group);
+        // A world keeps its responses only once they have been asked for.
+        self.world.take_output();
+        self.ask(client_id, coordinator, ExternalRequest::JoinGroup(Box::new(join)));
+        let Some(ExternalOutput::Response(_, ResponseBody::JoinGroup(joined))) = self.world.take_output().pop() else {
+            panic!("another response");
+        };
+
+        let assignment = MemberAssignment {
+            member: joined.member.clone(),
+            assignment: Assignment {
+                partitions: [partition].into(),
+                bytes: None,
+            },
+        };
+        let sync = SyncGroupRequest {
+            group: group.into(),
+            member: joined.member.clone(),
+            instance: None,
+            generation: joined.generation,
+            assignments: vec![assignment],
+        };
+        self.ask(client_id, coordinator, ExternalRequest::SyncGroup(sync));
+        joined.member.clone()
+    }
+
+    /// Fetches the whole partition.
+    fn fetch(&mut self, client_id: &str, partition: PartitionId) {
+        let wanted = FetchPartition {
+            partition,
+            fetch_offset: 0,
+            current_leader_epoch: None,
+            last_fetched_epoch: None,
+            log_start: 0,
+            max_bytes: 1_000_000,
+            is_idle: false,
+        };
+        let fetch = FetchRequest {
+            replica: None,
+            rack: None,
+            isolation: IsolationLevel::ReadUncommitted,
+            max_wait_us: 0,
+            min_bytes: 0,
+            max_bytes: 1_000_000,
+            partitions: [wanted].into(),
+            is_incremental: false,
+        };
+        let leader = self.world.authoritative_image().leader(partition).unwrap();
+        self.ask(client_id, leader, ExternalRequest::Fetch(fetch));
     }
 
     /// Lets the page catch up, and returns its topic.
@@ -368,4 +443,32 @@ fn only_a_client_that_has_waited_is_said_to_wait() {
     );
     live.enter(JournalInput::Action("recover".to_owned()), 1_000);
     assert!(said(&live).starts_with("wrote 3 records, could not write for at most 0."));
+}
+
+#[test]
+fn a_member_that_has_not_fetched_leaves_the_cursor_where_its_group_was() {
+    let mut live = Live::new();
+    live.create(&[("orders", 1)]);
+    live.write("shop", None, "orders", 20);
+    let orders = live.partition("orders");
+    let is_behind = |live: &mut Live| {
+        let map = live.map();
+        let card = map.hotspot("part-orders");
+        card.description.contains("not read yet") || card.metrics.contains("not read yet")
+    };
+    let member = live.join("first", "billing", orders);
+    assert!(is_behind(&mut live));
+    live.fetch("first", orders);
+    assert!(!is_behind(&mut live));
+
+    let leave = LeaveGroupRequest {
+        group: "billing".into(),
+        member,
+        instance: None,
+    };
+    let coordinator = live.coordinator("first", "billing");
+    live.ask("first", coordinator, ExternalRequest::LeaveGroup(leave));
+    live.join("second", "billing", orders);
+    assert!(!is_behind(&mut live));
+    assert!(layers(&live.map(), "edge-").contains(&"orders-billing"));
 }

@@ -45,7 +45,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         let owned = positions.iter().filter(|(.., owner)| *owner == number);
         let lags = owned.filter_map(|(id, position, _)| {
             let end = longest_log(group.world(), *id)?.high_watermark();
-            Some(end.saturating_sub(*position))
+            Some(end.saturating_sub((*position)?))
         });
         lags.sum()
     };

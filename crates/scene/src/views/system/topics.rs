@@ -35,19 +35,19 @@ pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
 }
 
 /// Returns each partition that a running consumer of the group owns, with the next offset to process and the consumer's
-/// number.
-pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
+/// number. A real member has no known offset until it fetches or its group commits.
+pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Option<Offset>, u8)> {
     let running = group
         .own_apps()
         .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)));
     let owned = running.flat_map(|(number, app)| app.consumer().owned().map(move |owned| (owned, number)));
     let mut positions: Vec<_> = owned
         .filter(|(owned, _)| owned.has_position)
-        .map(|(owned, number)| (owned.partition, owned.processed, number))
+        .map(|(owned, number)| (owned.partition, Some(owned.processed), number))
         .collect();
     for member in group.own_real_members() {
         let partitions = member.partitions.iter();
-        positions.extend(partitions.map(|id| (*id, group.position_of(&member, *id).unwrap_or(0), member.number)));
+        positions.extend(partitions.map(|id| (*id, group.position_of(&member, *id), member.number)));
     }
     positions
 }
@@ -67,7 +67,7 @@ pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
 /// A group or share group that reads a topic, with its positions.
 struct Reader<'n, 'w> {
     node: &'n Node<'w>,
-    positions: Vec<(PartitionId, Offset, u8)>,
+    positions: Vec<(PartitionId, Option<Offset>, u8)>,
     restored: Option<f64>,
     symptoms: Rc<Symptoms>,
 }
@@ -96,7 +96,7 @@ impl Reader<'_, '_> {
             .positions
             .iter()
             .find(|(other, ..)| *other == id)
-            .map(|(_, position, _)| *position);
+            .and_then(|(_, position, _)| *position);
         let committed = || focus.committed_offset(focus.group().name(), id).flatten();
         // A group that has not processed anything yet may start at the end of the log.
         let fallback = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
