@@ -49,11 +49,45 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
 
     if log.topic.is_shown && log.replica.is_read {
-        let x = log.border(explained_watermark.unwrap_or(log.end()));
+        let x = log.border(high_watermark.unwrap_or(log.end()));
         sheet.target(
             Target::HighWatermark(log.replica.id.0.index),
             Rect::new(x - 3.0, row.y, 6.0, row.h),
         );
     }
     sheet.layer(format!("lines-{}", log.id), shapes);
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::choices::Choices;
+    use crate::details::ShownDetails;
+    use crate::drawing::ViewState;
+    use crate::drawing::tests::with_request;
+    use crate::playing::{WIDE, open};
+    use crate::views::DrawnView;
+    use partitura_engine::base::SECOND;
+    use partitura_lesson::{Detail, Details, ViewId};
+
+    #[test]
+    fn a_step_points_at_the_line_of_the_high_watermark_also_without_its_label() {
+        let playback = open("acknowledged-invisible", 15 * SECOND);
+        assert!(
+            playback
+                .run()
+                .focus()
+                .leader_of(0)
+                .is_some_and(|leader| leader.high_watermark() < leader.log().end())
+        );
+        let target = |details: Details| {
+            let drawing = with_request(&playback, WIDE, &Choices::default(), |mut request| {
+                request.style.details = ShownDetails::Chosen(details);
+                DrawnView::of(ViewId::Log)
+                    .unwrap()
+                    .draw(request, &mut ViewState::default())
+            });
+            drawing.bounds_of("high watermark of 0").unwrap()
+        };
+        assert_eq!(target(Details::NONE), target(Details::from_iter([Detail::Watermark])));
+    }
 }
