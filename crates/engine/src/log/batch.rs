@@ -374,6 +374,7 @@ impl Batch {
         delete_horizon: Option<Timestamp>,
         dictionary: &Dictionary,
     ) -> Rc<Self> {
+        // The batch keeps its range of offsets. If no record is left, it also keeps its highest timestamp.
         let mut extras = Extras {
             offsets: Some(self.offsets()),
             last_sent_us: Some(self.last_sent_us()),
@@ -454,7 +455,8 @@ impl Batch {
     pub fn sample(ordinal: u32, records: u32) -> Rc<Self> {
         let mut dictionary = Dictionary::default();
         let key = dictionary.key("k").unwrap();
-        let mut builder = super::BatchBuilder::new(0, u32::MAX);
+        let (now, batch_size) = (0, u32::MAX);
+        let mut builder = super::BatchBuilder::new(now, batch_size);
         for sequence in 1..=records {
             let record = Record {
                 key: Some(key),
@@ -464,7 +466,7 @@ impl Batch {
                 value_bytes: 100,
                 timestamp_delta_us: 0,
             };
-            assert!(builder.try_add(record, 0, &dictionary));
+            assert!(builder.try_add(record, now, &dictionary));
         }
         builder.build(NodeId::Producer(1), ordinal, None)
     }

@@ -156,6 +156,8 @@ impl BatchBuilder {
         self.try_push(record, (size, header_bytes), now, dictionary)
     }
 
+    /// Appends a record of `size` bytes, and returns whether it fits. The first record always does, and sets the
+    /// batch's size limit.
     #[inline(always)]
     fn try_push(
         &mut self,

@@ -43,31 +43,33 @@ impl Log {
         let dirty_from = self.segment_of(first_dirty);
         let dirty = &self.segments[dirty_from..active];
 
+        // The range ends at the first segment that is too young, has the last stable offset, or is active.
         let min_lag_us = config.min_compaction_lag_us.cast_signed();
         let too_young = dirty
             .iter()
             .find(|segment| min_lag_us > 0 && segment.largest_timestamp() > now - min_lag_us);
-        let limit = too_young.map_or(Offset::MAX, |segment| segment.base);
-        let until = self.segment_of(limit.min(self.last_stable(high_watermark)).max(first_dirty));
+        let first_too_young = too_young.map_or(Offset::MAX, |segment| segment.base);
+        let dirty_until = self.segment_of(first_too_young.min(self.last_stable(high_watermark)).max(first_dirty));
 
         let bytes = |segments: &[Segment]| segments.iter().map(|segment| u64::from(segment.bytes)).sum::<u64>();
-        let clean = self.segments.partition_point(|segment| segment.base < first_dirty);
-        let clean_bytes = bytes(&self.segments[..clean]);
-        let dirty_bytes = bytes(&self.segments[dirty_from..until]);
+        let clean_segments = self.segments.partition_point(|segment| segment.base < first_dirty);
+        let clean_bytes = bytes(&self.segments[..clean_segments]);
+        let dirty_bytes = bytes(&self.segments[dirty_from..dirty_until]);
 
         let oldest = dirty.iter().filter_map(|segment| segment.first_timestamp).min();
         let exceeds_max_lag = oldest
             .zip(config.max_compaction_lag.0)
             .is_some_and(|(oldest, max_us)| now - oldest > max_us.cast_signed());
+        // `min_dirty_ratio` is in thousandths.
         let exceeds_dirty_ratio =
             dirty_bytes * 1_000 > (clean_bytes + dirty_bytes) * u64::from(config.min_dirty_ratio.0);
         debug_assert!(
-            dirty_from == until || self.segments[until].base <= self.last_stable(high_watermark),
+            dirty_from == dirty_until || self.segments[dirty_until].base <= self.last_stable(high_watermark),
             "the cleaner stops at the last stable offset"
         );
         Cleanable {
             first_dirty,
-            first_uncleanable: self.segments[until].base,
+            first_uncleanable: self.segments[dirty_until].base,
             clean_bytes,
             dirty_bytes,
             is_due: config.cleanup.compact && dirty_bytes > 0 && (exceeds_max_lag || exceeds_dirty_ratio),
@@ -102,15 +104,19 @@ impl Log {
 
         let mut kept = Vec::new();
         let mut segments = Vec::new();
-        let count = self.segment_of(end);
+        let segments_to_clean = self.segment_of(end);
+        // Neighbouring segments, from `first` to `last`, are merged into one new segment.
         let mut first = 0;
-        while first < count {
-            let last = self.last_of_group(first, count);
+        while first < segments_to_clean {
+            let last = self.last_of_group(first, segments_to_clean);
             let base = self.segments[first].base;
-            let from = kept.len();
+            let first_kept = kept.len();
             let entries = self.scan_between(base, self.segment_end(last));
             kept.extend(entries.filter_map(|entry| pass.filter(&entry, removed)));
-            let (mut segment, _) = Segment::from_entries(base, &mut kept[from..].iter().cloned(), true, &self.config);
+            let batches = &mut kept[first_kept..].iter().cloned();
+            let is_closed = true;
+            let (mut segment, _) = Segment::from_entries(base, batches, is_closed, &self.config);
+            // Retention goes by this time if the segment has no batch left.
             segment.modified = self.segments[last].largest_timestamp();
             segments.push(segment);
             first = last + 1;
@@ -126,7 +132,7 @@ impl Log {
         );
 
         self.entries.replace_before(end, kept);
-        self.remove_segments(count, now);
+        self.remove_segments(segments_to_clean, now);
         segments.append(&mut self.segments);
         self.segments = segments;
         self.cleaned_to = end;
@@ -159,6 +165,7 @@ impl Log {
     /// Returns the index of the last segment to merge with `first`. A group has as many segments as fit into one, by
     /// their sizes before compaction (`Cleaner.groupSegmentsBySize`).
     fn last_of_group(&self, first: usize, end: usize) -> usize {
+        // The limits of the log file, the offset index and the time index.
         let limits = [
             self.config.segment_size(),
             self.config.index_bytes,
@@ -217,27 +224,29 @@ impl Pass<'_> {
     /// and a later one removes it (KIP-534).
     fn filter(&mut self, entry: &LogEntry, removed: &mut dyn FnMut(RemovedRecord)) -> Option<LogEntry> {
         let batch = &*entry.batch;
+        // True for an aborted batch, and for a marker whose transaction has no batch left.
         let can_discard = self.transactions.can_discard(entry);
         let is_past_horizon = batch.delete_horizon().is_some_and(|horizon| self.now >= horizon);
 
-        let mut indexes = Vec::new();
+        let mut kept_indexes = Vec::new();
         for (index, (offset, record)) in entry.records().enumerate() {
             let is_expired_tombstone = record.is_tombstone() && is_past_horizon;
             if !can_discard && self.is_latest(batch, index, offset) && !is_expired_tombstone {
-                indexes.push(index);
+                kept_indexes.push(index);
             } else {
                 removed((batch, index));
             }
         }
 
-        let has_marker = batch.marker().is_some() && !(can_discard && is_past_horizon);
-        let is_empty = indexes.is_empty() && !has_marker;
+        let keeps_marker = batch.marker().is_some() && !(can_discard && is_past_horizon);
+        let is_empty = kept_indexes.is_empty() && !keeps_marker;
+        // An emptied batch stays as a bare header if it is the last of its producer or of this pass.
         if is_empty && !self.keeps_header(entry) {
             return None;
         }
 
         let needs_horizon =
-            (has_marker && can_discard) || indexes.iter().any(|index| batch.records()[*index].is_tombstone());
+            (keeps_marker && can_discard) || kept_indexes.iter().any(|index| batch.records()[*index].is_tombstone());
         let new_horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
         let horizon = if is_empty {
             None
@@ -247,10 +256,10 @@ impl Pass<'_> {
             batch.delete_horizon()
         };
 
-        let is_same = indexes.len() == batch.records().len() && horizon == batch.delete_horizon();
+        let is_same = kept_indexes.len() == batch.records().len() && horizon == batch.delete_horizon();
         let mut entry = entry.clone();
         if !is_same {
-            entry.batch = batch.cleaned(&indexes, has_marker, horizon, self.dictionary);
+            entry.batch = batch.cleaned(&kept_indexes, keeps_marker, horizon, self.dictionary);
         }
         Some(entry)
     }
@@ -300,12 +309,14 @@ impl<'a> CleanedTransactionMetadata<'a> {
         }
     }
 
-    /// Whether the batch is aborted, or is a marker whose transaction has no batch left.
+    /// Whether the batch is aborted, or is a marker whose transaction has no batch left. Batches must be passed in
+    /// offset order, because this tracks which producers have had one since their last marker.
     fn can_discard(&mut self, entry: &LogEntry) -> bool {
         let batch = &entry.batch;
         let Some(id) = batch.transaction() else {
             return false;
         };
+        // Find the aborted transaction that contains the batch: the producer's next one to end, if it has begun.
         let ended_before = self
             .aborted
             .partition_point(|aborted| aborted.marker_offset < entry.base_offset);
@@ -317,6 +328,7 @@ impl<'a> CleanedTransactionMetadata<'a> {
             self.with_batches.insert(id);
             return aborted.is_some();
         }
+        // A control batch whose marker an earlier pass has removed ends no transaction.
         let has_batches = batch.marker().is_some() && self.with_batches.remove(&id);
         if has_batches {
             self.still_needed.extend(aborted);

@@ -86,6 +86,7 @@ impl Codec {
         if self == Self::None {
             return plain_bytes;
         }
+        // Each row has the size of one batch with each codec. Column 0 is the uncompressed size.
         let rows = content.measured();
         let next = rows.partition_point(|row| row[0] < plain_bytes).min(rows.len() - 1);
         // Below the smallest measured batch, the line starts at an empty batch, whose header is never compressed.

@@ -93,6 +93,7 @@ impl LogConfig {
         let text = value.unwrap_or(&default);
         // -1, which means no limit, gives `None`.
         let number: Option<u64> = text.parse().ok();
+        // The text is parsed as each type of value, and the setting picks its own. A century or more is no limit.
         let limit = MaxMillis(number.filter(|ms| *ms < CENTURY_MS).map(|ms| ms * 1_000));
         let time = limit.0.unwrap_or(CENTURY_MS * 1_000);
         let size = number.map_or(u32::MAX, |bytes| bytes.min(i32::MAX as u64) as u32);
@@ -132,6 +133,7 @@ impl LogConfig {
             "retention.bytes" => self.retention_bytes = MaxBytes(number),
             "retention.ms" => self.retention = limit,
             "segment.bytes" => self.segment_bytes = size.max(1 << 20),
+            // With less than two time index entries of 12 bytes, even an empty index would count as full.
             "segment.index.bytes" => self.index_bytes = size.max(24),
             // Of the names in `texts`, only `segment.ms` is left.
             _ => self.segment_us = time.max(1_000),

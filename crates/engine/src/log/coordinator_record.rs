@@ -83,6 +83,7 @@ impl CoordinatorKey {
 }
 
 impl CoordinatorRecord {
+    /// Returns the key by which the record is compacted. A tombstone has the key of the record that it deletes.
     pub(super) fn key(&self) -> CoordinatorKey {
         let (id, member, part) = match self {
             Self::Offset { group, partition, .. } | Self::OffsetTombstone { group, partition } => {

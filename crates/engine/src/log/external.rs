@@ -98,6 +98,7 @@ impl ExternalKey {
         };
         let end = key.len();
         let half = Self::LONGEST_BYTES / 2;
+        // A long key keeps its start and its end. The hash of the whole key keeps different keys apart.
         let text = if end > Self::LONGEST_BYTES {
             format!("{}…{}…{:032x}", part(0, half), part(end - half, end), xxh3_128(key))
         } else {
@@ -165,6 +166,8 @@ impl ExternalBatch {
         mut identify: impl FnMut(Option<&ExternalKey>) -> RecordIdentity,
     ) -> Rc<Batch> {
         let timestamps = self.timestamps(arrival);
+        // If all timestamps could be `send()` times of this run, they are stored as deltas, like those of a simulated
+        // batch. Otherwise `sent_us` is `None`, and they are kept in a separate list.
         let sent_us = times_of_sending(&timestamps, arrival.now);
         let (first_us, last_us) = sent_us.unwrap_or((arrival.now, arrival.now));
 
@@ -172,6 +175,8 @@ impl ExternalBatch {
         let mut other_keys = Vec::new();
         for (record, timestamp) in self.records.iter().zip(&timestamps) {
             let identity = identify(record.key.as_ref());
+            // The dictionary had no room for this key, so its subject is a placeholder. Compaction tells it apart by
+            // its hash.
             if identity.is_other_key
                 && let Some(key) = &record.key
             {
@@ -187,6 +192,7 @@ impl ExternalBatch {
                 key: record.key.as_ref().map(|_| identity.subject),
                 subject: identity.subject,
                 sequence: identity.sequence,
+                // The engine knows only the size of a value, and whether it is null.
                 value: record.value_bytes.is_none().then_some(ValueId::NULL),
                 value_bytes: record.value_bytes.unwrap_or(0),
                 timestamp_delta_us,

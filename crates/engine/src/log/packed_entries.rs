@@ -28,11 +28,14 @@ impl PackedEntries {
         let mut codec = EntryCodec::new();
         let mut bytes = Vec::new();
         let mut batches: Vec<Rc<Batch>> = Vec::new();
+        // Similar batches share a template with their common fields. These are the indexes of the templates in
+        // `batches`.
         let mut templates: Vec<usize> = Vec::new();
 
         for entry in entries {
             let batch = &entry.batch;
             if !is_packable(batch) {
+                // A record count of 0 means that the batch is kept unchanged.
                 codec.write_position(entry, batches.len(), 0, &mut bytes);
                 batches.push(Rc::clone(batch));
                 continue;
@@ -209,6 +212,7 @@ impl EntryCodec {
     }
 
     fn read_batch(&mut self, template: &Batch, count: usize, bytes: &mut &[u8]) -> Batch {
+        // Two fields are stored as differences: `sequence_lag` from the ordinal, and `saved_bytes` from the plain size.
         let [
             sent_us,
             epoch,

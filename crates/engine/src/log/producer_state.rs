@@ -152,6 +152,7 @@ impl ProducerStates {
         self.check_epoch(sequence)?;
 
         let last = known.and_then(ProducerState::last);
+        // A batch must not overtake an earlier one that waits for the verification of its transaction.
         let is_ahead = self.verifications.get(&sequence.producer_id).is_some_and(|pending| {
             let overtakes = sequence.base > pending.lowest_sequence;
             // With `transaction.version` 2 each transaction has its own epoch, whose sequence numbers start at 0.
@@ -294,6 +295,8 @@ impl ProducerStates {
         state
     }
 
+    /// Updates the producer's transaction after a batch is appended at `offset`: its first records open it, and a
+    /// marker ends it.
     #[inline(never)]
     fn note_transactional(&mut self, batch: &Batch, sequence: BatchSequence, offset: Offset, timestamp_us: Micros) {
         self.verifications.remove(&sequence.producer_id);

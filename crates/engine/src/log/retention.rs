@@ -76,6 +76,7 @@ impl Log {
     /// Deletes the segments that exceed this retention limit, and moves the log start offset to the first remaining
     /// one. Returns `None` if none does. Kafka checks the limits in the order of [`Breach::ALL`].
     pub fn delete_old_segments(&mut self, breach: Breach, high_watermark: Offset, now: Micros) -> Option<Deletion> {
+        // Forget the deleted segments whose `file.delete.delay.ms` is over.
         self.deleted.retain(|deleted| deleted.until_us > now);
         let count = self.deletable(breach, high_watermark, now.cast_signed());
         if count == 0 {
@@ -95,6 +96,7 @@ impl Log {
         }
         let are_aborted = entries.iter().map(|entry| self.is_aborted(entry)).collect();
 
+        // Drop the batches, then their segments, and then move the log start offset.
         self.entries.replace_before(base, Vec::new());
         self.remove_segments(count, now);
         self.delete_records_before(base);

@@ -60,6 +60,7 @@ impl Segment {
         for entry in entries {
             let position = segment.bytes;
             segment.add(&entry, config);
+            // `add` only counts the index entries. If a count has grown, this batch is the one that gets the entry.
             if indexes.offsets.len() < segment.offset_entries as usize {
                 indexes.offsets.push((entry.end_offset() - 1, position));
             }
@@ -67,6 +68,7 @@ impl Segment {
                 indexes.times.extend(segment.largest);
             }
         }
+        // A closed segment ends its time index with its largest timestamp, unless that is there already.
         if is_closed && segment.index_time() {
             indexes.times.extend(segment.largest);
         }

@@ -89,6 +89,7 @@ impl LogConfig {
 
         let invalid_local =
             |reason: &str| ConfigError::invalid_value(&format!("local.retention.{unit}"), local, reason);
+        // A limit of -1 means that there is none.
         if total >= 0 && local == -1 {
             return Err(invalid_local(&format!(
                 "Value must not be -1 as retention.{unit} value is set as {total}."

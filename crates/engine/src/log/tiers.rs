@@ -106,6 +106,7 @@ impl Log {
         // A closed segment ends where its successor begins.
         let successors = self.segments[1..].iter().take(due);
         let count = successors.take_while(|next| next.base <= copied_end).count();
+        // The active segment is due, and all before it can go. Only a closed segment can be copied.
         if due == self.segments.len() && count + 1 == due {
             self.roll();
         }
@@ -189,9 +190,12 @@ impl Log {
         [mut start, local_start]: [Offset; 2],
         now: Micros,
     ) {
+        // Collect the batches from `start` to `local_start`. `next` is the first offset that is still missing.
         let mut entries = Vec::<LogEntry>::new();
         let mut next = start;
         for remote in stored {
+            // After an unclean election, the store can hold segments of another history. Each counts only as far as it
+            // agrees with the leader epochs of `last`.
             let Some(end) = remote.shared_end(&last.epochs, local_start) else {
                 continue;
             };
@@ -214,6 +218,7 @@ impl Log {
         self.append_as_follower(entries);
         self.continue_at(local_start);
         self.segments = vec![Segment::at(local_start)];
+        // If `start` is inside the first batch, appending has moved the log start back to the base of that batch.
         self.delete_records_before(start);
     }
 }

@@ -193,6 +193,7 @@ impl Log {
             if theirs.epoch == epoch {
                 return end.min(theirs.end_offset);
             }
+            // The leader has answered with an earlier epoch. Cut to where that ends in this log, and ask again.
             let ours = self.end_offset_for(theirs.epoch);
             end = end.min(ours.map_or(theirs.end_offset, |ours| ours.end_offset));
             asked = ours.map(|ours| ours.epoch).filter(|ours| *ours < epoch);
@@ -260,6 +261,7 @@ impl Log {
             // A marker also has an offset without a record, but that is not a gap.
             let is_compacted = entry.batch.len() < entry.batch.offsets() && !entry.batch.is_control();
             if entry.base_offset > self.end || is_compacted {
+                // Remember that offsets before this one may have been compacted away.
                 self.gaps_before = entry.end_offset();
             }
             self.push(entry);
@@ -336,6 +338,8 @@ impl Log {
 
     /// Rebuilds the producer state as Kafka does: loads the latest snapshot, and replays the log from there.
     fn rebuild_producers(&mut self) {
+        // Kafka writes a snapshot at each roll and each truncation. Only the one from the start of the first segment is
+        // stored here, so the latest is recomputed from it.
         let rolled = self.segments[self.segments.len() - 1].base;
         let latest = self
             .snapshot_offsets
@@ -350,6 +354,7 @@ impl Log {
         for entry in self.scan_from(latest) {
             producers.note(&entry.batch, entry.base_offset);
         }
+        // As in Kafka, a truncation does not update this offset.
         producers.first_unstable = self.producers.first_unstable;
         self.producers = producers;
     }
@@ -365,6 +370,7 @@ impl Log {
             return None;
         }
 
+        // Count all removed records, but keep only the first few batches.
         let mut removed = TruncatedRecords {
             records: 0,
             first: Vec::new(),
@@ -379,13 +385,15 @@ impl Log {
         self.entries.truncate(offset);
         if offset < self.segments[0].base {
             self.segments = vec![Segment::at(offset)];
-            // With tiered storage the log can begin before its first segment.
+            // The snapshot has the producer state from before the first segment. With tiered storage the log can begin
+            // earlier than that segment, so the state is only dropped if nothing of the log is left.
             if offset <= self.start {
                 self.snapshot = ProducerStates::default();
             }
         }
         let active = self.segment_of(offset);
         self.segments.truncate(active + 1);
+        // Rebuild the segment from the batches that are left in it.
         self.segments[active] = self.reread_segment(active).0;
 
         self.cleaned_to = self.cleaned_to.min(self.segments[active].base);
@@ -395,6 +403,7 @@ impl Log {
         self.page_cache.truncate(offset);
         self.start = self.start.min(offset);
 
+        // Drop the producer snapshots past the new end. Kafka writes a new one after each truncation.
         self.snapshot_offsets.retain(|earlier| *earlier <= offset);
         self.rebuild_producers();
         self.snapshot_offsets.push(offset);

@@ -31,6 +31,7 @@ impl Broker {
                     request: ForwardedRequest::CreateTopic(topic),
                     validate_only: false,
                 };
+                // No client waits for the controller's response.
                 self.forward(None, Box::new(envelope), ctx);
             }
         }

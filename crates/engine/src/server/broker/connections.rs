@@ -137,7 +137,7 @@ impl Connections {
 
     /// Takes the next queued request of an unmuted connection, and mutes the connection again.
     pub(super) fn next_released(&mut self) -> Option<(ReplyTo, QueuedRequest)> {
-        while let Some(key) = self.released.pop_front() {
+        while let Some(key @ (from, _)) = self.released.pop_front() {
             let Some(state) = self.channels.get_mut(&key) else {
                 continue;
             };
@@ -147,7 +147,7 @@ impl Connections {
             if let Some(held) = state.waiting.pop_front() {
                 state.muted = true;
                 self.held -= 1;
-                return Some((state.reply_to(key.0, &held.request), held));
+                return Some((state.reply_to(from, &held.request), held));
             }
         }
         None

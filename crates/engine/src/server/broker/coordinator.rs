@@ -115,6 +115,7 @@ impl Broker {
         self.carry_out(effects, ctx);
     }
 
+    /// Performs what the coordinator has asked for. A token identifies a write when its result is reported back.
     fn carry_out(&mut self, effects: Vec<CoordinatorEffect>, ctx: &mut Ctx) {
         for effect in effects {
             match effect {
@@ -126,6 +127,7 @@ impl Broker {
                         Ok(base_offset) => {
                             self.coordinator.appended(token, base_offset + records);
                             self.await_commit(token, partition, base_offset + records, ctx);
+                            // The append may complete waiting requests, such as the fetches of followers.
                             self.complete_delayed(ctx);
                         }
                         Err(error) => self.coordinate(CoordinatorEvent::Stored(token, Err(error)), ctx),

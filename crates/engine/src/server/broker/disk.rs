@@ -280,6 +280,7 @@ impl Broker {
             }
         }
 
+        // `may_flush` spares the check on a broker where no log has ever had `flush.messages`.
         let flushes = if self.may_flush { self.flushes(&work) } else { None };
         if !self.disk.is_slow() && flushes.is_none() {
             return self.perform_append(work, ctx);
@@ -299,6 +300,7 @@ impl Broker {
             cause: ctx.cause(),
         };
         self.disk.queue.push_back(write);
+        // The disk was idle. Otherwise this write begins when those in front of it are done.
         if self.disk.queue.len() == 1 {
             self.disk.begin_first(ctx);
         }
@@ -310,7 +312,7 @@ impl Broker {
         let PendingAppend::Produce(_, request, _) = work else {
             return 0;
         };
-        let is_compressed = |partition| {
+        let topic_compresses = |partition| {
             let codec = self
                 .replicas
                 .get(partition)
@@ -318,7 +320,8 @@ impl Broker {
             codec.is_some_and(|codec| codec != Codec::None)
         };
         let plain = request.batches.iter().filter(|(_, batch)| batch.codec() == Codec::None);
-        let recompressed = plain.filter(|(partition, _)| is_compressed(*partition));
+        let recompressed = plain.filter(|(partition, _)| topic_compresses(*partition));
+        // The extra cost is 0.4 for each record.
         recompressed.map(|(_, batch)| u64::from(batch.len())).sum::<u64>() * 2 / 5
     }
 

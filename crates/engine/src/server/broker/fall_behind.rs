@@ -21,6 +21,8 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
+        // Forget the follower's progress, so that it counts as out of sync without waiting for
+        // `replica.lag.time.max.ms`.
         if let Some(known) = replica.follower_mut(follower) {
             *known = Follower::new(follower);
         }

@@ -75,6 +75,7 @@ impl Broker {
         request.max_bytes = self.fetch_max_bytes(to, &request);
         // A quota can have lowered `max_bytes`, and a fetch must not wait for more than it may return.
         request.min_bytes = request.min_bytes.min(request.max_bytes);
+        // Leaving out idle partitions only saves time. A run without this shortcut must give the same results.
         if !ctx.shortcuts.take(Shortcut::IdlePartitions) {
             let active = |wanted: &FetchPartition| FetchPartition {
                 is_idle: false,
@@ -82,8 +83,10 @@ impl Broker {
             };
             request.partitions = request.partitions.iter().map(active).collect();
         }
+        // Continue the fetch session of a follower, or begin one.
         self.replicas.begin_fetch(to, &request, ctx);
 
+        // There are no results from the remote store yet. If the read needs any, it sets `needs_store`.
         let mut read = self.read(to, &request, &[], ctx.bug);
         let append_count = self.append_count;
         self.note_follower(to, &request, &mut read, ctx);
@@ -149,12 +152,15 @@ impl Broker {
                         _ if matches!(fetched.served_by, ServedBy::PreferredReplica(_)) => read.must_respond = true,
                         Readable::UpTo(_) if follower.is_some() && replica.is_only_remote(wanted.fetch_offset) => {
                             fetched.error = ErrorCode::OffsetMovedToTieredStorage;
+                            // The field carries the offset at which the follower must restart its log.
                             fetched.diverging = self.start_for_follower(replica, wanted);
                         }
                         Readable::UpTo(mut up_to) if wanted.fetch_offset < up_to => {
                             if replica.is_only_remote(wanted.fetch_offset) {
+                                // Read only as far as the remote store has delivered.
                                 up_to = up_to.min(read.remote_end(remote, &mut fetched));
                             }
+                            // `read_committed` stops at the last stable offset.
                             let up_to = visible(replica, up_to, request.isolation, bug);
                             debug_assert!(
                                 bug.is_some() || follower.is_some() || up_to <= replica.high_watermark,
@@ -229,16 +235,17 @@ impl Broker {
                 continue;
             };
             match replica.note_fetch(follower, wanted.fetch_offset, ctx.cause(), &context) {
-                Ok(is_news) => {
+                Ok(has_log_end_moved) => {
                     if self.config.is_rack_aware {
                         replica.note_log_start(follower.broker, wanted.log_start);
                     }
                     if let Some(proposal) = replica.expand_isr(follower.broker, &context) {
                         self.propose_isr(partition, proposal, ctx);
                     }
-                    if is_news {
+                    if has_log_end_moved {
                         self.advance_high_watermark(partition, ctx);
                     } else if fetched.is_none() && self.is_idle(wanted, follower.broker) {
+                        // The follower is caught up, so the next fetches of its session skip the partition.
                         self.replicas.deactivate(partition, follower.broker, index);
                     }
                 }
@@ -274,9 +281,11 @@ impl Broker {
         }
         let mut index = 0;
         while let Some(parked) = self.purgatory.fetches().get(index) {
+            // `None` if this fetch does not ask for the partition, or its session skips it as idle.
             let changed = self.replicas.find_active(parked.to, &parked.request, partition);
             if changed.is_some_and(|changed| self.has_enough(parked, changed, ctx.bug)) {
                 let parked = self.purgatory.take_fetch(index);
+                // As in the first read, there are no results from the remote store yet.
                 let read = self.read_parked(&parked, &[], ctx.bug);
                 debug_assert!(
                     read.bytes > 0 || read.must_respond || read.needs_store,

@@ -115,6 +115,7 @@ impl Broker {
         let Some(replica) = self.replicas.get(partition) else {
             return;
         };
+        // A command has told this broker to fall behind in this partition.
         if self.behind.contains(&partition) {
             return;
         }
@@ -243,6 +244,7 @@ impl Broker {
             Some(in_flight) if !in_flight.answered && in_flight.deadline_us <= ctx.now() => {
                 self.on_leader_lost(leader, ctx);
             }
+            // The timer was set for an earlier fetch.
             Some(InFlight { deadline_us, .. }) if deadline_us > ctx.now() => {
                 fetcher
                     .timeout
@@ -347,6 +349,7 @@ impl Broker {
         fetcher.is_incremental &= fetched.error == ErrorCode::None && fetched.diverging.is_none();
         match fetched.error {
             ErrorCode::None => {
+                // Whether the leader has already responded in this leader epoch.
                 let answered_before = std::mem::replace(&mut following.answered, true);
                 let following = *following;
                 match fetched.diverging {
@@ -375,6 +378,8 @@ impl Broker {
                 self.restart_log(fetched.partition, fetched.log_start, ctx);
             }
             ErrorCode::OffsetMovedToTieredStorage => {
+                // The follower restarts its log behind the records in tiered storage, or retries if the store lacks
+                // them.
                 if !self.follow_after_store(&fetched, ctx) {
                     self.fetchers.or_default(leader).delay(fetched.partition, retry_us);
                 }
@@ -394,6 +399,7 @@ impl Broker {
         if let Some(first) = fetched.entries.first()
             && let Some(replica) = self.replicas.get_mut(fetched.partition)
         {
+            // A log without records drops its leftover segments if the first batch begins before its end.
             replica.log.prepare_to_follow(first, ctx.now());
             if !replica.log.can_follow(first) {
                 self.fetchers.or_default(leader).fail(fetched.partition);
@@ -462,6 +468,7 @@ impl Broker {
         }
     }
 
+    /// Appends the fetched records, and adopts the leader's high watermark and log start offset.
     fn append_as_follower(&mut self, fetched: FetchedPartition, ctx: &mut Ctx) {
         let FetchedPartition {
             partition,

@@ -90,6 +90,7 @@ impl Broker {
         let Some(every_us) = self.config.log_flush_scheduler_interval.0 else {
             return;
         };
+        // A timer that fires while the alarm is not due is stale.
         if !self.log_tasks.flusher.rang(now) {
             return;
         }

@@ -55,6 +55,7 @@ impl Broker {
                 Arc::make_mut(&mut config).compression = None;
                 config
             }
+            // Some defaults depend on the Kafka version of this broker.
             Some(state) => self.with_own_defaults(configs.log_config(state, node_id), &state.name),
             None => Arc::default(),
         }
@@ -71,6 +72,7 @@ impl Broker {
         }
     }
 
+    /// Applies retention to every log, and schedules the next check.
     pub(super) fn on_retention_timer(&mut self, ctx: &mut Ctx) {
         if !self.log_tasks.retention.rang(ctx.now()) {
             return;
@@ -78,33 +80,41 @@ impl Broker {
         let at = ctx.now() + self.config.log_retention_check_interval_us;
         self.log_tasks.retention.arm(at, BrokerTimer::LogRetention, ctx);
 
+        // A broker that has not applied its own registration yet does not act on metadata.
         if self.has_caught_up {
             let partitions: Vec<PartitionId> = self.replicas().map(|(partition, _)| partition).collect();
             for partition in partitions {
+                // The retention limits: the log start offset, `retention.bytes` and `retention.ms`.
                 for breach in Breach::ALL {
                     self.delete_old_segments(partition, breach, ctx);
                 }
             }
         }
+        // The replicas may have changed without a fetch, so the next fetch from each leader must be a full one.
         self.reset_fetch_sessions();
+        // An answer to a parked fetch unmutes its connection, which may have requests waiting.
         self.drain_held(ctx);
     }
 
+    /// Deletes the partition's oldest segments that exceed the retention limit `breach`.
     fn delete_old_segments(&mut self, partition: PartitionId, breach: Breach, ctx: &mut Ctx) {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
+        // With tiered storage, the limits of size and time delete only local segments that the remote store has.
         if replica.log.config().is_copy_enabled() && breach != Breach::StartOffset {
             return self.free_copied_segments(partition, breach, ctx);
         }
 
         let mut now = ctx.now();
+        // A deliberate bug, to test that the invariants notice it.
         if ctx.has_bug(Bug::RetentionTooEarly) {
             now += 1_000_000;
         }
         let Some(deletion) = replica.log.delete_old_segments(breach, replica.high_watermark, now) else {
             return;
         };
+        // Report the records as deleted, so that they do not count as lost.
         for (entry, is_aborted) in deletion.entries.iter().zip(&deletion.are_aborted) {
             ctx.deleted(partition, &entry.batch, 0..entry.batch.offsets(), *is_aborted);
         }
@@ -116,6 +126,7 @@ impl Broker {
             breach,
             as_leader: replica.is_leader(),
         });
+        // A parked fetch may now be out of range.
         self.complete_fetches(partition, ctx);
     }
 
@@ -129,6 +140,7 @@ impl Broker {
         let at = now + self.config.log_cleaner_backoff_us;
         self.log_tasks.cleaner.arm(at, BrokerTimer::LogCleaner, ctx);
 
+        // A broker that has not applied its own registration yet does not act on metadata.
         if !self.has_caught_up {
             return;
         }
@@ -137,12 +149,14 @@ impl Broker {
             |(partition, replica): (_, &Replica)| (replica.log.segments().len() > 1).then_some(partition);
         for partition in self.replicas().filter_map(has_closed_segments).collect::<Vec<_>>() {
             let replica = self.replicas.or_default(partition);
+            // An expired producer no longer keeps its last batch from being removed.
             replica
                 .log
                 .producers_mut()
                 .expire(now, self.config.producer_id_expiration_us);
 
             let mut cleanable = replica.log.cleanable(replica.high_watermark, now.cast_signed());
+            // Deliberate bugs, to test that the invariants notice them.
             if ctx.has_bug(Bug::CleanerPassesOpenTransactions) {
                 let log = &replica.log;
                 cleanable.first_uncleanable = log.segments()[log.segment_of(replica.high_watermark)].base;
@@ -197,6 +211,7 @@ impl Broker {
             Ok(replica.log.start())
         })?;
         ctx.record_as_cause(Fact::LogStartMoved { partition, to });
+        // A parked fetch may now be out of range.
         self.complete_fetches(partition, ctx);
         Ok(to)
     }

@@ -82,6 +82,7 @@ impl Broker {
                     bumps_epoch: decided.metadata.bumps_epoch,
                     partitions: partitions.clone(),
                 };
+                // The 0 is the round by which a consumer recognises stale responses. A broker has no use for it.
                 peers.markers.push(SentMarkers {
                     correlation: Some(peers.client.send(leader, 0, RequestBody::WriteTxnMarkers(request), ctx)),
                     retry_at_us: 0,
@@ -136,12 +137,15 @@ impl Broker {
                 base_offset: appended.unwrap_or(0),
             });
         }
+        // Answer once each high watermark has passed its marker. Then wake the requests that waited for these appends,
+        // such as the fetches of followers.
         let completion = Completion::Markers(to, request.marker, results);
         self.park_produce(waits, self.config.replica_socket_timeout_us, completion, ctx);
         self.complete_delayed(ctx);
     }
 
-    /// Validates a transaction marker, appends it as leader, and returns its offset.
+    /// Validates a transaction marker, appends it as leader, and returns its offset. `bumps_epoch` is set with
+    /// `transaction.version` 2, in which each marker has a new producer epoch.
     pub(super) fn append_marker(
         &mut self,
         partition: PartitionId,
@@ -154,6 +158,7 @@ impl Broker {
             .producers()
             .check_marker(marker, bumps_epoch)?;
         let offset = self.append(partition, Batch::of_marker(marker, ctx.me(), ctx.now()), Acks::All, ctx)?;
+        // In `__consumer_offsets`, the marker also decides the offsets that were committed in the transaction.
         self.coordinator.groups.on_marker_appended(partition, marker);
         Ok(offset)
     }
@@ -166,6 +171,7 @@ impl Broker {
         results: Vec<ProducedPartition>,
         ctx: &mut Ctx,
     ) {
+        // Tell this broker's group coordinator first, which may hold offsets of the transaction as pending.
         for result in results.iter().filter(|result| result.error == ErrorCode::None) {
             self.coordinate(
                 CoordinatorEvent::MarkerCommitted(result.partition, marker.producer_id),
@@ -193,9 +199,11 @@ impl Broker {
                 coordinator_epoch: state.coordinator_epoch.unwrap_or(0),
             })
         });
-        if let Err(error) = marker.and_then(|marker| self.append_marker(partition, marker, false, ctx)) {
+        let bumps_epoch = false;
+        if let Err(error) = marker.and_then(|marker| self.append_marker(partition, marker, bumps_epoch, ctx)) {
             ctx.record(Fact::AdminRefused { error });
         }
+        // Wake the requests that waited for the append, and then those queued behind them on their connections.
         self.complete_delayed(ctx);
         self.drain_held(ctx);
     }

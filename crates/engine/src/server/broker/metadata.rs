@@ -16,9 +16,11 @@ impl Broker {
     /// A restarted process waits until it has applied its own registration, since older records may be stale
     /// (`BrokerServer.startup`).
     pub(super) fn apply_metadata(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) {
+        // The changed partitions, each with the event that caused its last change.
         let mut changed: ShortMap<PartitionId, EventId> = ShortMap::new();
         let mut has_new_configs = false;
         if !entries.is_empty() {
+            // A replica or its throttle may have changed, so the next fetch to each leader must be a full one.
             self.reset_fetch_sessions();
         }
 
@@ -90,6 +92,8 @@ impl Broker {
             .is_some_and(|epoch| self.image.offset > epoch)
     }
 
+    /// Updates or drops the replica of each changed partition. `changed` has the event that caused each change, which
+    /// the trace records as the cause of its effects.
     fn apply_partitions(&mut self, changed: &ShortMap<PartitionId, EventId>, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let image = self.image.clone();
@@ -129,6 +133,7 @@ impl Broker {
             ReplicaChange::None => return,
             ReplicaChange::BecameLeader => {
                 ctx.record_as_cause(Fact::BecameLeader { partition, epoch });
+                // A command to fall behind applies only to a follower.
                 self.behind.remove(&partition);
                 self.unfollow(partition);
                 if !was_leader {
@@ -160,8 +165,8 @@ impl Broker {
         if self.controller.is_shutting_down() && (state.leader.is_none() || !state.isr.contains(&self.id)) {
             self.unfollow(partition);
         }
-        let leads = self.replicas.get(partition).is_some_and(Replica::is_leader);
-        self.release_waiting(partition, was_leader && !leads, ctx);
+        let lost_leadership = was_leader && !self.replicas.get(partition).is_some_and(Replica::is_leader);
+        self.release_waiting(partition, lost_leadership, ctx);
     }
 
     /// Completes parked requests that can no longer succeed here, because the leader or the epoch has changed.

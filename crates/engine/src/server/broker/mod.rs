@@ -262,8 +262,10 @@ impl Broker {
 
         match body {
             RequestBody::Produce(produce) if produce.transaction.is_none() => {
+                // Batches outside a transaction need no verification guards.
                 self.write(PendingAppend::Produce(to, produce, Vec::new()), ctx);
             }
+            // A transactional write may have to be verified with the transaction coordinator first.
             RequestBody::Produce(_) | RequestBody::TxnOffsetCommit(_) => self.verify(to, body, ctx),
             RequestBody::WriteTxnMarkers(request) => self.write_markers(to, &request, ctx),
             RequestBody::FindTransactionCoordinator(id) => self.find_transaction_coordinator(to, &id, ctx),
@@ -271,6 +273,7 @@ impl Broker {
             | RequestBody::AddPartitionsToTxn(_)
             | RequestBody::AddOffsetsToTxn(_)
             | RequestBody::EndTxn(_) => {
+                // The transaction coordinator may need a new producer id, so keep one ready for it.
                 self.reserve_producer_id(ctx);
                 self.coordinate(CoordinatorEvent::Request(to, body), ctx);
             }
@@ -343,6 +346,7 @@ impl Broker {
     fn on_response(&mut self, from: NodeId, response: Response, ctx: &mut Ctx) {
         let correlation = response.correlation;
         let body = match from {
+            // This gives `None` if the response is stale, is relayed to a client, or leads to a retry.
             NodeId::Controller(_) => self.awaited_from_controller(from, response, ctx),
             _ => Some(response.body),
         };
@@ -362,6 +366,7 @@ impl Broker {
             Some(ResponseBody::AllocateProducerIds(r)) => self.on_producer_ids(&r, ctx),
             _ => {}
         }
+        // Handling the response may have unmuted connections on which requests are queued.
         self.drain_held(ctx);
     }
 

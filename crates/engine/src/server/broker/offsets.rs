@@ -61,7 +61,8 @@ impl Replica {
         );
         // The log still has locally deleted batches, but a broker could search them only in the remote store.
         if is_by_time && self.is_only_remote(offset) {
-            self.read_remote(wanted.partition, offset, false, ctx)?;
+            let has_timed_out = false;
+            self.read_remote(wanted.partition, offset, has_timed_out, ctx)?;
         }
 
         let timestamp = match entry {
@@ -102,6 +103,7 @@ impl Replica {
         let found = match spec {
             OffsetSpec::Earliest => Some(self.log.start()),
             OffsetSpec::EarliestLocal => Some(self.log.local_start()),
+            // A new leader's high watermark can be behind that of the previous one, and all lookups below depend on it.
             _ if !self.knows_latest_offset() => return Err(ErrorCode::OffsetNotAvailable),
             OffsetSpec::Latest => Some(end),
             OffsetSpec::Timestamp(from_us) => since(from_us.cast_signed()).or(Some(end)),

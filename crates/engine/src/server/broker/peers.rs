@@ -22,6 +22,7 @@ pub(super) struct Peers {
 
 impl Peers {
     pub(super) fn new(config: &BrokerConfig) -> Self {
+        // A broker reconnects as a consumer does: by sending its next request.
         let kind = ClientKind::Consumer;
         let client = ClientConfig {
             kind,
@@ -50,6 +51,7 @@ impl Broker {
     /// Handles the response to a request sent to another broker. `body` is `None` if the request was lost.
     pub(super) fn on_peer_response(&mut self, correlation: u32, body: Option<ResponseBody>, ctx: &mut Ctx) {
         let peers = &mut self.peers;
+        // The client only has to stop tracking the request. What it was for is looked up below.
         peers.client.take(correlation);
         let correlation = Some(correlation);
         if let Some(index) = peers.verifying.iter().position(|open| open.correlation == correlation) {
@@ -75,6 +77,7 @@ impl Broker {
         self.on_requests_lost(&lost.unwrap_or_default(), ctx);
     }
 
+    /// Handles a timer: closes connections with overdue requests, reconnects, or retries requests after their backoff.
     pub(super) fn on_peer_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
         let peers = &mut self.peers;
         let now = ctx.now();

@@ -21,6 +21,8 @@ impl Broker {
         let mut record_errors = Vec::new();
         for (index, (partition, batch)) in request.batches.into_iter().enumerate() {
             let records = u64::from(batch.len());
+            // Only a transactional write has guards. Its transaction was verified on arrival, but a marker may have
+            // ended it since.
             let verified = match (guards.get(index), batch.sequence()) {
                 (Some(guard), Some(sequence)) if !ctx.has_bug(Bug::ProducerNotFenced) => {
                     self.check_verified(partition, sequence, *guard)
@@ -79,7 +81,8 @@ impl Broker {
         Ok(())
     }
 
-    /// Checks a producer's batch against the settings of its topic, and returns it as it will be stored.
+    /// Checks a producer's batch against the settings of its topic, and returns it as it will be stored. If single
+    /// records are invalid, adds their indexes to `record_errors`.
     fn admit(
         &mut self,
         partition: PartitionId,
@@ -88,7 +91,7 @@ impl Broker {
         record_errors: &mut Vec<(PartitionId, u32)>,
         ctx: &Ctx,
     ) -> Result<Rc<Batch>, ErrorCode> {
-        // Only a real client's batch has a payload.
+        // Real clients must not write to internal topics. Only a real client's batch has a payload.
         if batch.payload().is_some() && self.is_internal(partition) {
             return Err(ErrorCode::InvalidTopicException);
         }
@@ -120,6 +123,7 @@ impl Broker {
             }
             self.complete_fetches(append.partition, ctx);
         }
+        // A completed request may have appended again, and then its entries must stay.
         if self.appended.is_empty() {
             self.appended = appended; // keeps its capacity
         }
@@ -162,14 +166,15 @@ impl Broker {
 
         ctx.count_append(partition, &batch);
         let records = batch.offsets();
-        let segments = replica.log.segments().len();
+        let segments_before = replica.log.segments().len();
         let marker = batch.marker();
         let epoch = replica.leader_epoch;
         let base_offset = replica.write((self.id, &self.config), ctx.now(), |log| log.append(batch, epoch));
-        if replica.log.segments().len() > segments {
+        if replica.log.segments().len() > segments_before {
             ctx.record(Fact::SegmentRolled { partition, base_offset });
         }
 
+        // The append is the cause of the high watermark's advance, but not of what the caller does next.
         let cause = ctx.cause();
         ctx.record_as_cause(match marker {
             Some(marker) => Fact::MarkerWritten {
@@ -215,6 +220,7 @@ impl Broker {
         if ctx.has_bug(Bug::AcksAllByLeaderAlone) {
             parked.waits.clear();
         }
+        // Remove the partitions that already have a result from `waits`.
         parked.settle(|partition, until| self.is_replicated(partition, until));
         match parked.waits.first() {
             None => self.complete(parked, ctx),
@@ -243,6 +249,7 @@ impl Broker {
         loop {
             let replica = self.replicas.get(partition);
             let min_insync = self.min_insync_replicas(partition);
+            // The result of a write that ends at the offset `until`, or `None` while it still waits for the followers.
             let settled = |until| {
                 replica.map_or(Some(ErrorCode::NotLeaderOrFollower), |replica| {
                     replica.is_replicated(until, min_insync)
@@ -265,6 +272,8 @@ impl Broker {
         self.drain_held(ctx);
     }
 
+    /// Reports the result of an acks=all write to whoever waits for it: a producer, a transaction coordinator, or this
+    /// broker's own coordinator.
     fn complete(&mut self, parked: ParkedProduce, ctx: &mut Ctx) {
         debug_assert!(
             parked.waits.is_empty(),
@@ -315,26 +324,27 @@ impl Replica {
             .log
             .producers()
             .check(sequence, batch.len(), batch.transaction().is_some())?;
-        let Some(kept) = duplicate else {
+        let Some(original) = duplicate else {
             return Ok(None);
         };
 
         if ctx.has_bug(Bug::DuplicatesAppended) {
             return Ok(None);
         }
+        // With this injected bug, only the producer's last batch is recognised once a segment has rolled.
         if ctx.has_bug(Bug::RollForgetsBatches) && self.log.segments().len() > 1 {
             let known = self.log.producers().get(sequence.producer_id);
-            if known.and_then(ProducerState::last) != Some(kept) {
+            if known.and_then(ProducerState::last) != Some(original) {
                 return Err(ErrorCode::OutOfOrderSequenceNumber);
             }
         }
 
         ctx.record(Fact::DuplicateDropped {
             partition,
-            base_offset: kept.base_offset,
+            base_offset: original.base_offset,
             records: batch.len(),
         });
-        Ok(Some(kept.base_offset))
+        Ok(Some(original.base_offset))
     }
 
     /// Whether an injected bug skips the sequence check for this batch.

@@ -25,8 +25,8 @@ impl Broker {
             return ServedBy::Follower;
         }
         match (&request.rack, readable) {
-            // Kafka's consumer validates its position at the leader before it fetches, so a divergence takes precedence
-            // over a redirect.
+            // `UpTo` means that the consumer has not diverged. Kafka's consumer validates its position at the leader
+            // before it fetches, so a divergence takes precedence over a redirect.
             (Some(rack), Readable::UpTo(_)) if self.config.is_rack_aware => self
                 .preferred_read_replica(replica, rack, wanted.fetch_offset)
                 .map_or(ServedBy::Leader, ServedBy::PreferredReplica),

@@ -15,6 +15,8 @@ impl Broker {
         alarm.arm(ctx.now(), BrokerTimer::RemoteLogTask, ctx);
     }
 
+    /// Runs the periodic task. Leaders upload and expire segments, and every replica notes how much the remote store
+    /// has.
     pub(super) fn on_remote_log_timer(&mut self, ctx: &mut Ctx) {
         if !self.log_tasks.remote_log.rang(ctx.now()) {
             return;
@@ -30,6 +32,7 @@ impl Broker {
             let log = &mut self.replicas.or_default(partition).log;
             log.note_copied(ctx.remote_store.segments(partition));
         }
+        // An expiry may have completed a fetch, and so unmuted a connection with queued requests.
         self.drain_held(ctx);
     }
 
@@ -71,7 +74,8 @@ impl Broker {
             replica.report_deleted(partition, end, ctx);
         }
 
-        // Records that neither tier has are lost, unless an earlier leader has deleted them.
+        // The log start also skips records that neither tier has, which end at `available`. They are lost, unless an
+        // earlier leader has deleted them. The expired ones were reported above, so that they do not count as lost.
         let to = available.max(expired_end.unwrap_or(0));
         let cause = ctx.cause();
         if to > start {

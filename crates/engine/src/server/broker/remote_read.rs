@@ -101,23 +101,28 @@ impl Broker {
         self.remote_reads.add(ctx.now() + read_us.min(max_us), read, ctx);
     }
 
+    /// Finishes the reads that are due: answers a consumer's fetch, or retries a follower's read of the leader epochs
+    /// and producer state.
     pub(super) fn on_remote_read_timer(&mut self, ctx: &mut Ctx) {
         let RemoteReads { waiting, alarm } = &mut self.remote_reads;
         for (_, read) in alarm.take_due(waiting, |(at, _)| *at, BrokerTimer::RemoteRead, ctx) {
             match read {
                 RemoteRead::Fetch(parked, is_late) => self.finish_remote_fetch(&parked, is_late, ctx),
                 RemoteRead::Follower(partition, epoch, remote) => {
-                    let is_same = |replica: &Replica| replica.leader_epoch == epoch && !replica.is_leader();
-                    if self.replicas.get(partition).is_some_and(is_same) && self.read_state(partition, remote, ctx) {
+                    let follows = |replica: &Replica| replica.leader_epoch == epoch && !replica.is_leader();
+                    if self.replicas.get(partition).is_some_and(follows) && self.read_state(partition, remote, ctx) {
                         self.start_following(partition, ctx);
                         self.send_fetches(ctx);
                     }
                 }
             }
         }
+        // A response unmutes its connection, so the requests that were queued behind it can be handled.
         self.drain_held(ctx);
     }
 
+    /// Answers a fetch that has waited for the remote store. `is_late` is whether the read has exceeded
+    /// `remote.fetch.max.wait.ms`.
     fn finish_remote_fetch(&mut self, parked: &ParkedFetch, is_late: bool, ctx: &mut Ctx) {
         ctx.set_cause(parked.cause);
         let read = |wanted: &FetchPartition| {
@@ -130,6 +135,7 @@ impl Broker {
             Some((partition, replica.read_remote(partition, offset, is_late, ctx)))
         };
         let results: Vec<RemoteResult> = parked.request.partitions.iter().filter_map(read).collect();
+        // The other partitions of the fetch are read from the local logs.
         let read = self.read_parked(parked, &results, ctx.bug);
         self.answer_parked(parked, read, ctx);
     }
@@ -150,6 +156,7 @@ impl Broker {
         {
             end_offset = end_offset.max(pending.min(replica.high_watermark));
         }
+        // The follower finds the remote segment before its new start by the epoch of the last record there.
         let epoch = replica.log.epochs().at(end_offset - 1)?;
         Some(EpochEnd { epoch, end_offset })
     }
@@ -159,6 +166,7 @@ impl Broker {
     #[cold]
     pub(super) fn follow_after_store(&mut self, fetched: &FetchedPartition, ctx: &mut Ctx) -> bool {
         let partition = fetched.partition;
+        // With this error, `diverging` has the offset to start at, and the epoch of the record before it.
         let Some(EpochEnd { epoch, end_offset }) = fetched.diverging else {
             return false;
         };
@@ -171,6 +179,7 @@ impl Broker {
             .log
             .restart_after(&last, stored, [fetched.log_start, end_offset], ctx.now());
         replica.high_watermark = end_offset;
+        // If the store fails, fetch nothing until a retry has read the leader epochs and the producer state.
         if !self.read_state(partition, last, ctx) {
             self.unfollow(partition);
         }

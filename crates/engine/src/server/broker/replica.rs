@@ -226,6 +226,7 @@ impl Replica {
                 (false, PartitionLeaderState::new(state.isr.clone(), self.log.end()))
             }
         };
+        // The controller's ISR becomes the committed one, and any pending proposal is dropped.
         leading.commit(state.isr.clone());
 
         // A leader that stays keeps what it knows about each follower.
@@ -247,6 +248,7 @@ impl Replica {
         }
 
         self.role = ReplicaRole::Leader(leading);
+        // Transactions that have ended below the high watermark must not hold back the last stable offset.
         self.log.producers_mut().on_high_watermark(self.high_watermark);
         if is_new_epoch || !was_leader {
             ReplicaChange::BecameLeader

@@ -60,6 +60,8 @@ impl Broker {
             _ => return,
         };
 
+        // A partition in which the transaction is not open yet issues a guard: a unique number that the write must
+        // present after the verification. The other partitions need none.
         let mut guards = Guards::new();
         for (partition, sequence) in &writes {
             self.peers.last_guard += 1;
@@ -107,6 +109,7 @@ impl Broker {
             verify_only: !verifying.producer.bumps_epoch,
         };
         ctx.set_cause(verifying.cause);
+        // Responses are matched by their correlation id alone, so the round is always 0.
         verifying.correlation = Some(client.send(coordinator, 0, RequestBody::AddPartitionsToTxn(request), ctx));
         self.peers.verifying.push(verifying);
     }
@@ -114,6 +117,7 @@ impl Broker {
     /// Handles the transaction coordinator's response to a verification. Errors are translated into ones that the
     /// client expects for its own request (`ReplicaManager.handleProduceAppend`).
     pub(super) fn on_verified(&mut self, mut verifying: PendingVerification, error: ErrorCode, ctx: &mut Ctx) {
+        // The producer bumps its epoch with each transaction if it uses `transaction.version` 2.
         let bumps_epoch = verifying.producer.bumps_epoch;
         let error = match error {
             // The coordinator is still writing this producer's state, or the markers of its previous transaction.
@@ -128,6 +132,7 @@ impl Broker {
             error if error.is_retriable() => ErrorCode::NotEnoughReplicas,
             error => error,
         };
+        // The error applies only to the partitions that needed verification.
         for guard in &mut verifying.guards {
             if error != ErrorCode::None && matches!(guard, Ok(Some(_))) {
                 *guard = Err(error);
@@ -136,6 +141,7 @@ impl Broker {
         self.write_verified(verifying, ctx);
     }
 
+    /// Passes a request on once its verification is over. A partition whose guard is an error refuses the write.
     fn write_verified(&mut self, verifying: PendingVerification, ctx: &mut Ctx) {
         let PendingVerification {
             to,
@@ -150,6 +156,7 @@ impl Broker {
 
         // What is left is a TxnOffsetCommit, which writes only to its group's partition of `__consumer_offsets`.
         let (partition, sequence) = writes[0];
+        // Errors of the log are translated into those that a client expects from a group coordinator.
         let error = match self.check_verified(partition, sequence, guards[0]) {
             Ok(()) => return self.coordinate(CoordinatorEvent::Request(to, body), ctx),
             Err(ErrorCode::NotLeaderOrFollower | ErrorCode::UnknownTopicOrPartition) => ErrorCode::NotCoordinator,

@@ -38,8 +38,10 @@ impl Controller {
         for (broker, epoch) in unfenced {
             self.extend_session(broker, epoch, ctx);
         }
+        // Start the timers of the periodic preferred and unclean elections.
         self.await_rebalance(ctx);
         self.await_unclean_election(ctx);
+        // A new cluster still needs its initial users, ACLs and topics.
         self.write_first_access(ctx);
         self.create_wanted(ctx);
     }

@@ -64,6 +64,7 @@ impl Controller {
                 Ok(())
             }
         };
+        // The handlers make their own events the cause. What follows is caused by the request again.
         ctx.set_cause(cause);
         done
     }

@@ -27,6 +27,7 @@ impl Controller {
     pub(super) fn register(&mut self, to: ReplyTo, request: BrokerRegistrationRequest, ctx: &mut Ctx) {
         let broker = request.broker;
         if !request.version.can_run(self.features()) {
+            // A refusal has no broker epoch, so it carries 0.
             return self.answer_registration(to, ErrorCode::UnsupportedVersion, 0, ctx);
         }
         let existing = self.image.brokers.get(&broker).cloned();
@@ -51,6 +52,7 @@ impl Controller {
 
         ctx.record_as_cause(Fact::BrokerRegistered { broker });
         self.end_last_incarnation(broker, existing.as_ref(), request.previous_broker_epoch, ctx);
+        // The broker epoch is the offset of the registration record, which is written next.
         let epoch = self.image.offset;
         debug_assert!(
             existing.is_none_or(|existing| existing.epoch < epoch),
@@ -80,6 +82,7 @@ impl Controller {
         clean_shutdown_of: Option<BrokerEpoch>,
         ctx: &mut Ctx,
     ) {
+        // The fencing causes only the changes below, so the earlier cause is restored at the end.
         let cause = ctx.cause();
         if existing.is_some_and(|existing| !existing.fenced) {
             let why = FenceWhy::Restarted;
@@ -140,6 +143,7 @@ impl Controller {
     fn control_state(&self, request: &BrokerHeartbeatRequest) -> (BrokerControlState, BrokerControlState) {
         let broker = request.broker;
         let fenced = self.image.brokers.get(&broker).is_none_or(|state| state.fenced);
+        // Set during a controlled shutdown: the metadata offset that the other brokers must apply before it may end.
         let shut_down_at = self.active_state.sessions.get(broker).and_then(|s| s.shut_down_at);
         let leads = || self.image.partitions.values().any(|state| state.leader == Some(broker));
         match shut_down_at {
@@ -198,6 +202,7 @@ impl Controller {
         };
         self.write(record, ctx.cause());
         self.change_partitions(|_, state| state.leader.is_none(), PartitionChangeReason::Changed, ctx);
+        // A topic of the run may have waited for enough active brokers.
         self.create_wanted(ctx);
     }
 

@@ -19,30 +19,32 @@ impl Controller {
         // Only Kafka 3.9 supports this config, so there it bypasses the checks of the later versions.
         let is_of_3_9 =
             |entry: &&ConfigEntry| self.version() == KafkaVersion::V3_9 && *entry.name == *REMOVED_TIMESTAMP_LIMIT;
-        let (removed, entries): (Vec<&ConfigEntry>, Vec<&ConfigEntry>) = entries.iter().partition(is_of_3_9);
+        let (unchecked, entries): (Vec<&ConfigEntry>, Vec<&ConfigEntry>) = entries.iter().partition(is_of_3_9);
         let mut entries = check_configs(&Vec::from_iter(entries.into_iter().cloned()))?;
-        entries.extend(removed.into_iter().cloned());
+        entries.extend(unchecked.into_iter().cloned());
         let entries = &entries;
         let Some(first) = entries.first() else { return Ok(()) };
         if !self.image.configs.has_capacity_for(entries) {
             return Err(ErrorCode::PolicyViolation);
         }
 
-        let mut concerned = Vec::new();
+        // A resource is `topics/NAME`, one broker, or `ALL_BROKERS` for the defaults of the cluster.
+        let mut affected_topics = Vec::new();
         if let Some(name) = first.resource.strip_prefix("topics/") {
             let topic = self.topic_named(name)?;
             self.configure_topic(topic, entries, ctx)?;
-            concerned.push(topic);
+            affected_topics.push(topic);
         } else if *first.resource == *ALL_BROKERS {
-            concerned.extend(self.image.topics.keys());
+            affected_topics.extend(self.image.topics.keys());
         }
         for entry in entries {
             self.write(MetadataRecord::Config(entry.clone()), ctx.cause());
         }
 
-        // Replicas that left the ISR under the old minimum may lack committed records (KIP-966).
+        // A change of `min.insync.replicas` empties the ELR: replicas that left the ISR under the old minimum may lack
+        // committed records (KIP-966).
         if entries.iter().any(|entry| *entry.name == *MINIMUM) {
-            for topic in concerned {
+            for topic in affected_topics {
                 self.clear_eligible(topic, ctx);
             }
         }

@@ -78,6 +78,7 @@ impl Controller {
         if feature == Feature::Kraft && level < current && self.version() != KafkaVersion::V3_9 {
             return Err(FeatureRefusal::IsFinal);
         }
+        // A downgrade must not pass a level that has changed the format of the metadata records.
         if feature == Feature::Metadata && ONE_WAY.iter().any(|step| level < *step && *step <= current) {
             return Err(FeatureRefusal::LosesMetadata(current));
         }
@@ -132,6 +133,7 @@ impl Controller {
             }
         }
 
+        // ELR needs `min.insync.replicas` as a cluster-level config.
         if levels.has(Feature::EligibleLeaders) && !before.has(Feature::EligibleLeaders) {
             self.take_over_minimum(ctx);
         }
@@ -146,6 +148,7 @@ impl Controller {
         let of_brokers = self.image.configs.all().iter().filter(|entry| {
             *entry.name == *MINIMUM && entry.resource.starts_with(ALL_BROKERS) && *entry.resource != *ALL_BROKERS
         });
+        // Each change is a resource and its new value. `None` deletes the config.
         let mut changes: Vec<_> = of_brokers.map(|entry| (entry.resource.clone(), None)).collect();
         if self.image.configs.min_insync_replicas().is_none() && !self.config.formatted.bootstraps_min_isr() {
             let minimum = self.config.own_min_insync_replicas;

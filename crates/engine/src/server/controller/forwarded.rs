@@ -26,23 +26,25 @@ impl Controller {
         self.answer_when_committed(to, ResponseBody::Envelope(result), ctx);
     }
 
+    /// Validates a forwarded request and applies it. Most are converted to the equivalent [`AdminRequest`].
     fn carry_out(&mut self, request: &ForwardedRequest, ctx: &mut Ctx) -> Result<(), AdminRefusal> {
         let request = match request {
             ForwardedRequest::CreateTopic(topic) => return self.create_for_client(topic, ctx),
             ForwardedRequest::DeleteTopic(name) => {
                 check_not_internal(name)?;
+                // A topic of the setup that is still waiting to be created must not come back.
                 self.forget_wanted(name);
                 AdminRequest::DeleteTopic(name.clone())
             }
             ForwardedRequest::CreatePartitions { topic, count, replicas } => {
                 check_not_internal(topic)?;
                 let replica_counts: Vec<usize> = replicas.iter().map(Vec::len).collect();
-                let by_hand = if replicas.is_empty() {
+                let manual_counts = if replicas.is_empty() {
                     None
                 } else {
                     Some(&replica_counts[..])
                 };
-                check_new_partitions(topic, (*count).into(), by_hand, &self.image)?;
+                check_new_partitions(topic, (*count).into(), manual_counts, &self.image)?;
                 self.check_registered(replicas.iter().flatten())?;
                 let before = self.image.topic(topic).map_or(*count, |(_, state)| state.partitions);
                 self.check_capacity(count.saturating_sub(before).into())?;
@@ -82,6 +84,7 @@ impl Controller {
                         partition: partition.index,
                         replicas: replicas.clone(),
                     },
+                    // A request without replicas cancels the reassignment.
                     _ => AdminRequest::CancelReassignment(*partition),
                 }
             }
@@ -112,6 +115,7 @@ impl Controller {
         self.check_registered(topic.replicas.iter().flatten())?;
         let configs = topic.config_entries();
         self.check_entries(&configs)?;
+        // The forwarding broker has filled in the defaults, so only a manual assignment has no partition count.
         let partitions = topic.partitions.map_or(topic.replicas.len(), usize::from);
         self.check_capacity(partitions)?;
 
@@ -165,6 +169,8 @@ impl Controller {
             entries.push(entry(name, self.changed_value(resource, name, change)?));
         }
 
+        // With eligible leader replicas, `min.insync.replicas` can be neither set for one broker nor deleted for the
+        // cluster, whose `broker` is empty.
         if let Some(broker) = resource.strip_prefix("brokers/")
             && self.keeps_eligible_leaders()
         {
@@ -233,6 +239,7 @@ impl Controller {
             }
         }
         check_configs(entries)?;
+        // The configs of tiered storage depend on each other, so they are checked with the topic's current ones.
         if let Some(topic) = entries.first().and_then(|entry| entry.resource.strip_prefix("topics/")) {
             let log = self.image.topic(topic).and_then(|(_, state)| state.log.clone());
             let mut changes = entries.iter().map(|entry| (&*entry.name, entry.value.as_deref()));

@@ -91,6 +91,7 @@ impl Controller {
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
+            // A controller exits if its Kafka version is too old for the feature levels in its metadata log.
             Input::Start if self.ends_as_too_old(ctx) => return,
             Input::Start => self.quorum.start(ctx),
             Input::Message { from, message } => self.on_message(from, message, ctx),
@@ -98,6 +99,8 @@ impl Controller {
             Input::Command(command) => self.on_command(command, ctx),
             Input::Timer(_) | Input::LocalCall(_) => {}
         }
+        // The quorum runs its due actions first. The controller then becomes active or resigns, and applies what is
+        // committed. Last, the quorum answers parked fetches and sets its timer.
         self.quorum.poll(ctx);
         self.follow_quorum(ctx);
         self.quorum.settle(ctx);
@@ -147,6 +150,7 @@ impl Controller {
         let to = ReplyTo {
             node: from,
             channel: request.channel,
+            // Only brokers count the generations of a connection.
             connection: 0,
             correlation: request.correlation,
         };

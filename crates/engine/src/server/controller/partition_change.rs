@@ -151,13 +151,14 @@ impl<'a> PartitionChange<'a> {
     #[must_use]
     pub fn build(mut self, is_active: impl Fn(BrokerId) -> bool) -> Option<NextPartitionState> {
         self.complete_reassignment();
+        // This updates the ELR, from which the election may choose.
         self.keep_eligible();
         let elected = self.elect(&is_active);
-        let moved = elected.leader != self.before.leader;
+        let leader_changed = elected.leader != self.before.leader;
 
         let mut unclean_isr = None;
         let mut recovery = self.recovery;
-        if moved && let Some(leader) = elected.leader {
+        if leader_changed && let Some(leader) = elected.leader {
             if elected.unclean {
                 unclean_isr = Some(vec![leader]);
                 // A recovery state proposed by the leader (KIP-704) has precedence.
@@ -180,7 +181,7 @@ impl<'a> PartitionChange<'a> {
         // Each new leader gets a new epoch. So does a removal of replicas, because it tells them that they are no
         // longer followers. A smaller ISR needs no new epoch since 3.6 (KAFKA-15021).
         let leaves = |replica: &BrokerId| !self.replicas.contains(replica);
-        let renewed = !moved && self.before.replicas.iter().any(leaves);
+        let renews_epoch = !leader_changed && self.before.replicas.iter().any(leaves);
         let mut next = PartitionState {
             last_known_leader: self.before.last_known_leader,
             replicas: self.replicas.into(),
@@ -197,17 +198,17 @@ impl<'a> PartitionChange<'a> {
             remember_leader(self.before, &mut next);
         }
 
-        if !renewed && next == *self.before {
+        if !renews_epoch && next == *self.before {
             return None;
         }
         next.partition_epoch += 1;
-        if (moved || renewed) && self.rules.bug != Some(Bug::EpochNotBumped) {
+        if (leader_changed || renews_epoch) && self.rules.bug != Some(Bug::EpochNotBumped) {
             next.leader_epoch += 1;
         }
         let leadership = match elected.leader {
-            Some(leader) if moved => Leadership::Elected(leader, elected.how),
-            None if moved => Leadership::Lost,
-            _ if renewed => Leadership::Renewed,
+            Some(leader) if leader_changed => Leadership::Elected(leader, elected.how),
+            None if leader_changed => Leadership::Lost,
+            _ if renews_epoch => Leadership::Renewed,
             _ => Leadership::Kept,
         };
         Some(NextPartitionState {
@@ -242,7 +243,8 @@ impl<'a> PartitionChange<'a> {
     }
 
     /// Elects a leader (`electLeader`): the current one if it is eligible, else the first eligible replica in
-    /// assignment order, else the last known leader, else, if allowed, the first live replica.
+    /// assignment order, else the last known leader, else, if allowed, the first live replica. A preferred election
+    /// tries the first replica before all of these.
     fn elect(&self, is_active: &impl Fn(BrokerId) -> bool) -> Elected {
         let clean = |leader, how| Elected {
             leader: Some(leader),
@@ -254,6 +256,7 @@ impl<'a> PartitionChange<'a> {
             how,
             unclean: true,
         };
+        // A replica is eligible if it is in the ISR, or in the ELR while the ISR is empty.
         let eligible = |broker: &BrokerId| self.is_eligible(*broker) && is_active(*broker);
         let from = if self.isr.is_empty() {
             Election::FromElr

@@ -103,8 +103,10 @@ impl Controller {
     /// Writes a partition's new state to the metadata log, and records its effects in the trace.
     pub(super) fn commit_change(&mut self, partition: PartitionId, changed: NextPartitionState, ctx: &mut Ctx) {
         let NextPartitionState { state, leadership } = changed;
+        // The last event recorded below becomes the cause of the metadata record.
         let mut because = ctx.cause();
         if let Some(before) = self.image.partitions.get(&partition) {
+            // An injected bug may break the rules on purpose.
             if ctx.bug.is_none() {
                 assert_legal_change(before, &state);
             }

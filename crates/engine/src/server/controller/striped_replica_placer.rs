@@ -207,6 +207,7 @@ struct RackList {
 }
 
 impl RackList {
+    /// Groups the brokers by rack, and draws where the rotation starts in each broker list and among the racks.
     fn new(random: &mut JavaRandom, brokers: &[UsableBroker], rack_order: &[Option<&str>]) -> Self {
         let names = distinct_racks(rack_order, brokers);
         let mut racks: Vec<Rack> = names.iter().map(|_| Rack::default()).collect();
@@ -226,6 +227,7 @@ impl RackList {
             rack.fenced.initialize(random);
             rack.unfenced.initialize(random);
         }
+        // The racks draw in the order of `rack_order`, but take their turns in the order of their names.
         let mut turns: Vec<usize> = (0..names.len()).collect();
         sort_by(&mut turns, |&a, &b| compare_names(names[a], names[b]));
         let unfenced_brokers = brokers.iter().filter(|broker| !broker.fenced).count();
@@ -240,6 +242,9 @@ impl RackList {
     }
 
     /// Places the replicas of one partition. Needs an unfenced broker, and at least as many brokers as replicas.
+    ///
+    /// `epoch` counts the partitions since the last shuffle. In each epoch, a broker list hands out each of its brokers
+    /// once, starting one broker further on. `offset` is the turn of the rack that should have the leader.
     ///
     /// The loops always end: a broker list returns `None` only after it was used up in this epoch, or was last used in
     /// an earlier epoch 0. The lists had enough brokers for the previous partition and start again for this one.

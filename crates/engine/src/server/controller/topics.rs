@@ -62,6 +62,7 @@ impl Controller {
         };
 
         let topic = TopicId(self.image.next_topic_id);
+        // The creation is the cause of the records below. The caller's cause is restored at the end.
         let cause = ctx.cause();
         let created = ctx.record_as_cause(Fact::TopicCreated { topic, partitions });
         self.write(

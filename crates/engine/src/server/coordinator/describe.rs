@@ -17,6 +17,7 @@ impl Group {
             target: None,
         };
         let mut members: Vec<MemberDescription> = self.members.iter().map(classic).collect();
+        // The members that use the consumer protocol also have an epoch and a target assignment.
         for member in self.consumer_protocol.iter().flat_map(|group| group.members()) {
             members.push(MemberDescription {
                 member: member.id.clone(),

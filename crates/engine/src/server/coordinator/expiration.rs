@@ -13,14 +13,14 @@ impl Group {
     /// its offset while it runs.
     pub(super) fn expire_offsets(&mut self, turn: &mut ShardContext) {
         let retention_us = u64::from(turn.config.offsets_retention_minutes) * 60_000_000;
-        let Some(until_us) = turn.ctx.now().checked_sub(retention_us) else {
+        let Some(cutoff_us) = turn.ctx.now().checked_sub(retention_us) else {
             return;
         };
-        if self.state() != GroupStateName::Empty || self.state_since_us > until_us {
+        if self.state() != GroupStateName::Empty || self.state_since_us > cutoff_us {
             return;
         }
 
-        let is_old = |(_, at_us): &(&PartitionId, &u64)| **at_us <= until_us;
+        let is_old = |(_, at_us): &(&PartitionId, &u64)| **at_us <= cutoff_us;
         let old = self.committed_at.iter().filter(is_old).map(|(partition, _)| *partition);
         // An offset that an open transaction may still change does not expire.
         let expired: Vec<PartitionId> = old

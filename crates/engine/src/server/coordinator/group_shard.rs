@@ -112,6 +112,7 @@ impl Shard for GroupShard {
     fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext) {
         let group = match timer {
             CoordinatorTimer::JoinPhase { group, .. } | CoordinatorTimer::SyncPhase { group, .. } => group,
+            // These can remove a member and so raise the group epoch, which needs current partition counts.
             CoordinatorTimer::Session { group, .. } | CoordinatorTimer::Revocation { group, .. } => {
                 self.learn_topics(turn.image);
                 group
@@ -143,6 +144,7 @@ impl Shard for GroupShard {
             return;
         }
         let groups = u32::try_from(found.len()).unwrap_or(u32::MAX);
+        // The load is the cause only of what happens while its groups are restored.
         let cause = turn.ctx.cause();
         turn.ctx.record_as_cause(Fact::CoordinatorLoaded { partition, groups });
         for (id, found) in found {
@@ -166,6 +168,7 @@ impl Shard for GroupShard {
         }
     }
 
+    /// Applies the `result` of a write to its group: finishes what waited for the write, or undoes its changes.
     fn stored(&mut self, write: &mut CoordinatorWriteEvent, result: Result<(), ErrorCode>, turn: &mut ShardContext) {
         // The log commits in order, so this write also commits the earlier ones that had timed out.
         let is_committed = |late: &mut CoordinatorWriteEvent| {
@@ -196,13 +199,14 @@ impl Shard for GroupShard {
                 group.undo(before, *revision, turn);
             }
             // Only an append that is refused immediately fails this way, so its pending offsets are the last in the
-            // list.
+            // list. Its `end` is still 0, because it never got into the log.
             (AfterWrite::PendingOffsets(count), Some(group)) if is_undone && write.end == 0 => {
                 group
                     .pending_offsets
                     .truncate(group.pending_offsets.len().saturating_sub(*count));
             }
             (AfterWrite::Deletion(group), _) if is_undone => self.restore_deleted(group, turn),
+            // An OffsetFetch that has waited for earlier writes gets the offsets as they are now.
             (AfterWrite::Read, group) => {
                 if let Some((_, body @ ResponseBody::OffsetFetch(_))) = &mut write.response {
                     *body = offsets_answer(group.as_deref());
@@ -312,8 +316,8 @@ impl GroupShard {
     }
 }
 
-/// The group of a request, and whether the request may create it. Only a join without a member id, or a commit from
-/// outside any group, may do so: a request with a member id refers to a group that no longer exists.
+/// The group of a request, and whether the request may create it. Only the first join of a member, or a commit from
+/// outside any group, may do so: any later request of a member refers to a group that no longer exists.
 fn group_of(body: &RequestBody) -> Option<(&GroupId, bool)> {
     Some(match body {
         RequestBody::JoinGroup(request) => (&request.group, request.member.is_empty()),

@@ -35,6 +35,7 @@ impl Group {
         } else if request.member.is_empty() {
             self.join_without_id(reply_to, request, turn);
         } else if let Some(index) = self.pending_with(&request) {
+            // This is the second JoinGroup of a new dynamic member, with the id that it was given.
             let pending = self.pending.remove(index);
             self.add_joining(reply_to, request, pending, turn);
         } else {
@@ -84,6 +85,7 @@ impl Group {
     /// that have joined count, so a group that is too large drops the members that rejoin last.
     fn accepts(&mut self, id: &MemberId, is_dynamic: bool, max_size: u32) -> bool {
         let max_size = max_size as usize;
+        // A new dynamic member first gets a pending id, and the number of those is limited too.
         if id.is_empty() && is_dynamic && self.pending.len() >= max_size {
             return false;
         }
@@ -125,6 +127,7 @@ impl Group {
         pending: PendingMember,
         turn: &mut ShardContext,
     ) {
+        // A member that joins during the initial rebalance delay extends that delay.
         if self.state == GroupStateName::PreparingRebalance && self.previous_state == GroupStateName::Empty {
             self.new_member_added = true;
         }
@@ -144,6 +147,7 @@ impl Group {
             owes_sync: false,
             session: pending.session,
         };
+        // The member cannot send heartbeats while its JoinGroup waits, so its own session timeout does not apply yet.
         member
             .session
             .extend(NEW_MEMBER_JOIN_TIMEOUT_US, self.number, member.number, turn.ctx);
@@ -173,7 +177,8 @@ impl Group {
             }
         };
         if missed_the_response {
-            let answer = self.join_answer(&request.member, false);
+            let came_back = false; // Only a restarted static member comes back.
+            let answer = self.join_answer(&request.member, came_back);
             return turn.reply(reply_to, answer);
         }
 

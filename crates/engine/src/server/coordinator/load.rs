@@ -73,6 +73,9 @@ pub(super) fn replay(log: &mut dyn Iterator<Item = LogEntry>) -> ShortMap<GroupI
     found
 }
 
+/// Applies a record of `__consumer_offsets` to the groups found so far. An offset that a producer wrote in a
+/// `transaction` stays pending until its marker. A group has either classic metadata or the consumer protocol, so a
+/// record of one kind clears the other.
 fn replay_record(
     record: &CoordinatorRecord,
     transaction: Option<ProducerId>,

@@ -67,6 +67,7 @@ impl Group {
 
         let write = CoordinatorWriteEvent {
             partition: self.partition,
+            // `Coordinator::appended` sets this once the batch is in the log.
             end: 0,
             response: Some((reply_to, ResponseBody::TxnOffsetCommit(ErrorCode::None))),
             writer: self.number,

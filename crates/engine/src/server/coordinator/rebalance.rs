@@ -40,6 +40,7 @@ impl Group {
     /// together would cause one rebalance each.
     pub(super) fn prepare_rebalance(&mut self, turn: &mut ShardContext) {
         let previous = self.state;
+        // Stop waiting for the SyncGroup of a static member that was replaced.
         self.lost_sync = false;
         self.transition(GroupStateName::PreparingRebalance, turn);
         if previous == GroupStateName::CompletingRebalance {
@@ -74,12 +75,15 @@ impl Group {
     /// Handles the end of the join phase. The initial delay is extended if a member has joined meanwhile
     /// (`tryCompleteInitialRebalanceElseSchedule`).
     pub(super) fn join_phase_over(&mut self, round: u32, turn: &mut ShardContext) {
+        // The timer of an earlier join phase has another `round`, and is ignored.
         let Some(phase) = self.join_phase.filter(|phase| phase.round == round) else {
             return;
         };
         match phase.initial {
             Some(InitialDelay { delay_us, remaining_us }) if self.new_member_added && remaining_us > 0 => {
                 self.new_member_added = false;
+                // `delay_us` is the wait that has just ended, and `remaining_us` is what is left of the rebalance
+                // timeout.
                 let next_us = turn.config.initial_rebalance_delay_us.min(remaining_us);
                 let remaining_us = remaining_us.saturating_sub(delay_us);
                 self.wait_for_joins(
@@ -122,12 +126,14 @@ impl Group {
             return self.wait_for_joins(self.rebalance_timeout_us(), None, turn);
         }
 
+        // Tests can inject a bug that keeps the generation at 1.
         if self.generation == 0 || !turn.ctx.has_bug(Bug::GenerationNotBumped) {
             self.generation += 1;
         }
         self.choose_protocol(turn);
         if self.members.is_empty() {
             self.transition(GroupStateName::Empty, turn);
+            // Store the empty group, without assignments. No request waits for this write.
             return self.store(vec![self.metadata_record(&[])], AfterWrite::Nothing, None, turn);
         }
         debug_assert!(
@@ -137,8 +143,9 @@ impl Group {
         debug_assert!(self.protocol.is_some(), "the members have an assignor in common");
 
         self.transition(GroupStateName::CompletingRebalance, turn);
+        let came_back = false;
         for index in 0..self.members.len() {
-            let answer = self.join_answer(&self.members[index].id, false);
+            let answer = self.join_answer(&self.members[index].id, came_back);
             let member = &mut self.members[index];
             member.is_new = false;
             member.owes_sync = true;

@@ -41,6 +41,7 @@ impl Group {
     pub(super) fn metadata_record(&self, assignments: &[MemberAssignment]) -> (CoordinatorRecord, u32) {
         let leader = self.leader().map(|leader| leader.id.clone());
         let partitions: usize = assignments.iter().map(|own| own.assignment.partitions.len()).sum();
+        // The constants are sizes in bytes. A member has a subscription and an assignment, of the same base size.
         let mut bytes = GROUP + length(&self.id) + leader.as_deref().map_or(0, length);
         bytes += u32::try_from(partitions).unwrap_or(u32::MAX).saturating_mul(PARTITION);
         let members = self.members.iter().filter_map(|member| {
@@ -78,7 +79,7 @@ impl Group {
     ) {
         let write = CoordinatorWriteEvent {
             partition: self.partition,
-            end: 0,
+            end: 0, // Filled in once the offset to wait for is known.
             response,
             writer: self.number,
             then,
@@ -110,6 +111,7 @@ pub(super) fn batch_of(
         is_transactional: producer.is_some(),
         ..BatchFormat::default()
     };
+    // The batch has no size limit, so `try_add` accepts every record.
     let mut batch = BatchBuilder::new(now, u32::MAX).with_format(format);
     for (content, value_bytes) in &records {
         let record = Record {
@@ -122,6 +124,8 @@ pub(super) fn batch_of(
         };
         batch.try_add(record, now, dictionary);
     }
+    // The records above only give the batch its size; their contents travel beside them. The ordinal is 0, because it
+    // counts only the records of producers.
     let records = records.into_iter().map(|(record, _)| record).collect();
     batch
         .with_coordinator_records(records)

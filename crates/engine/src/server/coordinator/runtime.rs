@@ -116,6 +116,7 @@ impl Coordinator {
     /// # Panics
     /// On a request that no shard handles.
     pub fn on(&mut self, event: CoordinatorEvent, image: &MetadataImage, ctx: &mut Ctx) -> Vec<CoordinatorEffect> {
+        // This refusal applies only if the broker turns out to be the request's coordinator.
         let refusal = match &event {
             CoordinatorEvent::Request(_, body) => {
                 self.lacks_feature(body, image).or_else(|| self.wrong_group_type(body))
@@ -134,6 +135,7 @@ impl Coordinator {
         if is_for_share_group {
             shards.next();
         }
+        // Whether the shard keeps its state in this partition's topic.
         let uses = |shard: &dyn Shard, partition: PartitionId| {
             let topic = image.topics.get(&partition.topic);
             topic.is_some_and(|topic| *topic.name == *shard.topic())
@@ -158,6 +160,7 @@ impl Coordinator {
                 }
             }
             CoordinatorEvent::Marked(id, decision, partitions) => {
+                // The markers of a transaction have been written. `shards` must give up its borrows first.
                 drop(shards);
                 self.transactions.marked(&id, decision, &partitions, &mut turn);
             }
@@ -224,6 +227,7 @@ impl Coordinator {
             }
             _ => return None,
         };
+        // The image has feature levels only if they were changed since the cluster was formatted.
         let levels = image.features.unwrap_or(self.config.formatted);
         if levels.has(feature) { None } else { Some(error) }
     }
@@ -357,6 +361,8 @@ impl ShardContext<'_, '_> {
         if let Some(batch) = batch {
             self.effects.push(CoordinatorEffect::Store(token, partition, batch));
         } else {
+            // Wait for the end of the last uncommitted batch. `unsettled` covers those that no request waits for, after
+            // loading or a timeout.
             let batches = self
                 .writes(partition)
                 .filter(|write| !matches!(write.then, AfterWrite::Read));

@@ -68,6 +68,7 @@ impl Group {
         if self.uses_consumer_protocol() {
             return self.consumer_session_alarm(number, turn);
         }
+        // A pending member has got its id, but has not joined with it yet. The join phase may be waiting only for it.
         if let Some(index) = self.pending.iter().position(|pending| pending.number == number) {
             if self.pending[index].session.has_run_out(self.number, number, turn.ctx) {
                 self.pending.remove(index);
@@ -79,6 +80,7 @@ impl Group {
         let Some(member) = self.members.iter_mut().find(|member| member.number == number) else {
             return;
         };
+        // A member that waits for a JoinGroup or SyncGroup response counts as alive, unless it is new.
         if member.session.has_run_out(group, number, turn.ctx) && !member.counts_as_alive() {
             let node = member.node;
             turn.ctx.record_as_cause(Fact::MemberRemoved {

@@ -49,6 +49,7 @@ impl ShareShard {
 
     /// Describes a share group for an administrator. The group must [exist](Self::has).
     pub(crate) fn describe(&self, id: &GroupId, image: &MetadataImage) -> GroupDescription {
+        // A group that exists only through its share state is described as one without members.
         let empty = ShareGroup::new(id.clone(), 0);
         let group = self.get(id).unwrap_or(&empty);
         let member = |member: &ShareGroupMember| {
@@ -121,6 +122,8 @@ impl ShareShard {
         topics
     }
 
+    /// Handles a ShareGroupHeartbeat, and creates the group if it is missing. `partition` is the partition of the
+    /// offsets topic that the group belongs to.
     fn heartbeat(
         &mut self,
         partition: PartitionId,
@@ -142,6 +145,7 @@ impl ShareShard {
         let adopts_until_us = if ready.is_empty() { 0 } else { until };
         let index = self.find_or_create(partition, id, adopts_until_us)?;
         let (_, group) = &mut self.groups[index];
+        // A member leaves with a negative epoch.
         let has_changed = if request.epoch < 0 {
             group.leave(request.member, now)?
         } else {
@@ -176,6 +180,7 @@ impl ShareShard {
         Ok(())
     }
 
+    /// Carries out a request about a share group, and returns its response.
     fn answer(
         &mut self,
         partition: PartitionId,

@@ -58,7 +58,7 @@ impl Group {
             .find(|member| member.instance.as_ref() == Some(instance))
     }
 
-    /// Handles a join with the instance id of a member, but without a member id: the member gets a new id
+    /// Handles a join with the instance id of the member `number`, but without a member id: the member gets a new id
     /// (`updateStaticMemberThenRebalanceOrCompleteJoin`).
     pub(super) fn rejoin_static_member(
         &mut self,
@@ -88,8 +88,8 @@ impl Group {
         }
     }
 
-    /// Replaces a static member's process (`ClassicGroup.replaceStaticMember`). Pending requests with the old id are
-    /// fenced.
+    /// Replaces the process of the static member `number` (`ClassicGroup.replaceStaticMember`). Pending requests with
+    /// the old id are fenced. Returns what is needed to undo this if the new id cannot be stored.
     fn replace(
         &mut self,
         number: u32,
@@ -169,7 +169,8 @@ impl Group {
         member.join = None;
         let Err(error) = result else {
             let id = member.id.clone();
-            let answer = self.join_answer(&id, true);
+            let came_back = true;
+            let answer = self.join_answer(&id, came_back);
             return turn.reply(reply_to, answer);
         };
         member.id = former.id;

@@ -98,6 +98,7 @@ impl Quorum {
         }
     }
 
+    /// Responds to a vote or pre-vote request from another voter. A granted pre-vote binds nobody, and is not stored.
     pub(super) fn on_vote_request(&mut self, to: ReplyTo, request: &VoteRequest, ctx: &mut Ctx) {
         if to.node != NodeId::Controller(request.candidate) || !self.peers.contains(request.candidate) {
             return;

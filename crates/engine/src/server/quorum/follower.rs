@@ -23,11 +23,13 @@ impl Quorum {
             leader,
             deadline_us: ctx.now() + self.config.fetch_timeout_us,
             has_fetched: false,
+            // The event that the trace names as the cause if the fetch timeout expires.
             waits_for: ctx.cause(),
         };
         self.become_state(EpochState::Follower(following), ctx);
     }
 
+    /// Sends the next fetch, if this voter is a follower and may send to its leader now.
     pub(super) fn fetch_from_leader(&mut self, now: Micros, ctx: &mut Ctx) {
         let EpochState::Follower(FollowerState { leader, .. }) = self.state else {
             return;
@@ -44,11 +46,14 @@ impl Quorum {
         };
         let sent = self.ask(leader, RequestBody::FetchMetadataLog(request), ctx);
         if let EpochState::Follower(following) = &mut self.state {
+            // If the fetch timeout expires, the trace names this request as its cause.
             following.waits_for = sent;
         }
     }
 
+    /// Handles the response of the voter `from` to a fetch: truncates a diverging log, or appends the records.
     pub(super) fn on_fetched(&mut self, from: u8, fetched: FetchMetadataResponse, ctx: &mut Ctx) {
+        // Stop if the response is from an old epoch, or if its epoch or leader has changed the state of this voter.
         if !self.handle_reported_epoch(fetched.epoch, fetched.leader, ctx) {
             return;
         }
@@ -95,6 +100,7 @@ impl Quorum {
     /// Handles a leader's resignation. The follower with the longest log asks for votes at once, the others
     /// after a backoff (`KafkaRaftClient.endEpochElectionBackoff`).
     pub(super) fn on_end_epoch(&mut self, to: ReplyTo, request: QuorumEpochRequest, ctx: &mut Ctx) {
+        // Validate the sender, and take over its epoch if that is newer.
         let error = self.hear_leader(to, request, ctx);
         let deadline_us = ctx.now()
             + successor_backoff(
@@ -106,6 +112,7 @@ impl Quorum {
             && let EpochState::Follower(following) = &mut self.state
             && following.leader == request.leader
         {
+            // The fetch timeout starts the election, so bring it forward, with the resignation as its cause.
             following.deadline_us = following.deadline_us.min(deadline_us);
             following.waits_for = ctx.cause();
         }

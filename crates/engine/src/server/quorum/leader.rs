@@ -94,6 +94,7 @@ impl Quorum {
         let request = QuorumEpochRequest {
             epoch: self.epoch,
             leader: self.me,
+            // Only EndQuorumEpoch uses this.
             successor_rank: 0,
         };
         for voter in untold {
@@ -122,6 +123,8 @@ impl Quorum {
         self.become_state(state, ctx);
     }
 
+    /// After resigning, sends EndQuorumEpoch to the voters that do not know yet, each with its rank among the preferred
+    /// successors.
     pub(super) fn send_end_epoch(&mut self, now: Micros, ctx: &mut Ctx) {
         let EpochState::Resigned { untold, successors, .. } = &self.state else {
             return;

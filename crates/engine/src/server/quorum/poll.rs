@@ -85,6 +85,7 @@ impl Quorum {
         }
     }
 
+    /// Returns the next time after `now` at which the voter has to act, if any.
     fn next_deadline(&self, now: Micros) -> Option<Micros> {
         let begin_epoch_due = match &self.state {
             EpochState::Leader(leading) => leading
@@ -100,6 +101,7 @@ impl Quorum {
             self.stops_by,
             self.peers.next_deadline(now),
         ];
+        // A deadline of `Micros::MAX` means never.
         deadlines
             .into_iter()
             .flatten()

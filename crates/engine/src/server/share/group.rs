@@ -99,8 +99,10 @@ impl ShareGroup {
         let member = request.member;
         let session_until_us = now + config.session_timeout_us;
         let index = self.members.iter().position(|known| known.member == member);
-        // An unknown member that already has an epoch may have joined at the previous coordinator.
+        // An unknown member that already has an epoch may have joined at the previous coordinator. It is accepted until
+        // `adopts_until_us`, because Kafka's coordinator would load it from its log.
         let is_adopted = index.is_none() && request.epoch > 0;
+        // Assignments are at least `assignment_interval_us` apart, except for the first member and for an adopted one.
         let needs_no_delay = self.members.is_empty() || is_adopted;
         match (index, &request.topics) {
             (Some(_), _) if request.epoch > self.assignment_epoch() => return Err(ErrorCode::FencedMemberEpoch),
@@ -186,6 +188,7 @@ impl ShareGroup {
         self.assignment_epoch = self.epoch;
         self.assigned_at_us = Some(now);
 
+        // `topics` pairs each name with the partitions that are ready. A topic without any cannot be assigned yet.
         let subscriber = |member: &ShareGroupMember| {
             let subscribed = self.topics.iter().filter(|(name, _)| member.topics.contains(name));
             Subscriber {

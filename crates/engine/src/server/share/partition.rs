@@ -128,18 +128,20 @@ impl SharePartition {
             AcquireMode::RecordLimit => max_records,
         };
         let mut acquired = Vec::new();
-        let mut passed = self.next_fetch_offset();
+        // The offsets between `scanned_to` and the next record in the log have no record, and are archived.
+        let mut scanned_to = self.next_fetch_offset();
         for entry in entries {
             if acquired.len() >= max_records {
                 break;
             }
             for offsets in entry.offset_ranges() {
-                self.archive_missing(passed..offsets.start);
-                passed = offsets.end;
+                self.archive_missing(scanned_to..offsets.start);
+                scanned_to = offsets.end;
                 let first = offsets.start.max(self.start);
                 let end = offsets.end.min(limits.up_to);
                 let before = acquired.len();
 
+                // Released records come first, and then those beyond `self.end()`, which were never acquired.
                 let mut has_capacity = self.acquire_again(member, (first, end), now, max_acquired, &mut acquired);
                 if has_capacity && end > self.end() {
                     let new = (first.max(self.end()), end);
@@ -150,8 +152,8 @@ impl SharePartition {
                     return self.ranges(&acquired);
                 }
             }
-            self.archive_missing(passed..entry.end_offset().min(limits.up_to));
-            passed = entry.end_offset();
+            self.archive_missing(scanned_to..entry.end_offset().min(limits.up_to));
+            scanned_to = entry.end_offset();
         }
         self.ranges(&acquired)
     }
@@ -176,6 +178,8 @@ impl SharePartition {
             }
         }
         self.move_start();
+        // The start offset can jump over the missing offsets beyond `self.end()` only if no record is in flight before
+        // them. Otherwise they are appended as archived.
         match self.records.back().copied() {
             None => self.start = self.start.max(offsets.end),
             Some(last) => {
@@ -202,6 +206,8 @@ impl SharePartition {
         let mut offset = first;
         let end = end.min(self.end());
         while offset < end {
+            // Take the records that were first acquired together. If they have been delivered often, `allowed` permits
+            // only some of them, which isolates a poison record.
             let batch = self.record(offset).batch;
             let batch_end = (offset..end)
                 .find(|next| self.record(*next).batch != batch)
@@ -310,6 +316,7 @@ impl SharePartition {
             }
         }
         if !transitions.is_empty() {
+            // Kafka's tools show the start offset as it was before this write advanced it.
             self.described_start = Some(before);
         }
         self.move_start();
@@ -324,6 +331,8 @@ impl SharePartition {
         self.described_start.is_some_and(|before| before < self.start)
     }
 
+    /// Checks that `member` holds every record of `batch`. Offsets before the start offset are finished, and are
+    /// ignored.
     fn check(&self, member: ShareMember, batch: &AcknowledgementBatch) -> Result<(), ErrorCode> {
         if batch.first > batch.last || batch.last >= self.end() {
             return Err(ErrorCode::InvalidRequest);
@@ -340,8 +349,9 @@ impl SharePartition {
         }
     }
 
+    /// Applies one acknowledgement to the record at `offset`, and adds the change to `transitions`.
     fn settle(&mut self, offset: Offset, kind: AcknowledgeType, now: Micros, transitions: &mut Vec<Transition>) {
-        let lock = self.config.record_lock_duration_us;
+        let lock_duration_us = self.config.record_lock_duration_us;
         let record = self.record_mut(offset);
         match kind {
             AcknowledgeType::Accept => {
@@ -353,10 +363,11 @@ impl SharePartition {
                 self.note(ShareStep::Rejected, offset, transitions);
             }
             AcknowledgeType::Renew => {
-                record.locked_until_us = now + lock;
+                record.locked_until_us = now + lock_duration_us;
                 self.note(ShareStep::Renewed, offset, transitions);
             }
             AcknowledgeType::Release => {
+                // The record cannot be acquired again until its release has been written.
                 record.is_in_transition = true;
                 self.give_back(offset, ShareStep::Released, transitions);
             }

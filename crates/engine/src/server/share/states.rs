@@ -76,6 +76,7 @@ impl ShareStates {
             return false;
         }
         state.leader_epoch = shared.leader_epoch();
+        // `described_start` is the start offset that Kafka has stored, and `began` is where the group began to read.
         state.described_start = shared.described_start().or(state.described_start);
         // Until a start offset is stored, each new leader applies `share.auto.offset.reset` again.
         if state.described_start.is_none() {
@@ -84,6 +85,7 @@ impl ShareStates {
 
         state.start = shared.start();
         state.records.clear();
+        // An acquisition is not persistent: the record is written as available, without the current delivery.
         state
             .records
             .extend(shared.records().map(|(_, record)| match record.state {
@@ -179,6 +181,7 @@ impl ShareStates {
         }
         for &(partition, start) in offsets {
             let key = (partition, group.clone());
+            // The partition's leader may still have the old state in its cache.
             self.altered.push(key.clone());
             let Some(start) = start else {
                 self.all.remove(&key);

@@ -125,15 +125,17 @@ impl Broker {
             None => self.registration(),
             Some(epoch) => self.heartbeat(epoch, ctx.now()),
         };
-        let cause = ctx.cause();
+        let outer_cause = ctx.cause();
         let link = &mut self.controller;
+        // In the trace, the cause of the request is the shutdown, or else the start of the process.
         let shut_down = link.lifecycle.shut_down.map(|shut_down| shut_down.because);
         ctx.set_cause(shut_down.unwrap_or(link.since));
         let in_flight = link.request(active, body, self.config.session_timeout_us, ctx);
-        ctx.set_cause(cause);
+        ctx.set_cause(outer_cause);
 
         let lifecycle = &mut self.controller.lifecycle;
         lifecycle.in_flight = Some(in_flight);
+        // The next heartbeat is scheduled once this request has ended.
         lifecycle.next_us = None;
         lifecycle.is_heartbeat_urgent = false;
     }
@@ -196,6 +198,8 @@ impl Broker {
         }
     }
 
+    /// Ends a shutdown whose deadline has passed. Otherwise sends what is due to the controller, and sets the alarm for
+    /// the next heartbeat or that deadline.
     pub(in crate::server::broker) fn on_heartbeat_timer(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         if !self.controller.lifecycle.alarm.rang(now) {
@@ -235,6 +239,8 @@ impl Broker {
         self.communicate_now(ctx);
     }
 
+    /// Handles the controller's response to a heartbeat. Schedules the next heartbeat or a new registration, or ends a
+    /// shutdown with `stop_waiting`, which exits the process.
     #[inline(never)]
     pub(in crate::server::broker) fn on_heartbeat(&mut self, response: BrokerHeartbeatResponse, ctx: &mut Ctx) {
         let interval = self.config.heartbeat_interval_us;
@@ -307,6 +313,7 @@ impl Broker {
             answered: false,
             over: false,
         });
+        // Ask the controller for permission in a heartbeat, and wait for it until `by_us` at most.
         if controlled {
             lifecycle.alarm.arm(by_us, BrokerTimer::BrokerHeartbeat, ctx);
             self.communicate_now(ctx);

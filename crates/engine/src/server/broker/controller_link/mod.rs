@@ -165,6 +165,8 @@ impl Broker {
     ) -> Option<ResponseBody> {
         let Response { correlation, body, .. } = response;
         let not_controller = body.error() == ErrorCode::NotController;
+        // The request was a fetch of the metadata log (`observer`), a registration or heartbeat (`lifecycle`), or one
+        // of the queued `requests`.
         if self.controller.observer.answered(from, correlation) {
             return Some(body);
         }
@@ -198,10 +200,13 @@ impl Broker {
     /// Handles timeouts and retries.
     pub(super) fn on_controller_link_timer(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
+        // Ignore a stale timer.
         if !self.controller.alarm.rang(now) {
             return;
         }
 
+        // Abandon the overdue requests, and send what is due: first the metadata fetch, then the registration or
+        // heartbeat (`communicate`), and then all other requests.
         let is_overdue = |request: &InFlight| request.deadline_us <= now;
         self.lose_metadata_fetch(is_overdue, ctx);
         self.fetch_metadata_log(ctx);
@@ -283,6 +288,7 @@ impl Broker {
         self.send_controller_requests(ctx);
     }
 
+    /// Sends each queued request that is due and not in flight to the active controller, if one is known.
     fn send_controller_requests(&mut self, ctx: &mut Ctx) {
         let Some(active) = self.controller.observer.active_controller() else {
             return;

@@ -79,6 +79,7 @@ impl Observer {
         {
             return leader;
         }
+        // Avoid the voter that the last fetch went to, unless it is the only one.
         let others: Vec<NodeId> = voters
             .iter()
             .copied()
@@ -105,6 +106,7 @@ impl Broker {
             replica: self.id.into(),
             epoch: link.observer.epoch,
             from,
+            // The remembered epoch is valid only for the offset at which it was noted.
             last_fetched_epoch: if applied == from { epoch } else { 0 },
             high_watermark: from,
         };
@@ -112,6 +114,7 @@ impl Broker {
         let voter = link.observer.choose_voter(&link.voters, ctx);
         link.observer.asked = Some(voter);
         let cause = ctx.cause();
+        // In the trace, the cause of every fetch is the start of the process.
         ctx.set_cause(link.since);
         let fetch = link.request(voter, RequestBody::FetchMetadataLog(request), FETCH_TIMEOUT_US, ctx);
         ctx.set_cause(cause);
@@ -130,6 +133,7 @@ impl Broker {
         self.controller.arm(retry_us, ctx);
     }
 
+    /// Handles the response of the voter `from` to a fetch of the metadata log, and sends the next fetch.
     #[inline(never)]
     pub(in crate::server::broker) fn on_metadata_log(
         &mut self,
@@ -138,9 +142,9 @@ impl Broker {
         ctx: &mut Ctx,
     ) {
         let observer = &mut self.controller.observer;
-        let is_news = observer.learn(fetched.epoch, fetched.leader);
+        let has_new_epoch_or_leader = observer.learn(fetched.epoch, fetched.leader);
         let served = fetched.error == ErrorCode::None && fetched.diverging.is_none();
-        if served || is_news {
+        if served || has_new_epoch_or_leader {
             observer.failures = 0;
             observer.retry_us = ctx.now();
         } else {
@@ -151,9 +155,9 @@ impl Broker {
         let observer = &mut self.controller.observer;
         // After an error from the leader, another voter may know of a newer one. If it does not, the leader is tried
         // again.
-        observer.suspects_leader = !served && !is_news && observer.leader == Some(from);
+        observer.suspects_leader = !served && !has_new_epoch_or_leader && observer.leader == Some(from);
 
-        if is_news && observer.leader.is_some() {
+        if has_new_epoch_or_leader && observer.leader.is_some() {
             self.on_active_controller_known(ctx);
         }
         if served && !self.delays_resignation(&fetched.records, ctx) {
@@ -187,6 +191,7 @@ impl Broker {
     }
 
     /// Applies new metadata records. All of them are committed.
+    /// They are ignored unless they begin at the end of the broker's image.
     fn apply_committed(&mut self, from: Offset, entries: &[MetadataEntry], ctx: &mut Ctx) {
         if from == self.image.offset
             && let Some(last) = entries.last()
@@ -206,6 +211,7 @@ impl Broker {
             self.apply_metadata(entries, ctx);
             ctx.set_cause(cause);
         }
+        // A broker that has now seen its own registration sends a heartbeat at once, so that it is unfenced sooner.
         self.say_when_caught_up(ctx);
     }
 }

@@ -66,14 +66,14 @@ impl Broker {
 
     /// The default quota for all client ids, in bytes per second. Applies only if no more specific quota matches.
     fn default_quota(&self, quota_type: QuotaType) -> Option<u64> {
-        let from_start = match quota_type {
+        let configured = match quota_type {
             QuotaType::Produce => self.config.producer_byte_rate,
             QuotaType::Fetch => self.config.consumer_byte_rate,
         };
         if let Some(altered) = self.image.client_quotas.get(&quota_type) {
             Some(*altered)
-        } else if from_start > 0 {
-            Some(from_start)
+        } else if configured > 0 {
+            Some(configured)
         } else if self.image.entity_quotas.contains_key(&quota_type) {
             // Once any client has had a quota of this type, the others are measured too, without a limit.
             Some(0)
@@ -158,6 +158,7 @@ impl Broker {
         let bytes = response.wire_bytes();
         let throttle_ms = self.record_and_throttle_ms(quota_type, to, bytes, ctx);
         if throttle_ms > 0 {
+            // The records are not sent, so their bytes are taken out of the measured rate again.
             let window = Window::from_config(&self.config);
             let rate = self.rate(quota_type, to);
             let bytes = i64::try_from(bytes).unwrap_or(i64::MAX / 2);

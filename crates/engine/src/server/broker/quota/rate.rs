@@ -63,6 +63,7 @@ impl Rate {
             self.samples.push(Sample::new(now_ms));
         }
         if now_ms - self.samples[self.current].start_ms >= window.size_ms {
+            // The ring has one slot more than the window, because the oldest sample can still overlap it.
             self.current = (self.current + 1) % (window.samples as usize + 1);
             match self.samples.get_mut(self.current) {
                 Some(oldest) => *oldest = Sample::new(now_ms),
@@ -77,19 +78,19 @@ impl Rate {
     /// The bytes in the window and its length in milliseconds. The length runs from the start of the oldest sample, but
     /// is at least that of all full samples (`SampledStat.purgeObsoleteSamples`, `Rate.windowSize`).
     fn measure(&mut self, window: Window, now_ms: u64) -> (u64, u64) {
-        let age_ms = window.samples * window.size_ms;
+        let max_age_ms = window.samples * window.size_ms;
         let mut bytes = 0;
         let mut oldest_ms = now_ms;
         for sample in &mut self.samples {
-            if now_ms - sample.last_event_ms >= age_ms {
+            if now_ms - sample.last_event_ms >= max_age_ms {
                 *sample = Sample::new(now_ms);
             }
             bytes += sample.bytes;
             oldest_ms = oldest_ms.min(sample.start_ms);
         }
         let elapsed_ms = now_ms - oldest_ms;
-        let missing = (window.samples - 1).saturating_sub(elapsed_ms / window.size_ms);
-        let window_ms = (elapsed_ms + missing * window.size_ms).max(1);
+        let missing_samples = (window.samples - 1).saturating_sub(elapsed_ms / window.size_ms);
+        let window_ms = (elapsed_ms + missing_samples * window.size_ms).max(1);
         (u64::try_from(bytes).unwrap_or(0), window_ms)
     }
 

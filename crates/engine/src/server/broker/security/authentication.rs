@@ -18,6 +18,7 @@ impl Broker {
             return Some(());
         }
 
+        // `why` goes into the trace, and `failure` is what the client is told.
         let (why, failure) = match &login.proof {
             Proof::NoPassword => ("Unexpected Kafka request of type METADATA during SASL handshake", None),
             Proof::ExpiredCertificate => ("SSL handshake failed", Some(AuthenticationFailure::Certificate)),

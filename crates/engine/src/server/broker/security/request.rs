@@ -25,6 +25,7 @@ impl Broker {
             permission.resource_type.error()
         };
 
+        // First the permissions for the request as a whole, such as on its group, and then those for each partition.
         let missing = body.needs().find(|need| !need.is_met(&permissions));
         let request_error = missing.map(|need| {
             let permission = Permission::new(user, need.operation, need.resource_type, need.name, ctx.dictionary());
@@ -32,6 +33,7 @@ impl Broker {
         });
 
         let (operation, partitions) = body.partitions().unwrap_or((AclOperation::Describe, Vec::new()));
+        // A bug that tests can plant, to prove that the checks find it.
         let operation = if ctx.has_bug(Bug::DescribeIsEnough) {
             AclOperation::Describe
         } else {
@@ -59,7 +61,7 @@ impl Broker {
             }
         }
 
-        let mut topics = [].into();
+        let mut withheld_topics = [].into();
         if let RequestBody::TopicMetadata(names) = &mut body {
             // The broker auto-creates missing topics, so remove those that the user may not create.
             let may_create = |name: &str| {
@@ -74,16 +76,18 @@ impl Broker {
             };
             let is_withheld = |name: &str| self.image.topic(name).is_none() && !may_create(name);
             let (withheld, rest): (Vec<_>, Vec<_>) = names.iter().cloned().partition(|name| is_withheld(name));
-            topics = withheld.into();
+            withheld_topics = withheld.into();
             *names = rest.into();
         }
 
         let is_refused = |id: PartitionId| refused.iter().any(|one| one.partition == id);
         let error = request_error.or(refused.first().map(|first| first.error));
+        // `leave_out` removes the refused partitions. It returns `false` if the request can only fail as a whole.
         let has_rest = error.is_none() || (refused.len() < partitions.len() && body.leave_out(&is_refused));
+        // The session keeps what was removed, so that the response can report it.
         let session = self.connections.session(to)?.as_mut()?;
         session.refused = refused;
-        session.topics = topics;
+        session.topics = withheld_topics;
         if has_rest {
             return Some(body);
         }

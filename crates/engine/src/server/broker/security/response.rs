@@ -16,6 +16,7 @@ impl Broker {
         };
 
         let login = session.login.clone();
+        // The missing topics that a Metadata request has named, but that the user may not create.
         let withheld = std::mem::take(&mut session.topics);
         for refused in std::mem::take(&mut session.refused) {
             body.add_error(refused);
@@ -25,7 +26,8 @@ impl Broker {
         match body {
             ResponseBody::Metadata(image) | ResponseBody::TopicMetadata(image) => {
                 hide_topics(image, &user);
-                // Without the permission, a user does not learn that a topic is missing.
+                // Without the permission, a user does not learn that a topic is missing. With automatic creation, the
+                // refusal to create it is an authorization error too. Such a topic has no id.
                 let is_secret = |name: &&Arc<str>| self.config.auto_create_topics || !may_see(&user, name);
                 for name in withheld.iter().filter(is_secret) {
                     Arc::make_mut(image).unauthorized.push((name.clone(), None));

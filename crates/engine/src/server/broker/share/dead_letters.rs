@@ -142,6 +142,7 @@ impl Broker {
             };
 
             self.sharing.dead_letters.push(letter);
+            // The dead letter is sent when the broker wakes up.
             self.peers.wake_at(ctx.now(), ctx);
         }
     }
@@ -251,6 +252,7 @@ impl Broker {
         for (to, letters) in by_partition.iter_mut() {
             let mut builder = BatchBuilder::new(ctx.now(), self.max_message_bytes(*to));
             letters.retain(|letter| builder.try_add_dead_letter(letter.record, &letter.headers, ctx.dictionary()));
+            // The batch has the ordinal 0 and no sequence number, because this producer is not idempotent.
             batches.push((*to, builder.build(ctx.me(), 0, None)));
         }
 
@@ -260,6 +262,7 @@ impl Broker {
             transaction: None,
             batches,
         });
+        // The round (0) serves to recognise stale responses, which the correlation id does here.
         let correlation = self.peers.client.send_on(Channel::DeadLetters, leader, 0, request, ctx);
         for (to, letters) in by_partition {
             for letter in letters {
@@ -318,8 +321,9 @@ impl Broker {
 
         let offsets = letters.iter().map(|letter| letter.headers.offset);
         if let Some(shared) = self.sharing.partitions.get_mut(&(partition, group.clone())) {
-            let has_moved = shared.archive(offsets);
-            if self.write_shared(group, partition, ctx).is_ok() && has_moved {
+            // If the start offset has moved, parked share fetches may be able to acquire more records.
+            let has_start_moved = shared.archive(offsets);
+            if self.write_shared(group, partition, ctx).is_ok() && has_start_moved {
                 self.complete_share_fetches(partition, ctx);
             }
         } else if let Ok(Some(written)) = ctx.share_states().read(partition, group, last.leader_epoch) {

@@ -55,6 +55,8 @@ impl Broker {
         }
     }
 
+    /// Responds with the records that the member can acquire. If there are none, parks the fetch for up to its maximum
+    /// wait. `acknowledged` has the results of its acknowledgements, which go into the same response.
     fn acquire_or_park(
         &mut self,
         to: ReplyTo,
@@ -81,6 +83,7 @@ impl Broker {
         });
     }
 
+    /// Sends the response: the fetched `partitions`, merged with the result of the acknowledgements for each partition.
     fn answer_share_fetch(
         &mut self,
         to: ReplyTo,
@@ -122,6 +125,8 @@ impl Broker {
         results
     }
 
+    /// Applies a member's acknowledgements for one partition, and persists the new state. The trace records the
+    /// changes, or else the refusal.
     fn acknowledge(
         &mut self,
         group: &GroupId,
@@ -271,6 +276,7 @@ impl Broker {
         let group = &request.group;
         let member = request.member;
         let shared = self.shared(group, partition, ctx)?;
+        // A deliberate bug, for testing the invariants: every lock counts as expired.
         if ctx.has_bug(Bug::LockIgnored) {
             shared.expire_locks(Micros::MAX);
         }
@@ -383,7 +389,8 @@ impl Broker {
         if !self.sharing.lock_alarm.rang(now) {
             return;
         }
-        self.release_records(|shared| shared.expire_locks(now), true, ctx);
+        let counts_unwritten = true;
+        self.release_records(|shared| shared.expire_locks(now), counts_unwritten, ctx);
         let next = self
             .sharing
             .partitions
@@ -393,6 +400,7 @@ impl Broker {
         if let Some(next) = next {
             self.sharing.lock_alarm.arm(next, BrokerTimer::ShareLocks, ctx);
         }
+        // A response to a parked fetch unmutes its connection, whose queued requests can now be handled.
         self.drain_held(ctx);
     }
 
@@ -414,6 +422,7 @@ impl Broker {
             .collect();
         for member in ended {
             self.end_share_session(member, ctx);
+            // A response to a parked fetch unmutes its connection, whose queued requests can now be handled.
             self.drain_held(ctx);
         }
     }
@@ -446,12 +455,12 @@ impl Broker {
             if transitions.is_empty() {
                 return true;
             }
-            let counts = ctx.share_states().write(*partition, group, shared) || counts_unwritten;
-            if counts {
+            let takes_effect = ctx.share_states().write(*partition, group, shared) || counts_unwritten;
+            if takes_effect {
                 record_transitions(*partition, &transitions, ctx);
                 changed.push((*partition, group.clone(), transitions));
             }
-            counts
+            takes_effect
         });
         for (partition, group, transitions) in changed {
             self.on_given_up(&group, partition, &transitions, ctx);

@@ -11,6 +11,7 @@ use crate::trace::{EpochWhy, Fact};
 impl ConsumerGroup {
     /// Handles a member's session timer (`scheduleConsumerGroupSessionTimeout`). Returns whether the member was
     /// removed.
+    /// `group` and `number` are the numbers by which timers name the group and the member.
     pub(super) fn session_alarm(
         &mut self,
         group: u32,
@@ -29,6 +30,7 @@ impl ConsumerGroup {
 
     /// Handles a member's revocation timer (`scheduleConsumerGroupRebalanceTimeout`). A member whose epoch has changed
     /// since has revoked in time. Returns whether the member was removed.
+    /// `group` and `number` are the numbers by which timers name the group and the member.
     pub(super) fn revocation_alarm(
         &mut self,
         group: u32,
@@ -39,12 +41,14 @@ impl ConsumerGroup {
         let Some(member) = self.numbered(number) else {
             return false;
         };
+        // Ignore a stale timer.
         if !member.revocation_alarm.rang(turn.ctx.now()) {
             return false;
         }
         let Some(revocation) = member.revocation else {
             return false;
         };
+        // The timer was armed for an earlier revocation, so wait for the deadline of this one.
         if revocation.deadline > turn.ctx.now() {
             let timer = CoordinatorTimer::Revocation { group, member: number };
             member.revocation_alarm.arm(revocation.deadline, timer, turn.ctx);

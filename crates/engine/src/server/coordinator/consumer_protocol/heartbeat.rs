@@ -36,12 +36,14 @@ impl ConsumerGroup {
         }
         let joins = request.member_epoch == JOIN_EPOCH;
         match &request.instance_id {
+            // Both check the member id and the epoch. A restarted static member takes over its old entry.
             None => self.find_dynamic(request, joins)?,
             Some(instance) => self.find_static(request, instance, joins, changes)?,
         }
 
         // This is not `!is_known`: a static member may just have taken over the entry of its previous process.
         let is_new = !self.members.contains_key(&request.member);
+        // The first member of a streams group starts the initial rebalance delay.
         if request.is_streams && self.members.is_empty() {
             self.delay_target(turn.ctx.now());
         }
@@ -54,7 +56,7 @@ impl ConsumerGroup {
         let has_new_subscription = self.update_member(from, request, is_new, changes);
         self.update_epoch(has_new_subscription, is_new, changes, turn);
         self.update_target(changes, turn);
-        let before = self.reconcile_member(group, request, has_new_subscription, changes, turn);
+        let partitions_before = self.reconcile_member(group, request, has_new_subscription, changes, turn);
 
         let Some(member) = self.members.get_mut(&request.member) else {
             return Err(ErrorCode::UnknownMemberId);
@@ -64,13 +66,13 @@ impl ConsumerGroup {
         // A full request may be a retry after a lost response, so it gets the assignment again.
         let is_full =
             request.rebalance_timeout_us.is_some() && request.subscription.is_some() && request.owned.is_some();
-        let after = member.partitions();
+        let partitions = member.partitions();
         let response = ConsumerGroupHeartbeatResponse {
             error: ErrorCode::None,
             member: member.id.clone(),
             member_epoch: member.epoch,
             heartbeat_interval_us: turn.config.consumer_heartbeat_interval_us,
-            assignment: (joins || is_full || before != after).then_some(after),
+            assignment: (joins || is_full || partitions_before != partitions).then_some(partitions),
         };
         self.update_state(turn);
         Ok(response)
@@ -179,16 +181,17 @@ impl ConsumerGroup {
         changes: &mut Changes,
         turn: &mut ShardContext,
     ) {
-        let bumps = self.epoch == 0 || has_new_subscription;
-        if !bumps && !self.needs_metadata_refresh {
+        // A new group and a new subscription always raise the epoch.
+        let must_raise = self.epoch == 0 || has_new_subscription;
+        if !must_raise && !self.needs_metadata_refresh {
             return;
         }
         self.needs_metadata_refresh = false;
-        let described = self.described();
-        if !bumps && described == self.subscription_metadata {
+        let partition_counts = self.described();
+        if !must_raise && partition_counts == self.subscription_metadata {
             return;
         }
-        self.subscription_metadata = described;
+        self.subscription_metadata = partition_counts;
         let why = if is_new {
             EpochWhy::MemberJoined
         } else if has_new_subscription {
@@ -228,6 +231,7 @@ impl ConsumerGroup {
             "a member epoch falls only if the log has lost the assignment epoch"
         );
         let others = &self.members;
+        // The member gets a partition only once no other member holds it, unless this bug is injected.
         let waits = !turn.ctx.has_bug(Bug::RevocationNotAwaited);
         member.reconcile(goal, |partition| {
             waits && others.values().any(|other| other.holds(partition))

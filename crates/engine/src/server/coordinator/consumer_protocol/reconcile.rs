@@ -46,6 +46,8 @@ impl ConsumerGroupMember {
             .copied()
             .partition(|assigned| wanted(&assigned.partition));
         let lost: Vec<PartitionId> = lost.iter().map(|assigned| assigned.partition).collect();
+        // A member that may still own a lost partition, going by its heartbeat, stays in its epoch until it has revoked
+        // it.
         if owns_any(goal.owned, &lost) {
             self.state = MemberState::UnrevokedPartitions;
             self.enter(self.epoch);
@@ -92,8 +94,10 @@ impl ConsumerGroupMember {
         }
         let mut pending = self.pending_revocation.clone();
         pending.extend(lost.iter().map(|own| own.partition));
+        // The epoch stays, but also becomes the previous one, as with Kafka's `updateMemberEpoch`.
         self.enter(self.epoch);
         self.assigned = kept;
+        // Only partitions that the member may still own, going by its heartbeat, need a revocation.
         if owns_any(goal.owned, &pending) {
             self.state = MemberState::UnrevokedPartitions;
             self.pending_revocation = pending;

@@ -163,6 +163,8 @@ impl ConsumerGroup {
         self.needs_metadata_refresh = true;
         // Members without a target are in epoch 1.
         let target_epoch = self.assignment_epoch.max(1);
+        // A member can be ahead of the target only if the record of the target epoch was lost, as in an unclean
+        // election.
         self.has_lost_assignment_epoch = self.members.values().any(|member| member.epoch > target_epoch);
 
         let timeout_us = turn.config.consumer_session_timeout_us;

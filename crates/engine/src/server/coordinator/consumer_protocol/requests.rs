@@ -31,6 +31,7 @@ impl Group {
         let group = self
             .consumer_protocol
             .get_or_insert_with(|| Box::new(ConsumerGroup::new(id.clone())));
+        // Update the group's partition counts from the broker's metadata.
         group.learn(topics);
         let before = group.clone();
         let mut changes = Changes::default();
@@ -88,6 +89,7 @@ impl Group {
         if !request.member.is_empty() && request.member != id {
             return turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::FencedInstanceId));
         }
+        // The group returns to this state if the write fails.
         let before = group.clone();
         let mut changes = Changes::default();
         group.fence(&id, EpochWhy::MemberLeft, &mut changes, turn);
@@ -156,6 +158,7 @@ impl Group {
         let Some(group) = &mut self.consumer_protocol else {
             return;
         };
+        // A failed write is undone only if the revision shows that no other change has followed it.
         group.revision += 1;
         let revision = group.revision;
         let then = AfterWrite::Consumer { before, revision };

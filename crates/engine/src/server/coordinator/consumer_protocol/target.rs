@@ -27,11 +27,12 @@ impl ConsumerGroup {
         let now = turn.ctx.now();
         let interval_us = turn.config.consumer_assignment_interval_us;
         let is_too_soon = self.assigned_at_us.is_some_and(|at| now < at + interval_us);
+        // A streams group also waits for its initial rebalance delay, which ends at `delayed_until_us`.
         if self.epoch <= self.assignment_epoch || is_too_soon || now < self.delayed_until_us {
             return;
         }
 
-        let described = self.described();
+        let topic_sizes = self.described();
         let specs: Vec<MemberSpec> = self
             .members
             .values()
@@ -42,16 +43,17 @@ impl ConsumerGroup {
                 previous: &member.target,
             })
             .collect();
-        let targets = assign(self.assignor(), &specs, &described);
+        let targets = assign(self.assignor(), &specs, &topic_sizes);
         debug_assert_eq!(
             targets.iter().map(Vec::len).sum::<usize>(),
-            described
+            topic_sizes
                 .iter()
                 .map(|(_, partitions)| usize::from(*partitions))
                 .sum::<usize>(),
             "the target assignment has each subscribed partition once"
         );
 
+        // `changes` collects the records that the coordinator writes to its log.
         for (member, target) in self.members.values_mut().zip(targets) {
             if *member.target != *target {
                 member.target = target.into();
@@ -65,7 +67,7 @@ impl ConsumerGroup {
             group: turn.ctx.dictionary().find_key(&self.id),
             epoch: self.epoch(),
             members: u32::try_from(self.members.len()).unwrap_or(u32::MAX),
-            partitions: described.iter().map(|(_, partitions)| u32::from(*partitions)).sum(),
+            partitions: topic_sizes.iter().map(|(_, partitions)| u32::from(*partitions)).sum(),
         });
     }
 

@@ -97,6 +97,8 @@ impl Shard for TransactionShard {
                     self.success(api, id, Some(&next), turn)
                 };
                 let is_open = |known: &TransactionMetadata| known.state == TransactionState::Ongoing;
+                // Unless a transaction is open, the next may begin now. Note whether it does so under
+                // `transaction.version` 2.
                 if let Some(entry) = self.ids.get_mut(id)
                     && !entry.metadata.as_ref().is_some_and(is_open)
                 {
@@ -115,6 +117,7 @@ impl Shard for TransactionShard {
             CoordinatorTimer::TransactionRetry => &mut self.retries,
             _ => return,
         };
+        // Ignore a stale timer.
         if !alarm.rang(now) {
             return;
         }
@@ -134,11 +137,13 @@ impl Shard for TransactionShard {
                     let next = self.fence(&known, FenceProducerWhy::Timeout, turn);
                     self.write(&id, entry.partition, Some(next), None, turn);
                 }
+                // Writing no state removes the id. Neither of these two writes has a request to answer.
                 CoordinatorTimer::TransactionalIdExpiration
                     if is_idle && known.updated_us + self.config.id_expiration_us <= now =>
                 {
                     self.write(&id, entry.partition, None, None, turn);
                 }
+                // Take a decided transaction a step further, in case its last write has failed or it was just loaded.
                 _ => self.advance(&id, turn),
             }
         }
@@ -190,6 +195,7 @@ impl Shard for TransactionShard {
                 };
                 entry.event = turn.ctx.record_as_cause(changed);
                 entry.metadata = Some((**next).clone());
+                // The state is now known to be committed, so a decided transaction can go on.
                 entry.is_settled = true;
                 self.advance(id, turn);
             }
@@ -276,7 +282,7 @@ impl TransactionShard {
         }
     }
 
-    /// Validates a request, and returns the state that it leads to.
+    /// Validates a request, and returns the state that it leads to, or `None` if the state stays as it is.
     fn next_for(&mut self, id: &TransactionalId, body: &RequestBody, turn: &mut ShardContext) -> rules::Next {
         let entry = self.ids.get(id);
         let known = entry.and_then(|entry| entry.metadata.as_ref());
@@ -308,6 +314,8 @@ impl TransactionShard {
             {
                 Err(ErrorCode::UnsupportedVersion)
             }
+            // A new producer fences the one whose transaction is open. A producer that names an outdated id or epoch
+            // has been fenced itself.
             (RequestBody::InitTransactions(init), Some(known)) if known.state == TransactionState::Ongoing => {
                 if init
                     .current
@@ -333,6 +341,7 @@ impl TransactionShard {
         }
     }
 
+    /// Records the fencing in the trace, and returns the state that aborts the open transaction with the next epoch.
     fn fence(
         &self,
         known: &TransactionMetadata,
@@ -349,12 +358,15 @@ impl TransactionShard {
         rules::fence(known, bumps_epoch(turn))
     }
 
+    /// Builds the response to a request that has succeeded, with the producer id and epoch for the next transaction.
     fn success(&self, api: Api, id: &str, metadata: Option<&TransactionMetadata>, turn: &ShardContext) -> ResponseBody {
         let (producer_id, epoch) = metadata.map_or((0, 0), rules::next_identity);
         let response = TransactionResponse {
             error: ErrorCode::None,
             producer_id,
             epoch,
+            // This tells the producer to use the protocol of `transaction.version` 2. A running producer switches only
+            // at the end of a transaction that began under that version.
             bumps_epoch: bumps_epoch(turn)
                 && (api != Api::EndTxn || self.ids.get(id).is_some_and(|entry| entry.began_with_2)),
         };
@@ -411,6 +423,7 @@ impl TransactionShard {
             id: id.clone(),
             next: next.map(Box::new),
         };
+        // `end` is set once the batch is appended. `writer` tells the groups of a shard apart, and is not needed here.
         let write = CoordinatorWriteEvent {
             partition,
             end: 0,

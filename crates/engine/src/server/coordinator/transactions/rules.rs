@@ -70,6 +70,7 @@ pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartition
     if next.partitions.len() == known.partitions.len() {
         return Ok(None);
     }
+    // The broker only wanted to verify that the producer had added the partitions, and it had not.
     if request.verify_only {
         return Err(ErrorCode::TransactionAbortable);
     }
@@ -92,6 +93,7 @@ pub(super) fn end(
 ) -> Next {
     let EndTransactionRequest { producer, commit } = request;
     let asked = (producer.producer_id, producer.epoch);
+    // Whether the last transaction was committed, if it is complete.
     let completed = match known.state {
         TransactionState::CompleteCommit => Some(true),
         TransactionState::CompleteAbort => Some(false),
@@ -128,6 +130,7 @@ pub(super) fn end(
     if producer.bumps_epoch {
         next.epoch = known.epoch + 1;
         next.previous = Some(asked);
+        // When the epochs are exhausted, a new producer id takes over after this transaction.
         next.next_producer_id = if known.epoch >= LAST_EPOCH {
             Some(take(spare_id)?)
         } else {
@@ -172,6 +175,7 @@ pub(super) fn completed(known: &TransactionMetadata) -> TransactionMetadata {
         known.decision().is_some() && known.partitions.is_empty(),
         "a transaction completes after its decision and its last marker"
     );
+    // The id and the epoch stay, unless the epochs are exhausted and a new producer id takes over.
     let (producer_id, epoch) = next_identity(known);
     let state = match known.decision() {
         Some(true) => TransactionState::CompleteCommit,
