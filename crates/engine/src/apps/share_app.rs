@@ -59,6 +59,8 @@ impl ShareApp {
         if self.consumer.is_closed() {
             return;
         }
+        // The current record's processing time is over. Any other input goes to the consumer, which returns whether the
+        // input concerns it.
         if matches!(input, Input::Timer(Timer::App(AppTimer::Processed(round))) if round == self.round) {
             self.finish_record(ctx);
         } else if !self.consumer.on(input, ctx) {
@@ -69,6 +71,7 @@ impl ShareApp {
             self.unprocessed.clear();
         }
 
+        // `go_on` sends metadata requests and heartbeats as needed, and returns whether the application may poll.
         if !self.consumer.is_closed() && self.consumer.go_on(ctx) {
             if self.unprocessed.is_empty() {
                 self.unprocessed = self.consumer.poll(ctx);
@@ -96,6 +99,7 @@ impl ShareApp {
         let Some(record) = self.unprocessed.pop_front() else {
             return;
         };
+        // The downstream service takes a `Record`, of which only the subject and the sequence are filled in.
         let about = Record {
             key: None,
             subject: record.subject,
@@ -126,7 +130,8 @@ impl ShareApp {
                 if self.consumer.acknowledgement_mode() == AcknowledgementMode::Implicit
                     && let Some(counters) = ctx.share_counters(record.partition)
                 {
-                    counters.add_given_up(self.consumer.group(), about.id(), false);
+                    let is_for_dlq = false;
+                    counters.add_given_up(self.consumer.group(), about.id(), is_for_dlq);
                 }
                 self.fail(record, why, ctx);
             }

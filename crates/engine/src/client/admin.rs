@@ -68,6 +68,7 @@ pub(crate) struct AdminTask {
 impl AdminClient {
     /// A client with Kafka's defaults (`AdminClientConfig`).
     pub(crate) fn new(bootstrap: Arc<[BrokerId]>) -> Self {
+        // An admin client reconnects as a consumer does. Each backoff has its initial and its maximum time.
         let kind = ClientKind::Consumer;
         let config = ClientConfig {
             kind,
@@ -224,8 +225,10 @@ impl AdminClient {
         };
 
         let body = match &call.work {
+            // A reset waits until the offsets of all its partitions are known.
             GroupOperation::Reset(topics, to) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
-            // The tool limits a requested offset to the end of the log.
+            // `commit` caps the known offsets at its second argument. Here they are log ends, so a requested offset
+            // beyond the end is lowered to it, as the tool does.
             GroupOperation::Reset(_, ResetTo::Offset { offset, .. }) => self.commit(&call.group, *offset),
             GroupOperation::Reset(..) | GroupOperation::Commit(_) => self.commit(&call.group, Offset::MAX),
             GroupOperation::DeleteOffsets(partitions) => {
@@ -248,6 +251,7 @@ impl AdminClient {
         };
         let (spec, only) = match to {
             ResetTo::All(spec) => (spec, None),
+            // The end of the log is needed as the upper limit of the requested offset.
             ResetTo::Offset { partition, .. } => (OffsetSpec::Latest, Some(partition)),
         };
 
@@ -294,12 +298,13 @@ impl AdminClient {
         debug_assert!(!self.calls.is_empty(), "only a call in progress can finish");
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;
+        // Requests are tagged with the round, so late responses to this call are ignored from now on.
         self.round += 1;
         self.coordinator = CoordinatorLookup::default();
         self.offsets = ShortMap::new();
 
         match (ctx.dictionary().find_key(&call.group), call.work, error) {
-            // The coordinator records the deletion of a group.
+            // An event can only name a group that is in the dictionary. The coordinator records a group's deletion.
             (None, ..)
             | (_, GroupOperation::Delete, ErrorCode::None)
             | (_, GroupOperation::Find | GroupOperation::DeleteOffsets(_), _) => {}

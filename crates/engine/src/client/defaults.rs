@@ -403,8 +403,8 @@ impl ClientLibrary {
     pub(crate) fn implied_defaults(self, is_idempotent: bool, has_id: bool) -> Vec<(&'static str, &'static str)> {
         const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
         const ENDLESS: (&str, &str) = ("retries", "2147483647");
-        let follows_id = has_id && matches!(self, ConfluentKafka | Aiokafka | Kafkajs);
-        if self == Self::None || !(is_idempotent || follows_id) {
+        let id_implies_idempotence = has_id && matches!(self, ConfluentKafka | Aiokafka | Kafkajs);
+        if self == Self::None || !(is_idempotent || id_implies_idempotence) {
             return Vec::new();
         }
         let own: &[_] = match self {

@@ -131,8 +131,8 @@ impl Downstream {
         first_at: (PartitionId, Offset),
         random: &mut Random,
     ) -> AttemptOutcome {
-        if let Some(kills) = self.poison_kills(record, first_at) {
-            return if kills {
+        if let Some(kills_process) = self.poison_kills(record, first_at) {
+            return if kills_process {
                 AttemptOutcome::Crash
             } else {
                 AttemptOutcome::Failed(FailureWhy::Poison)

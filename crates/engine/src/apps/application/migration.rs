@@ -177,8 +177,10 @@ impl Migration {
             }
         }
 
+        // Each `Sink` is a set of messages. With `dedup` off (`false`), it also counts those that it gets again.
         self.processed[side as usize].apply(subject, sequence, false);
         let step_at_send = self.step_at(sent_us);
+        // The two sides can be compared only on messages that both have received.
         if step_at_send.writes_to(MigrationSide::Queue) && step_at_send.writes_to(MigrationSide::Kafka) {
             self.compared[side as usize].apply(subject, sequence, false);
         }

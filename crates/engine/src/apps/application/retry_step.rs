@@ -33,8 +33,8 @@ impl FailedAttempt {
             return RetryStep::GiveUp;
         };
 
-        // An ordered record can only move on. In this topic or an earlier one, it would land behind later records of
-        // its key.
+        // A tier is the number of a retry topic, from 1, and is usually that of the failed attempt. But an ordered
+        // record can only move on. In this topic or an earlier one, it would land behind later records of its key.
         let tier = if self.is_ordered {
             self.tier + 1
         } else {
@@ -42,6 +42,7 @@ impl FailedAttempt {
         };
         match delays.after(tier.into()) {
             Some(delay_us) => RetryStep::Forward { tier, delay_us },
+            // The record is in the last retry topic, but has retries left.
             None => RetryStep::PauseAndRetry { delay_us: backoff_us },
         }
     }

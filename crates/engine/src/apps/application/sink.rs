@@ -27,7 +27,8 @@ pub struct SinkMetrics {
 }
 
 impl Sink {
-    /// Applies the effect of a record. Hot path: a subject's records usually arrive in order, so a counter is enough.
+    /// Applies the effect of a record. With `dedup`, a repeat is ignored. Hot path: a subject's records usually arrive
+    /// in order, so the counter `up_to` is enough. `above` has the sequence numbers that were applied after a gap.
     #[inline]
     pub(crate) fn apply(&mut self, subject: KeyId, sequence: u32, dedup: bool) {
         let index = subject.index();
@@ -72,13 +73,14 @@ impl Sink {
         let mut rest = RecordSet::default();
         let none = Intervals::default();
         for (subject, sequences) in records.by_subject() {
-            let first = self
+            // All sequence numbers up to `up_to` have been applied, and so have those in `above`, which follow a gap.
+            let first_gap = self
                 .up_to
                 .get(subject.index())
                 .map_or(0, |up_to| up_to.saturating_add(1));
             for range in sequences.without(self.above.get(subject.index()).unwrap_or(&none)) {
-                if first < range.end {
-                    rest.insert_range(subject, range.start.max(first)..range.end);
+                if first_gap < range.end {
+                    rest.insert_range(subject, range.start.max(first_gap)..range.end);
                 }
             }
         }

@@ -21,13 +21,13 @@ impl ConsumerApp {
             return self.uncommitted_offsets();
         }
         let mut offsets = Vec::new();
-        for (partition, before) in &mut self.state.polled {
+        for (partition, last_taken) in &mut self.state.polled {
             let Some(slot) = self.consumer.slot(*partition) else {
                 continue;
             };
             let processed = self.consumer.stored_offset(slot);
-            if processed != *before {
-                *before = processed;
+            if processed != *last_taken {
+                *last_taken = processed;
                 offsets.push((*partition, processed));
             }
         }
@@ -76,6 +76,7 @@ impl ConsumerApp {
     pub(super) fn after_commit(&mut self, result: CommitResult, ctx: &mut AppCtx) {
         if result == CommitResult::Refused {
             ctx.downstream.denied_commits += 1;
+            // Some applications, such as Kafka Streams, exit on an authorization error.
             self.catch_refusal(ctx);
             if self.consumer.is_closed() {
                 return;
@@ -83,12 +84,12 @@ impl ConsumerApp {
         }
 
         match result {
-            // The consumer rejoins the group in `poll()`.
+            // The consumer is no longer a member, so it drops its polled records. It rejoins the group in `poll()`.
             CommitResult::Failed => {
                 self.state.work.clear();
                 self.consumer.enter_poll();
             }
-            // The polled records may only be processed after they are committed.
+            // The polled records may only be processed after they are committed, so the consumer seeks back to them.
             CommitResult::Rebalancing | CommitResult::TimedOut | CommitResult::Refused
                 if self.commits_by_itself(CommitStrategy::BeforeProcessing) =>
             {
@@ -100,8 +101,8 @@ impl ConsumerApp {
                 self.retry_commit(ctx.now());
                 self.resume(ctx);
             }
-            // Only with the cooperative protocol does an application work during a rebalance. A redrive repeats its
-            // commit by itself.
+            // Only with the cooperative protocol does an application work during a rebalance. A redrive, which reads
+            // the dead-letter topic, repeats its commit by itself.
             CommitResult::Rebalancing if self.config.role != ConsumerRole::DeadLetter => {
                 self.consumer.defer_commit();
                 self.resume(ctx);

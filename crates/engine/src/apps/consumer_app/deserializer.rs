@@ -39,6 +39,7 @@ impl ConsumerApp {
                 ctx.record_as_cause(Fact::SchemaRequested { id });
                 ctx.work(NodeId::System(System::Registry), WorkMessage::FindSchema(id));
                 self.state.awaited_schema = Some((topic, id));
+                // If the registry does not answer, the record is tried again after the timeout.
                 self.try_in(REGISTRY_TIMEOUT_US, ctx);
                 None
             }

@@ -57,6 +57,7 @@ impl ConsumerApp {
     /// `until_us`, or when the application no longer hangs.
     pub(super) fn advance(&mut self, call: &mut DownstreamCall, records: usize, ctx: &mut AppCtx) -> bool {
         let now = ctx.now();
+        // After its processing time, a call gets a ticket in the queue for the sink's lock, if there is one.
         if call.ticket.is_none() {
             if now < call.until_us || self.is_stalled() {
                 return false;
@@ -66,6 +67,7 @@ impl ConsumerApp {
                 let consumer = ctx.me().number();
                 call.ticket = Some(ctx.downstream.lock.enqueue(consumer, lock_us, now));
             }
+            // This only updates the average time per record.
             let wait_us = delay_us + call.release_us(ctx) - now;
             self.state.pace.note_sink_wait(wait_us, records);
         }
@@ -76,11 +78,13 @@ impl ConsumerApp {
 
     /// Decides the outcome of a call that is over. The first record that does not succeed ends it.
     pub(super) fn outcome_of(&mut self, records: &[CurrentRecord], ctx: &mut AppCtx) -> CallOutcome {
+        // Fast path: nothing in this setup can make a record fail or wait.
         if !self.may_hold_up_record(ctx) {
             return CallOutcome::Succeeded;
         }
         for current in records {
             let outcome = match self.deserialize(current.partition.topic, &current.record, ctx) {
+                // The application has to wait for the record's schema from the registry.
                 None => return CallOutcome::Interrupted,
                 Some(AttemptOutcome::Done) => ctx.attempt(&current.record, current.original_position()),
                 Some(failed) => failed,
@@ -95,6 +99,7 @@ impl ConsumerApp {
             }
         }
         for current in records {
+            // If the record was being retried, it no longer holds up the later records of its key.
             ctx.downstream.keys.leave(current.record.id());
         }
         CallOutcome::Succeeded

@@ -56,6 +56,7 @@ impl ConsumerApp {
                 .workers
                 .end_retry_write((write.partition, write.offset), Some(until_us));
         }
+        // A slot is the index of a partition among those that the consumer owns. It may have lost this one.
         let Some(slot) = self.consumer.slot(write.partition) else {
             return;
         };
@@ -73,7 +74,8 @@ impl ConsumerApp {
             ctx,
         );
         if is_current_partition {
-            // The timer and the attempt count belonged to a record that has just been dropped.
+            // The timer and the attempt count belonged to a record that has just been dropped. A new timer number makes
+            // the pending timer stale.
             self.state.timer += 1;
             self.state.failed = None;
             if self.phase() == Phase::Processing {

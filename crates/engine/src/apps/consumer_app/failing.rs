@@ -33,6 +33,8 @@ impl ConsumerApp {
             // skip (`SeekUtils.seekOrRecover`).
             FailurePolicy::SpringDefault if why == FailureWhy::Unreadable => self.stop(&current, attempt, why, ctx),
             FailurePolicy::SeekBack | FailurePolicy::SpringDefault => self.back_off(&current, attempt, why, ctx),
+            // The record gets no further attempt, so it stops blocking its partition, and its batch is given up with
+            // it.
             _ if self.config.application.is_fatal(why) => {
                 self.state.stopped.passed(current.partition);
                 self.handle_failed_batch(&current, attempt, why, Self::give_up_on, ctx);
@@ -59,6 +61,7 @@ impl ConsumerApp {
             }
             RetryStep::PauseAndRetry { delay_us } => self.pause_and_retry(current, attempt, why, delay_us, ctx),
             RetryStep::GiveUp => {
+                // The record no longer blocks its partition.
                 self.state.stopped.passed(current.partition);
                 self.give_up_on(current, attempt, why, ctx);
             }
@@ -124,6 +127,8 @@ impl ConsumerApp {
     /// Returns the number of earlier failed attempts at the record. `why` is the current failure: with the seek-back
     /// policies, a different cause resets the count.
     fn attempts_at(&self, current: &CurrentRecord, why: FailureWhy) -> u32 {
+        // A record that blocks its partition has its count in `stopped`, with its last failure. In-place retries count
+        // in `failed`, and a record from a retry topic brings its count in its headers.
         let stopped = self.state.stopped.attempts(current.partition, current.offset);
         match self.config.application.policy {
             FailurePolicy::Skip => 0,
@@ -184,6 +189,8 @@ impl ConsumerApp {
             subject: current.record.subject,
             sequence: current.record.sequence,
         });
+        // The statistics note how long the record has waited. It no longer holds its key in retry, and counts as
+        // handled.
         ctx.given_up(current.partition, current.first_sent_us());
         ctx.downstream.keys.leave(current.record.id());
         ctx.downstream.handled.skip(
@@ -235,6 +242,7 @@ impl ConsumerApp {
         let Some(current) = self.current_record() else {
             return false;
         };
+        // The record is being retried in place, so this is not its first attempt.
         if self.state.failed.is_some() {
             return false;
         }
@@ -249,6 +257,7 @@ impl ConsumerApp {
         let Some(queue) = self.key_queue(&current.record, original) else {
             return false;
         };
+        // Records that are still queued ahead of this one will never be read, and must not hold the key in retry.
         ctx.downstream.keys.reach(queue, current.record.id());
         let Some(tier) = ctx.downstream.keys.follows_to(queue, current.record.id()) else {
             return false;

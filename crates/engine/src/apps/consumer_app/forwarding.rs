@@ -90,6 +90,8 @@ impl ConsumerApp {
             bytes: 0,
         };
 
+        // With ordered retries, `keys` tracks the records that are in a retry topic, so that later ones with the same
+        // key can follow them.
         match (to, self.key_queue(&current.record, original_partition)) {
             (Destination::Tier(tier), Some(queue)) => ctx
                 .downstream
@@ -100,7 +102,8 @@ impl ConsumerApp {
 
         self.hand_to_relay(current, to, headers, ctx);
         self.pass(current);
-        // In a transaction, a rejected retry record aborts the later records with it.
+        // No later record may overtake one that is rejected, so the application waits for a write that may be too
+        // large. In a transaction, a rejected retry record aborts the later records with it.
         let may_be_overtaken = self.phase() == Phase::Processing && !self.config.application.has_transactions();
         if may_be_overtaken && self.may_be_too_large(current, headers, ctx) {
             self.flush_and_commit();
@@ -127,6 +130,7 @@ impl ConsumerApp {
     ) {
         let ticket = self.next_ticket();
         let commits_before_ack = self.commits_before_ack();
+        // The record counts as handled at once if the application does not wait for the acknowledgement.
         if commits_before_ack {
             ctx.downstream.handled.send_on(
                 current.partition,
@@ -214,6 +218,7 @@ impl ConsumerApp {
             Ok(stored_at) => self.on_retry_write_stored(index, stored_at, ctx),
             Err(exception) => self.on_retry_write_failed(index, exception, ctx),
         }
+        // A worker may have waited for this write, and so may the commit of the poll.
         if self.has_workers() {
             self.run_workers(ctx);
         }
@@ -223,6 +228,7 @@ impl ConsumerApp {
         }
     }
 
+    /// Handles the acknowledgement of the forwarded record at `index` among those in flight.
     fn on_retry_write_stored(&mut self, index: usize, (partition, offset): (PartitionId, Offset), ctx: &mut AppCtx) {
         let done = self.state.sending.in_flight.remove(index);
         ctx.record(Fact::RecordStoredOn {
@@ -238,9 +244,11 @@ impl ConsumerApp {
             Destination::DeadLetters => ctx.given_up(done.from, done.headers.sent_us),
             Destination::Tier(_) | Destination::Output(_) => {}
         }
+        // The worker that waited for the write is finished. `None` means that it needs no further attempt.
         self.state.workers.end_retry_write((done.from, done.offset), None);
         let failed = &mut self.state.failed_retry_writes;
         failed.retain(|write| (write.partition, write.offset) != (done.from, done.offset));
+        // Only now does the original record count as handled.
         ctx.downstream
             .handled
             .send_on(done.from, (done.leader_epoch, done.offset), &done.relayed.record);
@@ -270,6 +278,7 @@ impl ConsumerApp {
             return self.on_result_failed(exception, ctx);
         }
         if self.commits_before_ack() {
+            // The application has not waited, so the record is lost, and no longer holds its key in retry.
             self.state.sending.in_flight.remove(index);
             return ctx.downstream.keys.leave(record.id());
         }
@@ -290,8 +299,11 @@ impl ConsumerApp {
 
         self.state.sending.in_flight.remove(index);
         if to == Destination::Main {
+            // The write was a redrive to the original topic, so the dead letter stays in the DLQ.
             self.state.redrive.keep(sent.from, sent.offset);
         } else {
+            // The record is read again from where it is, so with ordered retries it goes back to the front of the queue
+            // of its key.
             if let Some(queue) = self.key_queue(&record, sent.headers.original_partition) {
                 ctx.downstream.keys.put_back(queue, record.id());
             }
@@ -316,7 +328,8 @@ impl ConsumerApp {
             return false;
         }
 
-        // Spring's handler never resends a dead letter.
+        // The policies that seek back model Spring's handler, which never resends a dead letter. A redrive to the main
+        // topic is resent with any policy.
         sent.relayed.to == Destination::Main || !application.policy.seeks_back()
     }
 }

@@ -55,6 +55,7 @@ impl ConsumerApp {
             return true; // A deferred response has just closed the consumer, so `poll()` stops without a commit.
         }
 
+        // A commit is scheduled only while there are processed, uncommitted records.
         let Some(due_us) = interval.due_us else {
             return false;
         };
@@ -79,6 +80,7 @@ impl ConsumerApp {
         if is_member && !self.state.transform.has_failed {
             self.flush_caches(ctx);
         }
+        // Only an application with an output topic has a guarantee, and a producer to wait for.
         if self.guarantee().is_some() {
             self.call_next(ProducerCall::Flush);
         } else {

@@ -82,6 +82,7 @@ impl ConsumerApp {
         }
     }
 
+    /// Starts a call of the outside caller. Does nothing unless the consumer is driven manually.
     #[inline(never)]
     pub(super) fn on_call(&mut self, call: ConsumerCall, ctx: &mut AppCtx) {
         let Some(manual) = &mut self.by_hand else { return };
@@ -96,6 +97,7 @@ impl ConsumerApp {
                 self.consumer.seek(to, Some(topic));
                 self.consumer.carry_out_seeks(ctx);
             }
+            // `position()` works as a `poll()` that takes no records.
             ConsumerCall::Poll | ConsumerCall::Position => self.consumer.enter_poll(),
             ConsumerCall::Commit(Some(offsets)) => self.consumer.commit_without_epochs(offsets),
             ConsumerCall::Commit(None) => {
@@ -113,6 +115,7 @@ impl ConsumerApp {
     pub(super) fn hand_out(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(manual) = &mut self.by_hand else { return false };
         for run in self.state.work.drain(..) {
+            // The caller does the processing, so the records count as processed once they are handed out.
             self.consumer.store_position(run.slot);
             manual
                 .results

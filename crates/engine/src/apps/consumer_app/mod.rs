@@ -130,6 +130,7 @@ impl ConsumerApp {
                 self.start_transform(ctx);
                 self.start_printing();
             }
+            // The message is for the restore consumer, which fills the state stores.
             Input::Message {
                 from: NodeId::Broker(broker),
                 message,
@@ -153,9 +154,12 @@ impl ConsumerApp {
             Input::Timer(Timer::App(AppTimer::Processed(number))) => self.on_processed(number, ctx),
             Input::Timer(Timer::App(AppTimer::Workers)) => self.on_workers_timer(ctx),
             Input::Timer(Timer::App(AppTimer::Reopen)) => self.call_next(ProducerCall::Reopen),
+            // The timer only wakes the thread, which commits in `poll()` if that is due.
             Input::Timer(Timer::App(AppTimer::Commit)) => _ = self.state.interval.alarm.rang(ctx.now()),
             Input::Timer(Timer::Client(timer)) => self.consumer.on_timer(timer, ctx),
             Input::Command(NodeCommand::Close) => self.on_stop_signal(),
+            // A local call comes from the application's own producer. It reports on a call, on a forwarded record (such
+            // as a retry record or a dead letter), or on a result for the output topic.
             Input::LocalCall(local_call) if self.by_hand.is_some() => self.keep_result(local_call),
             Input::LocalCall(LocalCall::Returned(call, result)) => self.on_returned(call, result, ctx),
             Input::LocalCall(LocalCall::Sent { ticket, stored })
@@ -185,6 +189,7 @@ impl ConsumerApp {
             AppCommand::Redrive(requests) => self.state.redrive.request(requests),
             AppCommand::Stall(stalled) => self.stall(stalled, ctx),
             AppCommand::Slow(processing_us) => self.state.pace.processing_us = processing_us,
+            // Another consumer has died, so the calls that wait for the sink's lock get it earlier than planned.
             AppCommand::LockMovedUp if self.has_workers() => self.run_workers(ctx),
             AppCommand::LockMovedUp if self.state.call.waits_for_lock() => self.on_processed(self.state.timer, ctx),
             AppCommand::Seek(to, topic) => self.consumer.seek(to, topic),
@@ -201,9 +206,10 @@ impl ConsumerApp {
         if self.state.is_stopping {
             self.maybe_close_without_topics(ctx);
         }
+        // This refreshes the metadata and sends heartbeats. It returns whether the application's call can continue.
         if self.consumer.run_background(ctx) {
-            // The offset of a forwarded record is already stored, but may be committed only after the retry record or
-            // dead letter is acknowledged.
+            // Some libraries rebalance and commit outside `poll()`. The offset of a forwarded record is already stored,
+            // but may be committed only after the retry record or dead letter is acknowledged.
             if self.state.sending.is_empty() {
                 self.consumer.run_beside_work(ctx);
             }
@@ -221,11 +227,14 @@ impl ConsumerApp {
             match event {
                 ConsumerEvent::CommitAnswered(result) => self.after_commit(result, ctx),
                 ConsumerEvent::CommittedOffsets(answer) => {
+                    // The metadata of a commit lists the later dead letters that were already sent back.
                     self.state.redrive.load(&answer.offsets);
+                    // Only a consumer that is driven manually keeps the results of its calls.
                     if let Some(results) = self.results() {
                         results.committed = Some(answer);
                     }
                 }
+                // These offsets hold no record for the application, so they count as handled.
                 ConsumerEvent::Skipped(partition, epoch, offsets) => {
                     ctx.downstream.handled.processed(partition, epoch, offsets);
                 }
@@ -242,6 +251,7 @@ impl ConsumerApp {
             match self.phase() {
                 Phase::Processing | Phase::Flushing => return,
                 Phase::Producing => return self.call_producer(ctx),
+                // Both guards continue their call, and return whether the thread still waits for it.
                 Phase::Committing if self.commit(ctx) => return,
                 Phase::Heartbeating if self.awaits_heartbeat(ctx) => return,
                 Phase::Committing | Phase::Heartbeating => {}

@@ -109,8 +109,9 @@ impl ConsumerApp {
             ctx.record_as_cause(Fact::ApplicationGoesOn);
             if self.has_workers() {
                 self.run_workers(ctx);
-            } else if let Some(number) = self.state.pace.done.take() {
-                self.on_processed(number, ctx);
+            } else if let Some(timer) = self.state.pace.done.take() {
+                // The timer of the current record has expired during the stall, so the record is finished now.
+                self.on_processed(timer, ctx);
             }
         }
     }

@@ -50,6 +50,8 @@ impl StateStore {
             return None;
         }
 
+        // The record has its partial count in `sequence`, and the salted key that was counted in `subject`. The new
+        // count replaces the last one of that key in the total.
         let before = self.partials.latest.insert((window, count.subject), count.sequence);
         let total = self.counts.entry((window, subject)).or_default();
         *total = total.saturating_sub(before.unwrap_or(0)).saturating_add(count.sequence);
@@ -60,6 +62,7 @@ impl StateStore {
             timestamp,
         };
 
+        // To bound the memory, the oldest windows lose their partial counts, and then their totals too.
         self.partials.limit_to(MAX_COUNTS);
         if let Some(deleted_to) = self.partials.deleted_to {
             self.delete_windows(|start| start <= deleted_to);

@@ -136,6 +136,7 @@ impl ConsumerApp {
             if has_records {
                 self.start_processing(ctx);
             } else if self.catch_up() {
+                // The poll has only passed offsets without records, and they have to be committed.
                 self.commit_deferred(ctx);
             }
             if !has_records || self.phase() != Phase::Polling || self.consumer.is_closed() {
@@ -162,6 +163,7 @@ impl ConsumerApp {
             self.give_to_workers(ctx);
         }
         if self.consumer.is_open() {
+            // Count the offsets without records as processed, and commit what a rebalance has delayed.
             self.catch_up();
             self.commit_deferred(ctx);
         }
@@ -187,12 +189,14 @@ impl ConsumerApp {
         if self.state.is_stopping && self.maybe_leave_loop(ctx) {
             return false;
         }
+        // `poll()` throws an authorisation or authentication error, or the application backs off after one.
         if !self.may_poll(ctx) {
             return false;
         }
         if self.is_kafka_streams() && self.maybe_begin_commit(ctx) {
             return false;
         }
+        // The application has begun to close the consumer, so continue that instead.
         if !self.consumer.is_open() {
             self.consumer.close(ctx);
             return false;
@@ -200,8 +204,10 @@ impl ConsumerApp {
 
         let may_read = self.consumer.poll_group(ctx);
         if self.consumer.is_refused() {
-            return self.prepare_poll(ctx); // The group's leader has failed, and `poll()` throws.
+            // The group's leader has failed. Start again, so that `poll()` throws.
+            return self.prepare_poll(ctx);
         }
+        // Adapt the unprocessed records to a new assignment, and count the offsets without records as processed.
         self.follow_assignment();
         self.catch_up();
         if !may_read {
@@ -255,7 +261,9 @@ impl ConsumerApp {
         self.consumer.store_skipped_offsets(commits)
     }
 
+    /// Returns from a `poll()` with records, and begins to process them.
     fn start_processing(&mut self, ctx: &mut AppCtx) {
+        // A console consumer only prints the records, and one that is driven manually hands them to its caller.
         if self.config.printing.is_some() {
             return self.print(ctx);
         }
@@ -274,6 +282,7 @@ impl ConsumerApp {
         if self.is_kafka_streams() {
             self.schedule_commit(ctx.now());
         }
+        // Stop here if the thread must first wait for `beginTransaction()`, or has crashed.
         if !self.begin_transform(ctx) {
             return;
         }
@@ -288,8 +297,10 @@ impl ConsumerApp {
     /// of the poll are finished or dropped, or after each record with `CommitStrategy::EachRecord`.
     pub(super) fn flush_and_commit(&mut self) {
         if self.is_kafka_streams() {
+            // Kafka Streams commits at an interval, when it polls.
             self.consumer.enter_poll();
         } else if self.guarantee().is_some() {
+            // The application has an output topic. Its results must be written before the commit.
             self.call_next(ProducerCall::Flush);
         } else if !self.state.sending.is_empty() {
             self.set_phase(Phase::Flushing);

@@ -80,6 +80,7 @@ impl ConsumerApp {
     /// Prints the polled records. They take no time, and none of them fails.
     #[cold]
     pub(super) fn print(&mut self, ctx: &mut AppCtx) {
+        // A run is a range of consecutive records of one batch.
         while let Some(run) = self.state.work.pop_front() {
             self.consumer.store_position(run.slot);
             if self.printer.last.len() == Printer::MAX_KEPT {
@@ -100,6 +101,7 @@ impl ConsumerApp {
             let first_us = self.printer.times_us.map_or(ctx.now(), |(first_us, _)| first_us);
             self.printer.times_us = Some((first_us, ctx.now()));
 
+            // If the group is part of the setup, the records also count as processed in its metrics.
             let printing = self.config.printing.as_ref();
             if printing.is_some_and(|printing| printing.is_counted) {
                 self.process(&run, ctx);
@@ -107,7 +109,8 @@ impl ConsumerApp {
         }
 
         if self.left_to_print() == 0 {
-            // The console consumer seeks back to the records that it has not printed (`resetUnconsumedOffsets`).
+            // The console consumer seeks back to the records that it has not printed (`resetUnconsumedOffsets`). All
+            // that shows of this seek is that the last commit has no leader epoch.
             self.consumer.forget_epochs_of_buffered();
             self.close();
         }

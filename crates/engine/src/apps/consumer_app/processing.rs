@@ -83,6 +83,7 @@ impl ConsumerApp {
                 return self.flush_and_commit();
             }
 
+            // After a failure, the thread sleeps before it tries the record again.
             if let Some(BackOff::Due(wait_us)) = self.state.back_off {
                 self.state.back_off = Some(BackOff::Sleeping);
                 return self.try_in(wait_us, ctx);
@@ -95,6 +96,7 @@ impl ConsumerApp {
                 if self.maybe_sleep_until_due(ctx) {
                     return;
                 }
+                // Both take the current record out of the work, so go on with the next one.
                 if self.maybe_wait_behind_unreadable(ctx) || self.maybe_defer_record(ctx) {
                     continue;
                 }
@@ -124,11 +126,14 @@ impl ConsumerApp {
             return;
         }
         if self.is_stalled() {
+            // The application hangs. Keep the timer, so that the record is finished when it resumes.
             self.state.pace.done = Some(number);
         } else if self.state.back_off == Some(BackOff::Sleeping) {
+            // The sleep after a failure is over, so the failed record is fetched again.
             self.seek_back(ctx);
             self.work(ctx);
         } else if self.state.back_off == Some(BackOff::UntilDue) {
+            // A record of a retry topic has become due.
             self.state.back_off = None;
             self.work(ctx);
         } else if !self.state.work.is_empty() && self.continue_call(ctx) {
@@ -136,9 +141,11 @@ impl ConsumerApp {
         }
     }
 
-    /// Continues the thread's call. Returns whether it is over, and the application continues immediately.
+    /// Continues the thread's call to the downstream service, for the current record or batch, and handles its outcome.
+    /// Returns whether it is over, and the application continues immediately.
     fn continue_call(&mut self, ctx: &mut AppCtx) -> bool {
         let mut call = take(&mut self.state.call);
+        // If the call is not over yet, set a timer for its end.
         if !self.advance(&mut call, self.batch_len(), ctx) {
             self.state.call = call;
             self.try_in(call.until_us.saturating_sub(ctx.now()), ctx);
@@ -163,6 +170,7 @@ impl ConsumerApp {
                         self.process(&done, ctx);
                     }
                 }
+                // `false` if an injected crash strikes after the record.
                 self.survives_record(ctx)
             }
             CallOutcome::Failed(why) => self.fail(first, why, ctx),
@@ -179,6 +187,7 @@ impl ConsumerApp {
             && application.slow_records.is_none()
             && ctx.downstream.config.lock_us == 0
             && ctx.downstream.config.delay_us == 0;
+        // This is only an optimisation, which a run can switch off through `shortcuts`.
         let is_whole = takes_no_time
             && !self.has_batches()
             && !self.may_hold_up_record(ctx)
@@ -307,6 +316,7 @@ impl ConsumerApp {
 
         self.consumer.store_offset(run.slot, offset, run.entry.leader_epoch);
         let subscription = self.consumer.topic_index(partition.topic);
+        // Apply the effects to the sink, and note the records and their offsets as handled, for the accounting.
         let forgets = ctx.has_bug(Bug::DedupForgets);
         ctx.downstream.apply(subscription, records, forgets);
         ctx.downstream.handled.finish(records);
@@ -317,6 +327,8 @@ impl ConsumerApp {
         if !self.has_results(ctx) {
             return;
         }
+        // The records go to the stream operation, if there is one, and otherwise straight to the output topic. Only an
+        // application with an output topic has a guarantee. A migration from a queue is told in `operate`.
         let operation = self.config.application.stream.operation;
         if operation != StreamOperation::None || ctx.downstream.migration.is_some() {
             self.operate(partition, run, ctx);

@@ -96,12 +96,14 @@ impl ConsumerApp {
         if has_uncommitted {
             // The last commit has failed.
             if self.consumer.may_commit() {
+                // Leave `poll()` to commit again.
                 self.return_from_call(ctx);
                 self.commit_redriven();
             }
             return false;
         }
 
+        // A new request may ask for records that were passed over, so read again from the committed offsets.
         if std::mem::take(&mut redrive.must_rewind) {
             redrive.partitions.retain(|_, progress| {
                 progress.first_kept = None;
@@ -112,6 +114,7 @@ impl ConsumerApp {
             return self.consumer.poll_positions(ctx).is_ok();
         }
 
+        // Drop each request whose offsets the position has passed.
         for owned in self.consumer.owned().filter(|owned| owned.has_position) {
             // A committed offset that no fetch has validated yet can lie beyond the end of a truncated log.
             let has_read = redrive
@@ -147,6 +150,7 @@ impl ConsumerApp {
                 progress.redriven.truncate(offset);
             }
 
+            // A record that was sent back before is only committed. One that was not requested stays in the DLQ.
             if progress.redriven.contains(offset) {
                 progress.needs_commit = true;
             } else if self.is_asked_to_redrive(partition, offset, current.sent_us) {

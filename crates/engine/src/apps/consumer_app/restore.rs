@@ -41,16 +41,19 @@ impl ConsumerApp {
             .metadata()
             .image()
             .and_then(|image| image.topic(&stream.table));
-        let is_kept = |topic| stream.has_counts() || table.is_some_and(|(table, _)| table == topic);
-        let owned = || self.consumer.owned().filter(|owned| is_kept(owned.partition.topic));
+        // A count has state for each of its input topics, and a join only for its table.
+        let has_state = |topic| stream.has_counts() || table.is_some_and(|(table, _)| table == topic);
+        let owned = || self.consumer.owned().filter(|owned| has_state(owned.partition.topic));
         let stores = &mut self.state.stores;
         let restoring = &mut self.state.restoring;
+        // `since` identifies an assignment, so a partition that was revoked and assigned again loses its store.
         stores.retain(|store| owned().any(|owned| (owned.partition, owned.since) == (store.partition, store.since)));
         // The position is known only after the last owner's transaction has ended, so its changelog is complete.
         if owned().any(|owned| !owned.has_position) {
             return true;
         }
 
+        // A replay rebuilds the state from the input topic instead of a changelog.
         let is_replay = stream.restore == Restore::Replay || stream.operation == StreamOperation::Join;
         for owned in owned() {
             if stores
@@ -103,10 +106,12 @@ impl ConsumerApp {
             return true;
         };
 
+        // Stop reading the partitions that were revoked meanwhile.
         reader
             .cursors
             .retain(|cursor| stores.iter().any(|store| store.partition.index == cursor.index));
         reader.poll(ctx);
+        // Until `not_before_us`, the application is still busy applying the records that were read.
         if !reader.is_done() || ctx.now() < reader.not_before_us {
             return false;
         }
@@ -153,27 +158,29 @@ impl ConsumerApp {
 
         let windows = Windows::new(stream);
         for read in read {
-            let row = self.key_of(&read.record, ctx);
-            let counted = self.key_in_stream(&read.record, ctx);
+            let record_key = self.key_of(&read.record, ctx);
+            let counted_key = self.key_in_stream(&read.record, ctx);
             let mut stores = self.state.stores.iter_mut();
             let Some(store) = stores.find(|store| store.partition.index == read.partition.index) else {
                 continue;
             };
-            match (stream.operation, stream.restore, row) {
+            match (stream.operation, stream.restore, record_key) {
                 (_, _, None) => {}
                 (StreamOperation::Join, _, Some(key)) => store.set_row(key, &read.record),
                 (StreamOperation::Merge, ..) => {
                     let subject = ctx.dictionary().plain(read.record.subject);
                     store.merge(subject, (&read.record, read.timestamp), windows);
                 }
+                // A replay counts the input again. `unwritten` holds the results that are not emitted at once.
                 (_, Restore::Replay, _) => {
-                    let update = counted.and_then(|key| store.count(key, read.timestamp, windows));
+                    let update = counted_key.and_then(|key| store.count(key, read.timestamp, windows));
                     if let Some(update) = update
                         && stream.emit != Emit::Updates
                     {
                         store.unwritten.restore(update, windows);
                     }
                 }
+                // A changelog record carries its count as its sequence number.
                 (.., Some(key)) => {
                     let update = store.set_count(key, (read.timestamp, read.record.sequence), windows);
                     // Kafka Streams has a second changelog for the buffer of `suppress`. Here both would hold the same
@@ -200,6 +207,7 @@ impl ConsumerApp {
 
         let count = |name: &str| image.topic(name).map(|(id, _)| image.partitions_of(id).count());
         let inputs = || consumer.topics.iter().filter_map(|topic| count(topic));
+        // A repartition topic must have as many partitions as the largest of the topics that it `follows`.
         let is_outgrown = |topic: &RepartitionTopic| {
             let expected = topic.follows.iter().filter_map(|topic| count(topic)).max();
             count(&topic.name)
@@ -210,9 +218,9 @@ impl ConsumerApp {
         let refusal = if self.config.repartitions.iter().any(is_outgrown) {
             Some(StreamRefusal::Repartition)
         } else if stream.operation == StreamOperation::Join {
-            let checks =
+            let checks_copartitioning =
                 stream.is_kafka_streams() && (stream.has_repartition || consumer.protocol != Protocol::Classic);
-            (checks && inputs().min() != inputs().max()).then_some(StreamRefusal::Join)
+            (checks_copartitioning && inputs().min() != inputs().max()).then_some(StreamRefusal::Join)
         } else {
             let partitions = self.config.changelog.as_deref().and_then(count);
             let differs = partitions

@@ -19,8 +19,8 @@ pub struct OutputTopic {
 }
 
 impl OutputTopic {
-    /// Returns the partitioning and the source name of a result. `usual` is the default partitioning, used if no
-    /// special case applies.
+    /// Returns the partitioning of a result, and the source name that tells it apart from other writers' records in the
+    /// topic. `input` is the index of the topic that it came from, and `usual` is the default partitioning.
     fn route(
         &self,
         (input, usual): (usize, Partitioning),
@@ -85,6 +85,7 @@ impl ConsumerApp {
             timestamp,
             source,
         };
+        // The relay is the producer in this consumer's process.
         let relay = NodeId::Relay(ctx.me().number());
         ctx.hand_over(relay, LocalCall::Send(Box::new(result)));
     }

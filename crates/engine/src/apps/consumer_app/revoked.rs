@@ -13,6 +13,8 @@ impl ConsumerApp {
         }
     }
 
+    /// Updates the polled records after a rebalance. A slot is the index of a partition among those that the consumer
+    /// owns. Records get `NO_SLOT` unless their partition was owned without a break, and then advance no offset.
     #[cold]
     fn find_partitions(&mut self) {
         let state = &mut self.state;
@@ -22,6 +24,7 @@ impl ConsumerApp {
         for run in state.work.iter_mut().filter(|run| run.slot != RecordRange::NO_SLOT) {
             run.slot = slot(run.partition).unwrap_or(RecordRange::NO_SLOT);
         }
+        // The rebalance may have come in the middle of a poll. Forget the revoked partitions of that poll.
         if !consumer.config().rebalance_waits_for_work {
             state.polled.retain(|(partition, _)| slot(*partition).is_some());
         }

@@ -34,16 +34,19 @@ impl ConsumerApp {
             application.delay_after(attempt)
         };
         let Some(delay_us) = delay_us else {
-            // If the dead letter cannot be written, the attempts start again (`resetStateOnRecoveryFailure`).
+            // Forget the record's attempts, so that they start again if the dead letter cannot be written
+            // (`resetStateOnRecoveryFailure`).
             self.state.stopped.passed(current.partition);
             self.handle_failed_batch(current, attempt, why, Self::give_up_on, ctx);
             return self.seek_back(ctx);
         };
+        // Remember which record blocks the partition, and its attempts so far.
         self.state
             .stopped
             .failed(current.partition, current.offset, attempt, why);
         self.state.back_off = Some(BackOff::Due(self.jittered(delay_us, ctx)));
-        // An application with results commits them at the end of its poll.
+        // The records before the failed one are committed now, unless the whole poll is retried. An application with an
+        // output topic, and so with a `guarantee`, commits at the end of its poll.
         if self.config.application.repeats_poll() {
             self.rewind_poll(ctx);
         } else if self.guarantee().is_none() {
@@ -66,17 +69,18 @@ impl ConsumerApp {
     pub(super) fn seek_back(&mut self, ctx: &mut AppCtx) {
         let was_backing_off = self.state.back_off.take().is_some();
         if was_backing_off && self.config.application.repeats_poll() {
-            // The partitions are back at the start of the poll already.
+            // The application retries the whole poll, so `back_off` has already moved the partitions to its start.
             return self.state.work.clear();
         }
-        let mut sought = Vec::new();
-        for run in std::mem::take(&mut self.state.work) {
-            if !sought.contains(&run.slot) {
-                sought.push(run.slot);
-                let partition = run.partition;
-                let offset = run.entry.offset_at(run.from as usize);
+        // A slot is a partition's index among those that the consumer owns.
+        let mut sought_slots = Vec::new();
+        for range in std::mem::take(&mut self.state.work) {
+            if !sought_slots.contains(&range.slot) {
+                sought_slots.push(range.slot);
+                let partition = range.partition;
+                let offset = range.entry.offset_at(range.from as usize);
                 ctx.record(Fact::SoughtBack { partition, offset });
-                self.consumer.seek_now(run.slot, offset);
+                self.consumer.seek_now(range.slot, offset);
             }
         }
     }

@@ -39,6 +39,7 @@ impl ConsumerApp {
 
         // A new number makes the running timer stale.
         self.state.timer += 1;
+        // Abandon the rest of the poll, and commit only what is processed.
         self.state.failed = None;
         self.seek_back(ctx);
         self.flush_and_commit();
@@ -56,6 +57,7 @@ impl ConsumerApp {
             return false;
         }
 
+        // Seek back to the unfinished records, so that the last commit does not cover them.
         self.give_back(ctx);
         // franz-go's `Close` leaves out the last poll, so the application calls `CommitUncommittedOffsets`.
         self.consumer.note_polled();

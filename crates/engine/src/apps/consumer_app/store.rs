@@ -112,6 +112,7 @@ impl StateStore {
         (timestamp, count): (Timestamp, u32),
         windows: Windows,
     ) -> CountUpdate {
+        // This advances the stream time, and returns the start of the timestamp's window.
         let window = self.advance(timestamp, windows);
         self.counts.insert((window, key), count);
         CountUpdate {

@@ -17,7 +17,8 @@ const COUNT_BYTES: u32 = 8;
 const TABLE_WINDOW: Timestamp = 0;
 
 impl ConsumerApp {
-    /// Passes processed records to the application's operation, and to a migration.
+    /// Passes processed records to the application's operation. If the group is the target of a migration from a queue
+    /// to Kafka, also reports them to that migration.
     #[cold]
     pub(super) fn operate(&mut self, partition: PartitionId, run: &RecordRange, ctx: &mut AppCtx) {
         let batch = &run.entry.batch;
@@ -33,6 +34,7 @@ impl ConsumerApp {
                 StreamOperation::None => {}
                 StreamOperation::Map => self.pass_on(partition, record, timestamp, ctx),
                 StreamOperation::Repartition => {
+                    // The key is the subject without its sources: `ad-1` for `ad-1 via billing`.
                     let key = Some(ctx.dictionary().original(subject));
                     self.pass_on(partition, Record { key, ..record }, timestamp, ctx);
                 }
@@ -81,6 +83,7 @@ impl ConsumerApp {
         let stream = &self.config.application.stream;
         let windows = Windows::new(stream);
         let update = if stream.operation == StreamOperation::Merge {
+            // A merge adds up the counts of salted keys under the subject without its salt: `ad-1` for `ad-1#3`.
             store.merge(ctx.dictionary().plain(record.subject), (record, timestamp), windows)
         } else {
             store.count(key, timestamp, windows)
@@ -102,6 +105,7 @@ impl ConsumerApp {
 
     /// Passes a new count on to the changelog and the output topic. Kafka Streams may hold it back in its cache.
     fn emit_count(&mut self, store_index: usize, update: CountUpdate, ctx: &mut AppCtx) {
+        // `store.unwritten` is the cache: the counts that are not written to a topic yet.
         let stream = &self.config.application.stream;
         let store = &mut self.state.stores[store_index];
         let from = store.partition;
@@ -114,6 +118,7 @@ impl ConsumerApp {
         } else if stream.emit == Emit::OnWindowClose {
             // Final counts are read from the store, so only the changelog is behind the cache.
             let final_counts = store.unwritten.on_window_close(update, stream, ctx.now());
+            // `Restore::Internal` means that the changelog is an internal topic, as is usual in Kafka Streams.
             if stream.restore == Restore::Internal && stream.cache_bytes > 0 {
                 store.unwritten.put(update, key_bytes);
                 if self.is_cache_full() {
@@ -189,6 +194,7 @@ impl ConsumerApp {
     /// Updates the table with a table record, or looks up a stream record and emits it if it has a row (an inner join).
     /// A Kafka Streams task sees only the rows of its own partition, even if its process has the others.
     fn join(&mut self, partition: PartitionId, record: &Record, timestamp: Timestamp, ctx: &mut AppCtx) {
+        // Only the partitions of the table have a state store, so this is `None` for a stream record.
         let table = self.state.stores.iter().position(|store| store.partition == partition);
         let key = if table.is_some() {
             self.key_of(record, ctx)
@@ -205,6 +211,7 @@ impl ConsumerApp {
         let is_visible =
             |table: &&super::StateStore| !self.is_kafka_streams() || table.partition.index == partition.index;
         let mut tables = self.state.stores.iter().filter(is_visible);
+        // A store keeps the rows of a table as counts in one fixed window.
         let is_found = tables.any(|table| table.counts.contains_key(&(TABLE_WINDOW, key)));
         if is_found {
             ctx.downstream.stream.joined += 1;

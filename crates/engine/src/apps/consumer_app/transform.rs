@@ -85,6 +85,7 @@ impl ConsumerApp {
     /// Kafka Streams; after other errors it retries. Kafka Streams also shuts down for a missing permission, whatever
     /// its exception handler says.
     pub(super) fn on_result_failed(&mut self, exception: Exception, ctx: &mut AppCtx) {
+        // This delays the next `poll()` only after an authentication or authorization error.
         self.pause_after(exception.code(), ctx);
         let is_refused = exception.code().is_auth_error() && self.is_kafka_streams();
         let transform = &mut self.state.transform;
@@ -116,12 +117,14 @@ impl ConsumerApp {
         };
         if call == ProducerCall::Flush && self.guarantee() == Some(Guarantee::Outbox) {
             let mut rows = ctx.downstream.outbox.rows().to_vec();
+            // Each consumer publishes only the rows that came from the partitions it owns.
             rows.retain(|(from, _)| self.consumer.slot(*from).is_some());
             for (from, record) in &rows {
                 self.send_result((*from, Partitioning::Index(from.index)), *record, None, ctx);
             }
             self.state.transform.publishing = rows;
         }
+        // The relay is the producer inside this consumer's process.
         let relay = NodeId::Relay(ctx.me().number());
         ctx.hand_over(relay, LocalCall::Call(call));
     }
@@ -186,6 +189,7 @@ impl ConsumerApp {
             return self.return_to_committed();
         }
 
+        // The flush has stored the rows that were published from the outbox, if there is one.
         ctx.downstream.outbox.delete(&published);
         if self.state.sending.is_empty() {
             self.commit_processed();

@@ -134,6 +134,7 @@ impl Workers {
     }
 
     /// Gives each free worker the oldest waiting record that can start without breaking `worker.order`.
+    /// `until` returns the time at which the call for a record would end.
     fn hand_out(&mut self, workers: u8, until: impl Fn(&Record) -> Micros) {
         let busy = self.tasks.iter().filter(|task| task.has_worker());
         let mut busy: Vec<(u8, OrderingScope)> = busy.map(|task| (task.worker, task.scope)).collect();
@@ -221,7 +222,8 @@ impl ConsumerApp {
             .iter()
             .filter(|task| task.run.partition == partition)
         {
-            // Any other task is from before a seek or a rebalance.
+            // A task covers the offsets from `follows` to its own. One that does not continue at `next` is from before
+            // a seek or a rebalance.
             if (task.run.follows..=task.offset()).contains(&next) {
                 let offsets = next..task.offset() + 1;
                 next = offsets.end;
@@ -280,10 +282,11 @@ impl ConsumerApp {
     /// Ends the attempts that are due, and begins the next ones.
     #[inline(never)]
     pub(super) fn run_workers(&mut self, ctx: &mut AppCtx) {
-        // An attempt can kill the process, which clears the tasks.
+        // An attempt can kill the process, which clears the tasks. So each one is looked up anew.
         let mut index = 0;
         while let Some(task) = self.state.workers.tasks.get(index) {
             if let TaskState::Working(mut call) = task.state {
+                // A worker's call has one record. `advance` returns whether the call is over.
                 if self.advance(&mut call, 1, ctx) {
                     self.end_attempt(index, ctx);
                 } else {
@@ -309,6 +312,8 @@ impl ConsumerApp {
         self.state.workers = workers;
     }
 
+    /// Ends the attempt of the task at `index`. The task is finished, unless the attempt fails and the policy goes on
+    /// with it.
     fn end_attempt(&mut self, index: usize, ctx: &mut AppCtx) {
         let task = &mut self.state.workers.tasks[index];
         task.state = TaskState::Finished;
@@ -333,6 +338,7 @@ impl ConsumerApp {
                 task.state = state;
                 task.failed_attempts = attempt;
             }
+            // The process has died.
             CallOutcome::Interrupted => {}
         }
     }
@@ -351,6 +357,7 @@ impl ConsumerApp {
             _ => None,
         };
         if let Some(delay_us) = delay_us {
+            // The worker stays busy for the backoff and for the next attempt.
             let wait_us = self.jittered(delay_us, ctx) + self.call_us(once(current.record), ctx);
             return TaskState::Working(DownstreamCall::until(ctx.now() + wait_us.max(MIN_WAIT_US)));
         }
@@ -360,6 +367,7 @@ impl ConsumerApp {
         } else {
             self.give_up_on(current, attempt, why, ctx);
         }
+        // A record on its way to a retry topic or the DLQ is not finished until that write is acknowledged.
         if self.state.sending.has(current.partition, current.offset) {
             TaskState::Forwarding
         } else {
@@ -373,13 +381,16 @@ impl ConsumerApp {
         let tasks = &mut self.state.workers.tasks;
         // The index of the last task that is kept, for each partition.
         let mut last: ShortMap<PartitionId, Option<usize>> = ShortMap::default();
+        // The tasks are compacted in place. The first `kept` of them stay.
         let mut kept = 0;
         for index in 0..tasks.len() {
             let is_finished = tasks[index].state == TaskState::Finished;
             let follows = tasks[index].run.follows;
             let last = last.or_default(tasks[index].run.partition);
             match *last {
+                // No unfinished task is ahead in this partition, so the offset is stored and the task is dropped.
                 None if is_finished => self.consumer.store_next(&tasks[index].run),
+                // The task replaces its finished neighbour, and covers its offsets too: they begin at `follows`.
                 Some(before)
                     if is_finished
                         && tasks[before].state == TaskState::Finished

@@ -109,9 +109,9 @@ impl SourceLimits {
             limit.next_ns = limit.next_ns.min(now * 1000 + interval_ns);
             self.limits.push(limit);
         }
-        let free: Vec<PendingSend> = old.into_iter().flat_map(|limit| limit.queue).collect();
-        self.waiting -= free.len() as u64;
-        free
+        let released: Vec<PendingSend> = old.into_iter().flat_map(|limit| limit.queue).collect();
+        self.waiting -= released.len() as u64;
+        released
     }
 }
 
@@ -140,14 +140,15 @@ impl ProducerApp {
     #[inline(never)]
     fn offer_with_backlog(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
+        // Some sources keep delivering records while `send()` blocks, like the clicks of visitors.
         let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();
-        let limited = self.limits.waiting();
+        let waiting_for_limits = self.limits.waiting();
         let limit = self.limits.of(pending.record.subject);
-        let held = limit
+        let is_over_limit = limit
             .as_ref()
             .is_some_and(|limit| !limit.queue.is_empty() || !limit.allows(now));
 
-        if (held || piles_up) && limited + producer.blocked_records() >= MAX_WAITING {
+        if (is_over_limit || piles_up) && waiting_for_limits + producer.blocked_records() >= MAX_WAITING {
             ctx.record(Fact::SourceDropped {
                 subject: pending.record.subject,
                 sequence: pending.record.sequence,
@@ -156,7 +157,7 @@ impl ProducerApp {
         }
 
         match limit {
-            Some(limit) if held => {
+            Some(limit) if is_over_limit => {
                 if limit.queue.is_empty() {
                     ctx.record(Fact::SourceQueued {
                         subject: pending.record.subject,

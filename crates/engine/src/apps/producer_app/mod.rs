@@ -95,6 +95,7 @@ impl ProducerApp {
         self.timestamps = workload.timestamp_rule(index);
         self.awaits_answers = workload.awaits_answers;
         self.listed = listed.into();
+        // There are no earlier limits yet, so the time does not matter, and no waiting records are released.
         self.limits.set(limits, 0);
     }
 
@@ -110,6 +111,7 @@ impl ProducerApp {
             }
             Input::Timer(Timer::App(AppTimer::Listed)) => return self.on_listed(producer, subjects, ctx),
             Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(producer, ctx),
+            // The process restarts. Setting the source again schedules its next records.
             Input::Start if self.is_killed => {
                 self.is_killed = false;
                 // The alarm's timer has died with the old process.
@@ -158,6 +160,7 @@ impl ProducerApp {
             AppCommand::Stop => self.stop(producer, ctx),
             _ => {}
         }
+        // Wake the producer, so that a blocked `send()` or a closing producer can continue after the change.
         if !self.is_killed {
             producer.on_for(Input::Command(NodeCommand::Wake), self, ctx);
         }

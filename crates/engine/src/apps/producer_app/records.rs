@@ -10,6 +10,8 @@ use crate::trace::Fact;
 use std::sync::Arc;
 
 impl ProducerApp {
+    /// Replaces the source of generated records, which is a key sampler and the interval between records. Then
+    /// schedules the next generated record, and the next of those that the setup lists.
     pub(super) fn set_source(
         &mut self,
         source: Option<(Arc<KeySampler>, Interval)>,
@@ -68,6 +70,7 @@ impl ProducerApp {
         subjects: &mut Subjects,
         ctx: &mut Ctx,
     ) -> Option<(Micros, u32)> {
+        // The timer was set for a schedule that has been replaced since.
         if schedule != self.schedule {
             return None;
         }
@@ -76,6 +79,7 @@ impl ProducerApp {
         let record = Record {
             key: self.keying.key(subject, ctx.now(), ctx.random()),
             subject,
+            // `send_inlined` assigns the sequence number.
             sequence: 0,
             value: None,
             value_bytes: self.value_bytes,
@@ -87,6 +91,7 @@ impl ProducerApp {
         } else {
             self.draw_arrival(ctx)
         };
+        // Sending may have released buffer memory that blocked records wait for.
         producer.wake_blocked(self, ctx);
         next
     }
@@ -117,7 +122,8 @@ impl ProducerApp {
         self.send_inlined(pending, producer, subjects, ctx);
     }
 
-    /// The body of [`Self::send`], for the workload's own records.
+    /// Assigns a record its sequence number and timestamp, and offers it to the producer. This is the body of
+    /// [`Self::send`], inlined for the workload's own records.
     #[inline(always)]
     fn send_inlined(
         &mut self,
@@ -140,6 +146,7 @@ impl ProducerApp {
             });
             return;
         }
+        // A rejected record gets no sequence number, but a capture of the workload still includes it.
         if producer.is_too_large(record.key, record.value_bytes, ctx) {
             return self.capture(&pending, ctx);
         }
@@ -151,6 +158,7 @@ impl ProducerApp {
             pending.timestamp = Some(rule.draw(ctx.now(), ctx.random()));
         }
         self.capture(&pending, ctx);
+        // The record goes only to the other brokers, such as RabbitMQ.
         if self.skips_kafka {
             return self.send_elsewhere(pending.record, pending.cause, ctx);
         }

@@ -212,17 +212,20 @@ impl SystemsConfig {
         match system {
             System::Service => has_service,
             System::Database | System::Connect => {
+                // A system keeps running once any value of `service.writes` has needed it.
                 let mut all = self.earlier_writes.iter().chain([&self.service_writes]);
                 has_service && all.any(|writes| writes.systems().contains(&system))
             }
             System::Registry => self.has_registry,
             System::Mirror => {
+                // MirrorMaker runs in the region that it writes to.
                 !regions.topic.is_empty() && (regions.is_west || regions.direction == MirrorDirection::BothWays)
             }
             System::Link => !regions.topic.is_empty(),
             System::RabbitMq => self.others.has_rabbitmq,
             System::Sqs => self.others.sqs.is_some(),
             System::Pulsar => self.others.pulsar.is_some(),
+            // None of these settings turns them on.
             System::Monitor | System::Operator | System::Console => false,
         }
     }

@@ -70,6 +70,7 @@ impl Connect {
         }
     }
 
+    /// Creates a newly started worker that has no other workers beside it, and whose outbox table keeps its rows.
     fn alone(client: SystemClient, name: KeyId, flush_interval_us: Micros) -> Self {
         Self {
             is_table_empty: false,
@@ -131,6 +132,8 @@ impl Connect {
         }
     }
 
+    /// Handles one input. The task loads its stored position with `loader`, takes a snapshot if it needs one, and then
+    /// reads the database's log. `first` is the position at which it began to read, and `None` until then.
     fn run_task(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Command(NodeCommand::ShutDown) => self.stop.begin(ctx),
@@ -192,6 +195,7 @@ impl Connect {
             return ctx.exit();
         }
 
+        // Once the position is loaded, the task resumes from it, or leaves `first` unset to ask for a snapshot.
         if self.loader.take_if(|loader| loader.is_done()).is_some() {
             // A snapshot of kept rows equals the whole log, so only an empty table needs a real one.
             if self.stored > 0 || !self.is_table_empty {
@@ -232,8 +236,10 @@ impl Connect {
             ConnectWrite::Position(_) => None,
         });
         let position = oldest.unwrap_or(self.next);
-        // A position comes with a record, so a snapshot without rows leaves none.
+        // Store only a position beyond both the stored one and `first`, where the task began to read. A position comes
+        // with a record, so a snapshot without rows leaves none.
         if position > self.stored.max(self.first.unwrap_or(0)) && !self.writer.is_full() {
+            // The only output topic is `connect-offsets`. The record carries the position as its sequence number.
             let to = (Destination::Output(0), Partitioning::Index(0));
             let record = keyed(self.name, position, POSITION_BYTES);
             self.writer

@@ -76,6 +76,7 @@ impl ConsoleProducer {
         self.test = Some(PerfTest::new(load, &mut self.writer.producer, ctx));
     }
 
+    /// Sends a record to the given partition, or else to the one that the partitioner chooses.
     pub(crate) fn send(&mut self, record: Record, partition: Option<u16>, ctx: &mut Ctx) {
         let to = match (partition, record.key) {
             (Some(index), _) => Partitioning::Index(index),
@@ -92,6 +93,8 @@ impl ConsoleProducer {
                 Partitioning::Available(*choice)
             }
         };
+        // The record has no timestamp of its own. It is passed a second time as the tag that comes back with the
+        // result.
         self.writer.send_to((Destination::Main, to), record, None, record, ctx);
     }
 

@@ -25,6 +25,7 @@ impl Database {
     /// The maximum number of entries in the response to one read of the log.
     const READ_AT_ONCE: usize = 200;
 
+    /// Handles a request from another system. The database ignores an insert once it is full.
     pub(super) fn on(&mut self, input: &Input, ctx: &mut Ctx) {
         let &Input::Message {
             from: from @ NodeId::System(_),
@@ -35,6 +36,7 @@ impl Database {
         };
         match message {
             WorkMessage::Insert(item) | WorkMessage::InsertWithEvent(item) if self.rows.len() < Self::MAX_ROWS => {
+                // Only a transaction that also writes to the outbox table gets an entry in `log`.
                 if matches!(message, WorkMessage::InsertWithEvent(_)) {
                     self.log.push(self.rows.len());
                 }
@@ -45,6 +47,8 @@ impl Database {
                 ctx.work(from, WorkMessage::Inserted(item));
             }
             WorkMessage::ReadLog { next, confirmed } => {
+                // Kafka Connect asks for the entries from `next` on, and will never again need those before
+                // `confirmed`.
                 self.confirmed = self.confirmed.max(confirmed);
                 let entries = (0..).zip(&self.log).skip(next as usize);
                 for (lsn, row) in entries.take(Self::READ_AT_ONCE) {
@@ -53,6 +57,7 @@ impl Database {
                 }
             }
             WorkMessage::TakeSnapshot => {
+                // The outbox table's rows are deleted, so the snapshot is empty, and only says where the log ends.
                 self.snapshot_end = self.log.len() as u32;
                 ctx.work(from, WorkMessage::SnapshotTaken(self.snapshot_end));
             }

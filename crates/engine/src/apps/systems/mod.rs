@@ -64,6 +64,7 @@ pub(crate) enum SystemNode {
 impl SystemNode {
     /// Handles one input.
     pub(crate) fn on(&mut self, input: Input, ctx: &mut AppCtx) {
+        // Starting and stopping are handled here, except for the systems in the first arm.
         match (&*self, &input) {
             (Self::Link | Self::OtherBroker(_) | Self::Console(_), _) => {}
             // These two stop gracefully, and exit by themselves.
@@ -79,6 +80,7 @@ impl SystemNode {
             Self::Registry(node) => node.on(input, ctx),
             Self::Mirror(node) => node.on(input, ctx),
             Self::Console(node) => node.on(input, ctx),
+            // The link between two regions only relays messages.
             Self::Link => pass_on(input, ctx),
             Self::OtherBroker(node) => node.on(&input, ctx),
         }

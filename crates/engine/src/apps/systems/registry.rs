@@ -40,6 +40,7 @@ impl Registry {
         *self = Self::new(self.client.clone(), self.compatibility, self.keys.clone());
     }
 
+    /// Handles an input. While `loader` is still reading `_schemas`, requests get no response.
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Message {
@@ -51,6 +52,7 @@ impl Registry {
                     .as_mut()
                     .map(|loader| loader.receive(BrokerId(from), message, ctx.now()));
                 for read in read.unwrap_or_default() {
+                    // A record's key identifies its schema, because `keys` is in the order of `Schema::ALL`.
                     let index = self.keys.iter().position(|key| *key == read.record.subject);
                     if let Some(index) = index {
                         self.add(Schema::ALL[index]);
@@ -63,12 +65,14 @@ impl Registry {
             } if self.loader.is_none() => match message {
                 WorkMessage::Register(schema) => self.register(from, schema, ctx),
                 WorkMessage::FindSchema(id) => {
+                    // Ids count from 1.
                     if let Some(&schema) = self.schemas.get(usize::from(id).wrapping_sub(1)) {
                         ctx.work(from, WorkMessage::Registered { schema, id: Some(id) });
                     }
                 }
                 _ => {}
             },
+            // The writer returns the result of a write, with the client that asked for it and the schema.
             input => match self.writer.on(input, ctx) {
                 Some(((from, schema), Ok(_))) => {
                     self.add(schema);
@@ -78,6 +82,7 @@ impl Registry {
                         schema: schema.name(),
                         id,
                     });
+                    // Now that the schema is known, this responds with its id.
                     self.register(from, schema, ctx);
                 }
                 // The record may have been stored despite the error, so the ids in memory are no longer certain.
@@ -130,6 +135,7 @@ impl Registry {
         if self.writer.pending().len() == 0
             && let Some(key) = self.keys.get(schema as usize)
         {
+            // The key identifies the schema, and the sequence number is the id that it will get.
             let record = keyed(*key, self.schemas.len() as u32 + 1, SCHEMA_BYTES);
             self.writer.send(record, (from, schema), ctx);
         }

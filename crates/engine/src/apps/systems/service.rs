@@ -111,6 +111,7 @@ impl Service {
         self.memory.dies_between = true;
     }
 
+    /// Handles an input, and schedules the next request. Inputs that are not for the service go to its producer.
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Timer(Timer::App(AppTimer::Request)) if self.memory.next_request.rang(ctx.now()) => {
@@ -124,6 +125,7 @@ impl Service {
                 ..
             } => self.on_answer(message, ctx),
             input => match self.memory.writer.on(input, ctx) {
+                // Kafka has stored the event, so the row follows, unless the user has asked for a crash in between.
                 Some((item, Ok(_)))
                     if self.writes_at(item.sent_us) == ServiceWrites::KafkaFirst && !self.dies(item, ctx) =>
                 {
@@ -162,8 +164,10 @@ impl Service {
         }
     }
 
+    /// Handles an answer of the database or of the schema registry.
     fn on_answer(&mut self, message: WorkMessage, ctx: &mut Ctx) {
         match message {
+            // The row was the request's first write. `dies` crashes the process here if the user has asked for that.
             WorkMessage::Inserted(item) if self.writes_at(item.sent_us) != ServiceWrites::KafkaFirst => {
                 let has_died = self.dies(item, ctx);
                 if !has_died && self.writes_at(item.sent_us) == ServiceWrites::DatabaseFirst {
@@ -188,10 +192,12 @@ impl Service {
     /// (`CachedSchemaRegistryClient`).
     fn publish(&mut self, item: WorkItem, ctx: &mut Ctx) {
         let memory = &mut self.memory;
+        // `schema_values` has the record value for each schema id, and the ids start at 1.
         let value = memory.schema_id.map(|id| usize::from(id) - 1);
         let value = value.and_then(|index| self.schema_values.get(index).copied());
         let has_registry = !self.schema_values.is_empty();
         if has_registry && value.is_none() {
+            // The event waits for the schema id. Only the first one that waits asks the registry.
             if memory.unserialized.is_empty() {
                 ctx.work(NodeId::System(System::Registry), WorkMessage::Register(self.schema));
                 let deadline = ctx.now() + REGISTRY_TIMEOUT_US;

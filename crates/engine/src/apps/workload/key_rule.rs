@@ -150,6 +150,8 @@ impl KeyGenerator {
             if index >= first.len() {
                 first.resize(index + 1, 0);
             }
+            // The index of the subject's first key plus one, because 0 marks a subject to which the rule does not
+            // apply.
             first[index] = u32::try_from(keys.len() + 1).map_err(|_| needed)?;
             for number in 0..each {
                 text.clear();
@@ -158,6 +160,7 @@ impl KeyGenerator {
             }
         }
 
+        // The second part of a compound key is drawn with weights, unless it is uniform.
         if let KeyRule::Compound { distribution, .. } = rule
             && *distribution != KeyDistribution::Uniform
         {

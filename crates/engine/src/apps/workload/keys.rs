@@ -78,6 +78,7 @@ impl KeySampler {
         let weights = weights(keys.len(), distribution, given);
         let whole: u64 = weights.iter().sum();
         if routing == SubjectRouting::All {
+            // A sampler's share of the rate is the sum of its weights divided by the last argument.
             let even = Self::from_weights(keys.to_vec(), &weights, whole.saturating_mul(producers.into()));
             return vec![even; producers.into()];
         }

@@ -24,6 +24,7 @@ impl AliasTable {
         // An index that is too light for its slot gets the rest from a heavy one, which becomes its alias.
         let (mut small, mut large): (Vec<usize>, Vec<usize>) = (0..weights.len()).partition(|i| scaled[*i] < total);
         while let (Some(light), Some(heavy)) = (small.pop(), large.pop()) {
+            // The share of the slot that the light index keeps, scaled to the range of a `u32`.
             threshold[light] = u32::try_from((scaled[light] << 32) / total).unwrap_or(u32::MAX);
             alias[light] = heavy as u32;
             scaled[heavy] -= total - scaled[light];
@@ -57,6 +58,7 @@ pub(super) fn weights(count: usize, distribution: KeyDistribution, given: &[u32]
     match distribution {
         KeyDistribution::Uniform => vec![ONE; count],
         KeyDistribution::Zipf(exponent) => (1..=count as u64)
+            // `ONE / rank^exponent`. The shift cancels the factor of 2^16 in `divisor`.
             .map(|rank| (u128::from(ONE) << 16) / u128::from(exponent.divisor(rank).max(1)))
             .map(|w| w as u64)
             .collect(),

@@ -32,7 +32,8 @@ impl CoordinatorLookup {
         can_send.then_some(broker)
     }
 
-    /// Sends FindCoordinator to any broker while the coordinator is unknown.
+    /// Sends FindCoordinator to any broker while the coordinator is unknown. The request is tagged with the caller's
+    /// `round`, by which the caller recognises a stale response.
     pub(crate) fn find(
         &self,
         group: &GroupId,

@@ -163,6 +163,7 @@ impl Metadata {
         };
         let is_older = known.is_some_and(|known| image.offset < known.offset);
 
+        // Each response without news makes the next backoff longer.
         self.stale_refreshes = if is_news && !is_older {
             0
         } else {

@@ -152,6 +152,8 @@ impl NetworkClient {
         ctx: &mut Ctx,
     ) -> u32 {
         let api = body.api();
+        // The first write ends the bootstrap, after which idle connections to `bootstrap.servers` no longer count as
+        // connections to brokers.
         if self.is_bootstrapping && api == Api::Produce {
             self.forget_bootstrap_connections(Some(to));
         }
@@ -172,6 +174,8 @@ impl NetworkClient {
         let cause = ctx.send(to.into(), Message::from(request));
 
         let connection = self.connections.or_default((to, channel));
+        // A request that opens the connection gets the shorter setup timeout, unless the broker may take long to answer
+        // it.
         let opens = connection.state != ConnectionState::Open && is_answered_at_once;
         if connection.state == ConnectionState::Closed {
             connection.state = ConnectionState::Opening;
@@ -480,6 +484,7 @@ impl NetworkClient {
                 };
                 (state, !is_throttled && self.can_send_more(broker))
             }
+            // The connection was lost, and can be opened again after its backoff.
             ClientKind::Producer => {
                 let is_closed = connection.state == ConnectionState::Closed;
                 (connection.state, !is_closed || connection.not_before <= now)

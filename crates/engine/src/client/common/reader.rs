@@ -183,6 +183,8 @@ impl TopicReader {
         self.alarm.arm(now + MAX_WAIT_US, ClientTimer::Reader, ctx);
     }
 
+    /// Sends one Fetch to each leader that has no request in flight. Marks the metadata as stale if a leader is
+    /// unknown.
     fn fetch(&mut self, ctx: &mut Ctx) {
         let (Some(image), Some(topic)) = (self.image.clone(), self.topic_id()) else {
             self.is_stale = true;
@@ -272,6 +274,7 @@ impl TopicReader {
         self.in_flight.remove(index);
 
         match response.body {
+            // This response is sent only if authentication has failed.
             ResponseBody::SaslAuthenticate(_) => self.back_off(now),
             ResponseBody::Metadata(image) if image.is_unauthorized(&self.topic) => self.back_off(now),
             ResponseBody::Metadata(image) => {
@@ -296,9 +299,9 @@ impl TopicReader {
 
     /// Adds the fetched records of one partition to `records`, and moves its cursor.
     fn take(&mut self, fetched: &FetchedPartition, records: &mut Vec<ReadRecord>, now: Micros) {
-        let is_asked =
+        let is_at_fetch_offset =
             |cursor: &&mut Cursor| (cursor.index, cursor.position) == (fetched.partition.index, fetched.fetch_offset);
-        let Some(cursor) = self.cursors.iter_mut().find(is_asked) else {
+        let Some(cursor) = self.cursors.iter_mut().find(is_at_fetch_offset) else {
             return;
         };
 
@@ -310,6 +313,8 @@ impl TopicReader {
                     .as_ref()
                     .and_then(|image| image.partitions.get(&fetched.partition));
                 let is_former_leader = state.is_none_or(|state| is_stale_leader(state.leader_epoch, cursor.last_epoch));
+                // Retry with fresh metadata if the broker's answer cannot be trusted, or if its log does have the
+                // position.
                 if is_former_leader || (fetched.log_start..=fetched.log_end).contains(&cursor.position) {
                     return self.back_off(now);
                 }
@@ -322,6 +327,7 @@ impl TopicReader {
             }
             _ => return self.back_off(now),
         }
+        // The log was truncated behind the reader, which goes back to where the logs diverge.
         if let Some(to) = divergent_offset(fetched) {
             cursor.position = to.offset;
             cursor.last_epoch = to.leader_epoch;

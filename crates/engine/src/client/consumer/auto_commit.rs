@@ -61,6 +61,7 @@ impl Consumer {
                 AutoCommitWhen::InPoll => self.fetcher.owned.is_empty(),
                 AutoCommitWhen::OnTimer | AutoCommitWhen::OnTimerAfterPoll => self.uncommitted_positions().is_empty(),
             };
+            // A commit that cannot be sent now, as without a coordinator, is tried again after the backoff.
             let done = is_idle || self.send_auto_commit(ctx);
             let wait_us = if done {
                 interval_us
@@ -92,6 +93,7 @@ impl Consumer {
             self.auto.last = LastCommit::Over;
             return false;
         }
+        // `is_sent` tells the response handler that the commit in flight is this final one, and not a periodic one.
         let is_sent = self.send_auto_commit(ctx);
         let was_sent = matches!(self.auto.last, LastCommit::Tried { is_sent: true, .. });
         self.auto.last = LastCommit::Tried {
@@ -132,6 +134,8 @@ impl Consumer {
         let owned = owned.filter(|owned| owned.position_state == PositionState::Known);
         let when = self.config.auto_commit_when;
         let offset = |owned: &TopicPartitionState| {
+            // With `enable.auto.offset.store`, a record can be committed once a poll has returned it. Without it, only
+            // once the application has processed it.
             let (offset, epoch) = if self.config.auto_offset_store {
                 match when {
                     AutoCommitWhen::OnTimerAfterPoll => owned.before_poll,
@@ -142,6 +146,8 @@ impl Consumer {
             };
             // Libraries with a timer commit only an offset that follows a consumed record. Java also commits the
             // starting position.
+            // The epoch is that of the record before the offset. A seek back clears it, although there is such a
+            // record.
             let follows_a_record = epoch.is_some() || owned.is_sought_back;
             (when == AutoCommitWhen::InPoll || follows_a_record).then_some((owned.id, offset))
         };
@@ -182,6 +188,8 @@ impl Consumer {
         };
         let is_temporary =
             (error.is_retriable() && error != ErrorCode::RebalanceInProgress) || error == ErrorCode::StaleMemberEpoch;
+        // If this answers the final commit before a revocation, a temporary error makes `maybe_auto_commit_sync` send
+        // it again. Any other result ends the wait for it.
         if let LastCommit::Tried { until, is_sent: true } = self.auto.last {
             self.auto.last = if is_temporary {
                 LastCommit::Tried { until, is_sent: false }

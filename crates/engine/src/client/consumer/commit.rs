@@ -157,7 +157,9 @@ impl Consumer {
         }
     }
 
+    /// Handles the coordinator's response to an OffsetCommit, and ends `commitSync()` unless the error allows a retry.
     pub(super) fn on_commit_answer(&mut self, asked: InFlightRequest, error: ErrorCode, ctx: &mut Ctx) {
+        // The assignment has changed since the request, so its partitions may have been revoked.
         if asked.round != self.membership.round {
             return;
         }

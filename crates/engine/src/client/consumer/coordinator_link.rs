@@ -28,8 +28,10 @@ impl Consumer {
         // The broker that responded may not know yet that the coordinator is gone
         // (`client.isUnavailable(coordinator)`).
         if found.is_some_and(|broker| self.requests.can_send(broker, Channel::Coordinator, now)) {
+            // The session timeout for a silent coordinator starts now.
             self.membership.heard_of_coordinator(now);
             if std::mem::take(&mut self.is_bootstrapping) {
+                // Java's client does not reuse its connections to `bootstrap.servers` for brokers, so none is kept.
                 self.requests.forget_bootstrap_connections(None);
             }
         } else {

@@ -48,7 +48,7 @@ pub(super) struct Fetcher {
 
 impl Fetcher {
     /// Replaces the owned partitions. Partitions that stay keep their position and buffer; new ones have neither. An
-    /// application that holds records must look up their slots again.
+    /// application that holds records must look up their slots again. `since` is the number of this assignment round.
     pub(super) fn set_assignment(&mut self, partitions: &[PartitionId], since: u32) {
         let mut before = std::mem::take(&mut self.owned);
         let ids: Vec<PartitionId> = before.iter().map(|owned| owned.id).collect();
@@ -156,7 +156,7 @@ impl Fetcher {
         events: &mut VecDeque<ConsumerEvent>,
         ctx: &mut Ctx,
     ) -> Option<(u32, EventId)> {
-        let why = self.completed.front()?.why;
+        let fetch_event = self.completed.front()?.why;
         let mut left = max_records;
         while left > 0
             && let Some(fetch) = self.completed.front_mut()
@@ -169,6 +169,7 @@ impl Fetcher {
 
                 // A batch may begin before the position: brokers send whole batches.
                 let start = entry.index_of(owned.position);
+                // Only records with consecutive offsets are taken at once, and none of an aborted batch.
                 let records = if fetch.aborted.has(entry, ctx) {
                     0
                 } else {
@@ -183,6 +184,7 @@ impl Fetcher {
                         entry.offset_at(from as usize) >= owned.position,
                         "a poll returns no record before the position"
                     );
+                    // The offset after the last returned record, before any offsets without records were skipped.
                     let follows = owned.skipped_from.unwrap_or(owned.position);
                     owned.skip_to(entry.offset_at(from as usize), events, ctx);
                     owned.position = entry.offset_at(to as usize - 1) + 1;
@@ -211,7 +213,7 @@ impl Fetcher {
         }
 
         if left < max_records {
-            Some((max_records - left, why))
+            Some((max_records - left, fetch_event))
         } else {
             None
         }
@@ -305,6 +307,7 @@ impl Consumer {
             Some(self.config.rack.clone())
         };
         if rack.is_some() {
+            // With a rack, the replica to read from can change, so the partitions are grouped by broker again.
             self.check_preferred_replicas(ctx);
             self.fetcher.regroup();
         }
@@ -349,6 +352,7 @@ impl Consumer {
         }
     }
 
+    /// Handles a Fetch response: buffers the records of each partition, or handles its error or its truncation.
     #[inline(never)]
     pub(super) fn on_fetched(&mut self, asked: InFlightRequest, response: FetchResponse, ctx: &mut Ctx) {
         if response.throttle_ms > 0 {
@@ -356,6 +360,7 @@ impl Consumer {
         }
 
         for fetched in response.partitions {
+            // A slot is the partition's index in `owned`. Skip a partition that was revoked since the request was sent.
             let Some(slot) = self.fetcher.slot_since(fetched.partition, asked.round) else {
                 continue;
             };
@@ -444,6 +449,7 @@ impl Consumer {
         });
     }
 
+    /// Adds the fetched records to the buffer of the partition in `slot`, unless they are stale.
     fn buffer(&mut self, slot: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
         let owned = &mut self.fetcher.owned[slot];
         debug_assert!(
@@ -480,10 +486,12 @@ impl Consumer {
             records,
         });
 
+        // The partition goes last in the next fetch, so that it cannot starve the others.
         self.fetcher.turns += 1;
         owned.turn = self.fetcher.turns;
         owned.last_epoch = Some(last_epoch);
         owned.fetched = end;
+        // One record serves to estimate the bytes in the buffer.
         if let Some(record) = first.batch.records().first() {
             owned.record_bytes = record.value_bytes;
         }

@@ -41,13 +41,16 @@ impl Consumer {
         matches!(self.membership.state, MemberState::Syncing | MemberState::Stable)
     }
 
+    /// Sends a heartbeat, and sets the next timer. A timer with an old `number` has been replaced, and is ignored.
     pub(super) fn on_heartbeat_timer(&mut self, number: u32, ctx: &mut Ctx) {
+        // `group.protocol=consumer` has a heartbeat of its own.
         if self.modern.is_some() {
             return self.on_group_heartbeat_timer(number, ctx);
         }
         if number != self.membership.heartbeat_timer || !self.sends_heartbeats() {
             return;
         }
+        // The library's only thread is processing a record, so the heartbeat and the next timer must wait for it.
         if self.is_silent() {
             self.membership.heartbeat_due = true;
             return;
@@ -68,6 +71,7 @@ impl Consumer {
     /// Sends a due heartbeat as soon as the coordinator can be reached.
     #[inline(never)]
     pub(super) fn send_heartbeat(&mut self, ctx: &mut Ctx) {
+        // `group.protocol=consumer` has a heartbeat of its own.
         if self.modern.is_some() {
             return self.send_group_heartbeat(ctx);
         }

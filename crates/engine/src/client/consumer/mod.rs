@@ -175,6 +175,7 @@ impl Consumer {
             // Without topics, the application can only close the consumer or get its exception.
             return self.lifecycle != Lifecycle::Open || self.is_refused();
         }
+        // The 0 is the request's assignment round, which the response to FindCoordinator does not need.
         self.coordinator
             .find(&self.config.group, 0, &self.metadata, &mut self.requests, ctx);
         if self.is_subscribed {
@@ -186,6 +187,7 @@ impl Consumer {
     /// Handles a response of a broker.
     #[inline(never)]
     pub(crate) fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+        // A broker sends this response only if the authentication has failed.
         if let ResponseBody::SaslAuthenticate(_) = response.body {
             return self.on_authentication_failed(response.correlation, ctx);
         }
@@ -196,6 +198,7 @@ impl Consumer {
         match response.body {
             ResponseBody::Metadata(image) => self.on_metadata(image, ctx),
             ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
+            // While the application is busy, these responses can have to wait for the next `poll()`.
             ResponseBody::JoinGroup(joined) if self.holds_responses() => {
                 self.membership.deferred_response = Some(DeferredResponse::Joined(joined));
             }
@@ -215,6 +218,8 @@ impl Consumer {
         }
     }
 
+    /// Takes in new metadata: follows the leaders, and rejoins if the subscribed topics or their partitions have
+    /// changed.
     fn on_metadata(&mut self, image: Arc<MetadataImage>, ctx: &mut Ctx) {
         let before = self.metadata.subscribed(&self.config.topics);
         self.metadata.update(image, Some(&self.config.topics));
@@ -232,6 +237,7 @@ impl Consumer {
             self.metadata.request_update();
         }
         self.notice_hidden_topic(ctx);
+        // A group leader may be waiting for the metadata of the other members' topics before it assigns them.
         if self.membership.group_metadata == GroupMetadata::Requested {
             self.membership.group_metadata = GroupMetadata::Received;
         }
@@ -299,6 +305,7 @@ impl Consumer {
                 Api::Metadata => self.metadata.update_failed(),
                 Api::FindCoordinator => self.back_off_coordinator(ctx),
                 Api::Fetch | Api::ListOffsets => self.back_off_fetches(request.to, ctx),
+                // A closing consumer does not retry its request to leave.
                 Api::LeaveGroup | Api::ConsumerGroupHeartbeat if self.lifecycle != Lifecycle::Open => {
                     self.forget_coordinator(request.to, ctx);
                     self.on_left(ctx);

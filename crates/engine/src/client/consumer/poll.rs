@@ -95,6 +95,7 @@ impl Consumer {
             return self.poll_modern(ctx);
         }
 
+        // An assignment that revokes Kafka Streams tasks has waited for this poll.
         if std::mem::take(&mut self.membership.is_revoking) {
             self.apply_assignment(&self.membership.assigned.clone(), ctx);
         }

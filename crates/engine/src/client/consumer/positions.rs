@@ -36,8 +36,11 @@ impl Consumer {
         Ok(())
     }
 
+    /// Handles an OffsetFetch response. A partition without a position starts at its committed offset, or is marked for
+    /// a reset if it has none.
     pub(super) fn on_committed_offsets(&mut self, asked: InFlightRequest, answer: &OffsetFetchResponse, ctx: &mut Ctx) {
         if answer.error != ErrorCode::None {
+            // An error is stale if the assignment has changed since the request.
             if asked.round == self.membership.round {
                 self.on_group_error(Api::OffsetFetch, answer.error, ctx);
             }
@@ -73,6 +76,7 @@ impl Consumer {
             owned.committed = found.map(|(_, committed)| committed.offset);
             match found {
                 Some((_, committed)) => {
+                    // Depending on the client, the committed leader epoch is kept to detect a truncation, or dropped.
                     owned.seek_with_epoch(self.config.truncation_detection.committed(committed.clone()));
                     ctx.record(Fact::PositionSet {
                         partition: owned.id,
@@ -87,7 +91,7 @@ impl Consumer {
 
     /// Asks the leaders for the start or end of the logs whose position has to be reset.
     fn list_offsets(&mut self, ctx: &mut Ctx) {
-        let spec = self.config.auto_offset_reset;
+        let configured = self.config.auto_offset_reset;
         let now = ctx.now();
         let is_due =
             |owned: &&TopicPartitionState| owned.position_state == PositionState::Reset && owned.retry_at <= now;
@@ -101,8 +105,10 @@ impl Consumer {
                 .filter(|owned| owned.leader == Some(leader) && owned.reset == reset)
                 .map(|owned| owned.id)
                 .collect();
-            let spec = reset.or(spec).unwrap_or(OffsetSpec::Earliest);
+            // A reset that the application has requested (`seekToEnd`) overrides `auto.offset.reset`.
+            let spec = reset.or(configured).unwrap_or(OffsetSpec::Earliest);
             let list = ListOffsetsRequest::new(spec, self.config.isolation, &partitions);
+            // The round counts assignment changes, and shows later whether the response is stale.
             let round = self.membership.round;
             self.requests.send(leader, round, RequestBody::ListOffsets(list), ctx);
         }
@@ -131,8 +137,10 @@ impl Consumer {
         true
     }
 
+    /// Handles a ListOffsets response: sets the position of each partition that still needs a reset, or retries later.
     pub(super) fn on_listed_offsets(&mut self, asked: InFlightRequest, answer: &ListOffsetsResponse, ctx: &mut Ctx) {
         for listed in &answer.partitions {
+            // Skip a partition that the consumer has not owned ever since it sent the request.
             let Some(slot) = self.fetcher.slot_since(listed.partition, asked.round) else {
                 continue;
             };

@@ -28,6 +28,7 @@ impl Consumer {
         if self.ready_coordinator(ctx.now()).is_none() || self.requests.has_in_flight(Api::LeaveGroup) {
             return;
         }
+        // Some client libraries do not join while they are not authorised to describe one of their topics.
         if self.has(Quirk::NeedsAllTopics) && self.hidden_topic().is_some() {
             return;
         }
@@ -35,6 +36,7 @@ impl Consumer {
             return;
         }
 
+        // In the trace, the join is caused by the event that asked for it. 0 means that there is none.
         let why = self.membership.take_rejoin_why();
         if why != 0 {
             ctx.set_cause(why);
@@ -123,6 +125,8 @@ impl Consumer {
         if self.membership.state != MemberState::Joining {
             return;
         }
+        // Only the leader gets the members. In a secured cluster it may not be allowed to describe their topics, so it
+        // waits for the metadata, and is then called again.
         if self.requests.login().is_some() && !joined.members.is_empty() {
             let Some(described) = self.describe_topics_of_others(joined, ctx) else {
                 return;
@@ -130,6 +134,7 @@ impl Consumer {
             joined = described;
         }
 
+        // `join_failed` asks for another join. Its 0 means that no event is named as the cause.
         match joined.error {
             ErrorCode::None => self.enter_generation(joined, ctx),
             ErrorCode::MemberIdRequired => {
@@ -197,6 +202,7 @@ impl Consumer {
                 instance_id: member.instance.as_deref(),
                 topics: &member.metadata.topics,
                 owned,
+                // `generation` is the one that the member last joined, and `assigned_in` that of its last assignment.
                 generation: match strategy {
                     Strategy::CooperativeSticky => member.metadata.generation.or(member.metadata.assigned_in),
                     _ => member.metadata.assigned_in,
@@ -213,6 +219,7 @@ impl Consumer {
             topic,
             index: u16::try_from(index).expect("invariant partitions-fit-16-bits is broken"),
         };
+        // The injected bug uses the eager assignor, which does not wait for the old owner to revoke a partition.
         let hands_out_early = ctx.has_bug(Bug::HandedOutBeforeRevoked) && strategy == Strategy::CooperativeSticky;
         let strategy = if hands_out_early { Strategy::Sticky } else { strategy };
         let assignments = if self.config.has_tasks {
@@ -247,6 +254,7 @@ impl Consumer {
             return;
         }
         if synced.error != ErrorCode::None {
+            // Join again. The 0 means that no event is named as the cause.
             self.membership.join_failed(0);
             return self.on_group_error(Api::SyncGroup, synced.error, ctx);
         }
@@ -275,7 +283,8 @@ impl Consumer {
             }
         }
 
-        // An eager member has already begun a new round, when it gave up its partitions.
+        // A new round makes the responses about the old assignment stale. An eager member has already begun one, when
+        // it gave up its partitions.
         if self.config.is_cooperative() {
             self.membership.round += 1;
         }
@@ -308,6 +317,7 @@ impl Consumer {
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
         match error {
             ErrorCode::RebalanceInProgress => self.membership.request_rejoin(refused),
+            // Both end the membership. The flag says whether the member id is forgotten, too.
             ErrorCode::UnknownMemberId => self.membership.reset(true, refused),
             ErrorCode::IllegalGeneration => self.membership.reset(false, refused),
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable | ErrorCode::RequestTimedOut => {
@@ -327,9 +337,11 @@ impl Consumer {
     /// Continues `close()`: commits, and leaves the group if the coordinator is known.
     pub(crate) fn close(&mut self, ctx: &mut Ctx) {
         self.begin_close(ctx);
+        // `modern` is the state of `group.protocol=consumer`.
         if self.modern.is_some() {
             return self.close_modern(ctx);
         }
+        // This function is called again until the last commit and the LeaveGroup are done.
         if self.requests.has_in_flight(Api::LeaveGroup)
             || self.maybe_auto_commit_sync(self.config.close_timeout_us, ctx)
         {

@@ -56,6 +56,7 @@ impl Consumer {
 
         if self.is_open() && (is_fatal || self.has(Quirk::ConsumerEnds)) {
             ctx.fatal_error(FatalError::Refused(error));
+            // Without a generation, the partitions count as lost rather than revoked.
             self.membership.generation = None;
             self.end(ctx);
         }
@@ -143,7 +144,8 @@ impl Consumer {
         let is_routine = matches!(api, Api::Heartbeat | Api::OffsetCommit);
         let rejoins = is_routine && is_group_denied && self.has(Quirk::RejoinsWhenRefused);
         if rejoins {
-            self.membership.reset(false, refused);
+            let forget_member_id = false;
+            self.membership.reset(forget_member_id, refused);
         }
 
         // Java only logs a refused heartbeat or automatic commit.
@@ -158,7 +160,8 @@ impl Consumer {
             // A denied ConsumerGroupHeartbeat is fatal (`AbstractHeartbeatRequestManager.handleFatalFailure`).
             self.raise_group_refusal(ctx).is_fatal |= api == Api::ConsumerGroupHeartbeat;
         } else {
-            // The response does not say which topic it is.
+            // The response does not say which topic it is. Blame the committed one, or else one that the user may not
+            // describe, or else the first.
             let committed = match self.commit.offsets.first() {
                 Some((id, _)) if is_awaited => Some(id.topic),
                 _ => None,
@@ -172,6 +175,7 @@ impl Consumer {
             }
         }
 
+        // Try again after a backoff. With the consumer protocol, the next heartbeat must have all fields again.
         if !is_routine {
             if let Some(modern) = &mut self.modern {
                 modern.start_over();
@@ -192,6 +196,7 @@ impl Consumer {
         let (subscribed, _) = self.metadata.subscribed(&self.config.topics).unwrap_or_default();
         let all = joined.members.iter().flat_map(|member| member.metadata.topics.iter());
         let others: Vec<TopicId> = all.copied().filter(|topic| !subscribed.contains(topic)).collect();
+        // The leader defers the response until metadata has arrived, and is then called with it a second time.
         let is_fresh = std::mem::take(&mut self.membership.group_metadata) == GroupMetadata::Received;
         if !others.is_empty() && !is_fresh {
             self.metadata.request_update();

@@ -70,21 +70,24 @@ impl Consumer {
     }
 
     /// Like [`Consumer::poll_records`], but each task gets the records of its partitions in the order of their
-    /// timestamps (KIP-353). `max_idle_us` is `max.task.idle.ms`.
+    /// timestamps (KIP-353). `max_idle_us` is `max.task.idle.ms`. Returns whether there were any records.
     pub(crate) fn poll_by_timestamp(
         &mut self,
         (max_records, max_idle_us): (u32, Option<Micros>),
         into: &mut VecDeque<RecordRange>,
         ctx: &mut Ctx,
     ) -> bool {
+        // Each task is a list of slots: the indexes of its partitions among those that the consumer owns.
         let mut tasks: ShortMap<u16, Vec<usize>> = ShortMap::new();
         for (slot, owned) in self.fetcher.owned.iter().enumerate() {
             tasks.or_default(owned.id.index).push(slot);
         }
         let mut tasks: Vec<Vec<usize>> = tasks.into_values().collect();
 
+        // The number of records so far, and the trace event of the fetch that brought the first.
         let mut polled: Option<(u32, EventId)> = None;
-        // The tasks take turns, so that a backlog of one does not hold up the others.
+        // The tasks take turns, one record each, so that a backlog of one does not hold up the others. A task drops
+        // out when it has no record ready.
         while !tasks.is_empty() && polled.is_none_or(|(records, _)| records < max_records) {
             tasks.retain(|slots| {
                 if polled.is_some_and(|(records, _)| records >= max_records) {
@@ -95,8 +98,8 @@ impl Consumer {
                 };
 
                 let taken = self.fetcher.collect_from((slot, 1), into, &mut self.events, ctx);
-                if let Some((records, why)) = taken {
-                    let (total, _) = polled.get_or_insert((0, why));
+                if let Some((records, fetched)) = taken {
+                    let (total, _) = polled.get_or_insert((0, fetched));
                     *total += records;
                 }
                 taken.is_some()
@@ -107,7 +110,7 @@ impl Consumer {
 
     /// Returns the slot of the partition with the task's oldest buffered record. `None` if there is none, or if the
     /// task must wait for a partition with an empty buffer: as long as that has lag, and otherwise for `max_idle_us`
-    /// (KIP-695).
+    /// (KIP-695). A slot is a partition's index among those that the consumer owns.
     fn next_of_task(&mut self, slots: &[usize], max_idle_us: Option<Micros>, ctx: &mut Ctx) -> Option<usize> {
         let mut heads = Vec::new();
         let mut empty = Vec::new();
@@ -116,7 +119,8 @@ impl Consumer {
                 self.fetcher.owned[slot].idle_since = None;
                 heads.push((timestamp, slot));
             } else {
-                // Markers and aborted records must leave the buffer, or the partition is not fetched again.
+                // Markers and aborted records must leave the buffer, or the partition is not fetched again. Asking for
+                // one record skips them, and returns nothing.
                 self.fetcher
                     .collect_from((slot, 1), &mut VecDeque::new(), &mut self.events, ctx);
                 empty.push(slot);

@@ -110,6 +110,7 @@ impl Accumulator {
         self.records += 1;
         let bytes = builder.size_bytes() - before;
         let all_full = builder.is_full();
+        // The batch cannot be sent until the record is compressed. `false` leaves out the setup cost of a new batch.
         tail.compressed_at_us = self.compressor.compress(self.format.codec, bytes, false, now);
         Some(Appended {
             bytes,
@@ -161,6 +162,7 @@ impl Accumulator {
 
         let ordinal = self.next_ordinal(partition);
         let mut batch = QueuedBatch::open(builder, ordinal, held_bytes, now);
+        // `true` adds the setup cost of compressing a new batch.
         batch.compressed_at_us = self.compressor.compress(self.format.codec, appended.bytes, true, now);
         self.queue_to_fill(partition).push_back(batch);
         (appended, ordinal)
@@ -216,6 +218,7 @@ impl Accumulator {
             is_behind_batch,
             all_full: builder.is_full(),
         };
+        // `false` leaves out the setup cost of compressing a new batch.
         tail.compressed_at_us = self.compressor.compress(self.format.codec, appended.bytes, false, now);
         Some((appended, tail.ordinal + tail.records() - 1))
     }
@@ -235,6 +238,8 @@ impl Accumulator {
             return Some(appended);
         }
         let key_bytes = record.key.map(|key| dictionary.key_bytes(key));
+        // The memory is reserved as in `append_new`: at least `reserved_bytes`, and an empty buffer always accepts a
+        // batch.
         let header_bytes = headers.0.map_or(NO_HEADER_BYTES, |headers| headers.bytes);
         let held_bytes =
             self.reserved_bytes
@@ -321,6 +326,7 @@ impl Accumulator {
                 .update(builder.size_bytes(), builder.compressed_bytes());
         }
 
+        // Counting by ordinal, the position in the order of appends, keeps a retried batch from counting twice.
         let drained = &mut self.drained_records[partition as usize];
         *drained = (*drained).max(batch.ordinal + batch.records());
         Some(batch)

@@ -50,9 +50,11 @@ impl Producer {
         caller: &mut (impl Caller + ?Sized),
         ctx: &mut Ctx,
     ) -> SendAttempt {
+        // The record is forwarded for a consumer in the same process, such as to a retry topic.
         if let Some(token) = pending.relay_token {
             return self.try_relay(token, ctx);
         }
+        // The run may create no more records, so this one is not sent.
         if ctx.is_record_limit_reached() {
             return SendAttempt::Done;
         }
@@ -156,6 +158,7 @@ impl Producer {
         }
     }
 
+    /// Lets the partitioner choose for a record whose key does not decide, and traces a change of the sticky partition.
     #[inline(never)]
     fn choose_without_key(
         &mut self,
@@ -164,6 +167,8 @@ impl Producer {
     ) -> Option<PartitionChoice> {
         let topic = self.metadata.reachable();
         let record = UnpartitionedRecord { key, value_bytes };
+        // librdkafka asks this. At the moment when the metadata arrives, it has not yet assigned any partition to a
+        // connection.
         let is_connected = |partition| {
             let leader = self.metadata.leader(partition);
             self.metadata.is_settled(ctx.now) && leader.is_none_or(|leader| self.requests.was_connected(leader))
@@ -243,6 +248,8 @@ impl Producer {
         ctx: &Ctx,
     ) -> Option<Appended> {
         if timestamp.is_some() {
+            // This variant takes headers, of which there are none, and a timestamp. The ordinal in its result is not
+            // needed.
             let appended =
                 self.accumulator
                     .append_to_tail_with(partition, (record, (None, timestamp)), ctx.now, ctx.dictionary);
@@ -252,6 +259,7 @@ impl Producer {
             .append_to_tail(partition, record, ctx.now, ctx.dictionary)
     }
 
+    /// Appends a record that needs a new batch, or returns `None` if there is no memory for one.
     fn append_new(
         &mut self,
         partition: u32,
@@ -263,6 +271,8 @@ impl Producer {
         let memory = self.config.buffer_memory;
         let now = ctx.now();
         if timestamp.is_some() {
+            // Only `append_with` takes a timestamp. The record has no headers, and its ordinal in the result is not
+            // needed.
             let record = (record, (None, timestamp));
             let appended = self
                 .accumulator
@@ -284,6 +294,8 @@ impl Producer {
     ) -> Option<AppendResult> {
         loop {
             let partition = self.partitioner.sticky(ctx.random, self.metadata.reachable())?;
+            // A switch that is due waits for a full batch. `switch_sticky(0, true, ..)` adds no bytes, and only makes
+            // that switch, now that the batch is full.
             let tail_full = self.accumulator.is_tail_full(partition);
             if tail_full && self.switch_sticky(0, true, ctx) {
                 continue;

@@ -216,12 +216,14 @@ impl Producer {
 
     /// Sends the blocked records in order until one of them blocks again.
     pub(super) fn send_blocked(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        // The application has one thread. It cannot send while it is in another call, or waits for an answer.
         if self.source.is_calling || self.is_awaited_by(caller) {
             return;
         }
 
         let timer = self.blocked.timer;
         let cause = ctx.cause();
+        // Whether the first record has no `max.block.ms` timer yet, as after it has only waited for the thread.
         let mut has_new_head = std::mem::take(&mut self.source.has_queued);
         while let Some(mut pending) = self.blocked.records.pop_front() {
             ctx.set_cause(pending.cause);
@@ -252,6 +254,7 @@ impl Producer {
     /// Handles the end of `max.block.ms` for the head of the queue: the application gets a TimeoutException and
     /// continues.
     pub(super) fn on_max_block(&mut self, timer: u32, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        // Each new timer gets a new number, which cancels the earlier ones.
         if timer != self.blocked.timer {
             return;
         }
@@ -259,6 +262,7 @@ impl Producer {
             return;
         };
 
+        // A record that is forwarded for the consumer in this process has a token, and that consumer is told.
         match pending.relay_token {
             Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::RequestTimedOut)), ctx),
             None => ctx.never_sent(pending.record.subject, pending.record.sequence),
@@ -285,6 +289,7 @@ impl Producer {
         ctx: &mut Ctx,
     ) {
         let mut failed = 0;
+        // While the application's only thread is in another producer call, it has not called `send()` yet.
         while !self.source.is_calling
             && let Some(&pending) = self.blocked.records.front()
             && let Some(fact) = refusal(self, &pending, ctx)

@@ -67,10 +67,12 @@ impl Producer {
         self.run_sender(ctx);
     }
 
+    /// Fails the batches that are older than `delivery.timeout.ms`, whether in flight or still queued.
     fn expire_batches(&mut self, ctx: &mut Ctx) {
         let Some(cutoff) = ctx.now().checked_sub(self.config.delivery_timeout()) else {
             return;
         };
+        // In the trace, each failure is caused by its own batch. The current cause is restored at the end.
         let trigger = ctx.cause();
 
         // A batch in flight stays in its request, because the response is matched to the batches by position.

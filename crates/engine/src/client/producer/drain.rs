@@ -22,6 +22,7 @@ impl Producer {
         let mut bytes = 0u32;
         let mut first_ready = None;
         let mut stopped_at = None;
+        // A rank is an index into the order in which the sender visits the partitions.
         for rank in self.ranks_with_batches(broker, start) {
             let partition = self.metadata.order()[rank];
             let Some(head) = self.accumulator.head(partition) else {
@@ -30,6 +31,7 @@ impl Producer {
             if self.is_muted(partition) {
                 continue;
             }
+            // The batch waits for its retry backoff, or is still being compressed.
             if head.backs_off(now, self.metadata.leader_epoch(partition)) || now < head.compressed_at_us {
                 continue;
             }
@@ -54,6 +56,7 @@ impl Producer {
             };
             debug_assert!(!batch.expired, "an expired batch is not sent");
             if self.config.is_idempotent() {
+                // This assigns the sequence numbers, unless the batch has them from an earlier attempt.
                 self.idempotence.number(partition, batch.ordinal, batch.records());
             }
             bytes = bytes.saturating_add(batch.size_bytes());

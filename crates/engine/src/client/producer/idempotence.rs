@@ -140,10 +140,11 @@ impl Idempotence {
             return true;
         };
         match numbers.index_of(ordinal) {
+            // The batch has a sequence number already, so it is a retry.
             Some(index) => index == 0,
             None => {
-                let stale = numbers.identity != self.identity && !numbers.open.is_empty();
-                !stale && numbers.unresolved.is_none()
+                let awaits_older_epoch = numbers.identity != self.identity && !numbers.open.is_empty();
+                !awaits_older_epoch && numbers.unresolved.is_none()
             }
         }
     }
@@ -197,6 +198,7 @@ impl Idempotence {
                 None
             }
         };
+        // `last_of` knows only the open batches: those that have a sequence number, but no outcome yet.
         if let Some(last) = numbers.last_of(ordinal).or_else(last_of_expired) {
             numbers.note_acked(last);
         }
@@ -253,6 +255,7 @@ impl Idempotence {
                 },
             );
             base = sequence_after(base, records);
+            // A batch's ordinal is the number of its first record in the partition.
             ordinal += records;
         }
     }
@@ -266,17 +269,19 @@ impl Idempotence {
         let numbers = self.numbers(partition);
         let open = numbers.open.iter().find(|open| open.ordinal == ordinal).copied();
         let base = open.map(|open| open.base);
-        let rewritten = open.is_some_and(|open| open.rewritten);
-        let bump = match error {
-            ErrorCode::UnknownProducerId => !rewritten,
+        let is_renumbered = open.is_some_and(|open| open.rewritten);
+        // A batch that was renumbered since it was sent has its new epoch already.
+        let needs_new_epoch = match error {
+            ErrorCode::UnknownProducerId => !is_renumbered,
             ErrorCode::OutOfOrderSequenceNumber => match numbers.unresolved {
+                // An expired batch was in doubt. If the one right after it is out of order, it was not written.
                 Some(next) => base == Some(next),
-                None => !rewritten && base == Some(numbers.expected()),
+                None => !is_renumbered && base == Some(numbers.expected()),
             },
             _ => return None,
         };
 
-        if bump {
+        if needs_new_epoch {
             // Only the coordinator bumps the epoch of a transactional producer, so the batch fails.
             if self.is_transactional {
                 return Some(false);
@@ -303,7 +308,8 @@ impl Idempotence {
             let numbers = &mut self.partitions[*partition as usize];
             if numbers.unresolved.is_some() && numbers.open.is_empty() {
                 numbers.unresolved = None;
-                // If later batches were written, so was the batch in doubt.
+                // If everything up to `next` is acknowledged, the batch in doubt was written. Otherwise it may have
+                // left a gap, so the partition starts again at 0 in a new epoch.
                 if numbers.next != numbers.expected() {
                     numbers.rewrite = true;
                     self.bump_required = true;

@@ -46,6 +46,7 @@ struct Leadership {
 
 impl ProducerMetadata {
     pub(super) fn new(bootstrap: Arc<[BrokerId]>, max_age_us: Micros) -> Self {
+        let is_update_requested = true;
         Self {
             brokers: bootstrap.to_vec(),
             bootstrap,
@@ -57,7 +58,7 @@ impl ProducerMetadata {
             ranks: Vec::new(),
             available: Vec::new(),
             known_since_us: None,
-            refresh: RefreshSchedule::new(true, Some(max_age_us)),
+            refresh: RefreshSchedule::new(is_update_requested, Some(max_age_us)),
             equivalent_responses: 0,
             failed: 0,
         }
@@ -174,6 +175,7 @@ impl ProducerMetadata {
     pub(super) fn update(&mut self, image: &MetadataImage, topic_name: &str, now: Micros) -> u32 {
         self.refresh.updated(now);
         self.failed = 0;
+        // `update_topic` resets this if the response has anything new.
         self.equivalent_responses += 1;
 
         let live = image.brokers.iter().filter(|(_, state)| !state.fenced);
@@ -185,8 +187,9 @@ impl ProducerMetadata {
             return self.equivalent_responses;
         };
         self.known_since_us.get_or_insert(now);
-        let known = self.partitions();
+        let known_count = self.partitions();
         self.topic = Some(self.update_topic(image, self.topic, topic));
+        // A producer in a consumer's process may write to more topics, such as retry topics.
         for other in 0..self.others.len() {
             let (ref name, known_id) = self.others[other];
             match image.topic(name) {
@@ -195,8 +198,9 @@ impl ProducerMetadata {
             }
         }
 
-        self.order.extend(known..self.partitions());
-        self.ranks.extend(known..self.partitions());
+        // The sender visits new partitions last, so the rank of each equals its index.
+        self.order.extend(known_count..self.partitions());
+        self.ranks.extend(known_count..self.partitions());
         self.find_available();
         if !self.has_all_leaders() {
             self.request_update();
@@ -210,6 +214,7 @@ impl ProducerMetadata {
     /// leader epochs start again.
     fn update_topic(&mut self, image: &MetadataImage, known: Option<TopicId>, reported: TopicId) -> TopicId {
         match known {
+            // Topic ids only grow, so a lower one comes from a broker with stale metadata.
             Some(known) if known > reported => return known,
             Some(known) if known < reported => {
                 for (id, leadership) in self.ids.iter_mut().zip(&mut self.partitions) {
@@ -226,6 +231,7 @@ impl ProducerMetadata {
         reported
     }
 
+    /// Stores the leader of each partition of `topic`, unless its epoch is older than the known one.
     fn update_partitions(&mut self, image: &MetadataImage, topic: TopicId) {
         for (id, state) in image.partitions_of(topic) {
             let reported = Leadership {

@@ -119,6 +119,8 @@ impl Producer {
     /// Handles one input, and notifies `caller` of each `send()` that returns.
     pub(crate) fn on_for(&mut self, input: Input, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match input {
+            // A standalone transactional producer calls `initTransactions()` by itself. `call_for_source` makes a call
+            // on the application's only thread, or queues it while that is blocked.
             Input::Start if self.transactions.is_some() && matches!(ctx.me(), NodeId::Producer(_)) => {
                 self.call_for_source(ProducerCall::Init, ctx);
             }
@@ -133,6 +135,7 @@ impl Producer {
             Input::Timer(_) => {}
             // Only the producer inside a consumer's process gets this command: it ends together with its consumer.
             Input::Command(NodeCommand::ShutDown) => ctx.exit(),
+            // Local calls come from the application in the same process, such as a consumer that forwards a record.
             Input::LocalCall(LocalCall::Send(relayed)) => self.send_on(*relayed, ctx),
             Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
             Input::Command(NodeCommand::SetTransactionalId(id)) => self.change_transactional_id(id, ctx),
@@ -145,6 +148,7 @@ impl Producer {
         // Any input may have freed memory, brought metadata, or completed the last batch.
         self.wake_blocked(caller, ctx);
         self.check_flush(ctx);
+        // A redeployment replaces the producer once it has sent its last records.
         if self.is_closing() {
             self.finish_redeployment(caller, ctx);
         }
@@ -160,6 +164,7 @@ impl Producer {
             ClientTimer::Reconnect => self.on_reconnect_timer(ctx),
             ClientTimer::ProducerId => self.on_producer_id_timer(ctx),
             ClientTimer::CallTimeout => self.on_call_timer(ctx),
+            // The consumer shares these timers. Here they retry a transactional request, and end a transaction.
             ClientTimer::GroupRetry => self.on_transaction_timer(ctx),
             ClientTimer::AutoCommit => self.on_commit_timer(ctx),
             _ => {}

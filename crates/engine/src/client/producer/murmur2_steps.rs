@@ -100,6 +100,7 @@ impl Murmur2Steps {
     }
 }
 
+/// Mixes four bytes of the key into the hash `h`, and returns every intermediate value.
 fn word_step(bytes: [u8; 4], h: &mut u32) -> WordStep {
     let k = u32::from_le_bytes(bytes);
     let k_times_m = k.wrapping_mul(M);

@@ -66,6 +66,7 @@ impl Producer {
         }
     }
 
+    /// Completes a stored batch: reports it to the trace, the statistics and the senders, and frees its buffer memory.
     pub(super) fn acknowledge(&mut self, partition: u32, batch: &QueuedBatch, base_offset: Offset, ctx: &mut Ctx) {
         if let Some(id) = self.metadata.partition_id(partition) {
             ctx.record(Fact::BatchAcknowledged {
@@ -75,6 +76,7 @@ impl Producer {
                 ordinal: batch.ordinal,
             });
             ctx.acknowledged(id, batch.first_sent_us());
+            // The batches of a producer inside another process, such as a consumer application, count as relayed.
             // With `acks=0`, no broker has acknowledged the batch.
             if !matches!(ctx.me(), NodeId::Producer(_))
                 && self.config.acks != Acks::None
@@ -110,6 +112,8 @@ impl Producer {
         self.accumulator.release(batch);
     }
 
+    /// Replaces a batch that was too large with smaller ones, which go back into the queue and take over its buffer
+    /// memory.
     fn split(&mut self, partition: u32, batch: QueuedBatch, ctx: &mut Ctx) {
         self.accumulator.release(&batch);
         let records = batch.records();
@@ -165,6 +169,7 @@ impl Producer {
             }),
             None => ctx.cause(),
         };
+        // The backoff grows with the number of failures before this one.
         let wait = self.requests.retry_backoff(batch.attempts.max(1) - 1, ctx);
         batch.retry_at(ctx.now() + wait, cause);
         self.put_back(partition, batch);

@@ -139,6 +139,7 @@ impl QueuedBatch {
             batch_size
         };
 
+        // Each part is cloned from `self`, and so inherits these fields.
         self.is_split = true;
         self.again = Some(BatchWhy::Split);
         self.attempts = 0;
@@ -169,6 +170,7 @@ impl QueuedBatch {
             }
         }
 
+        // Close the parts, which have no sequence numbers yet.
         for part in &mut parts {
             part.build(producer, None);
             part.held_bytes = part.size_bytes();

@@ -94,6 +94,7 @@ impl Producer {
             .enumerate()
             .filter_map(|(index, name)| Some((index, image.unauthorized_topic_id(name)?)));
         self.refusals.hidden = hidden.collect();
+        // A metadata response proves that authentication works.
         self.refusals.has_authentication_failed = false;
         if !self.refusals.hidden.is_empty() {
             self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
@@ -102,6 +103,7 @@ impl Producer {
         let error = ErrorCode::TopicAuthorizationFailed;
         let refusal = |producer: &mut Self, pending: &PendingSend, ctx: &Ctx| {
             let topic = producer.refusals.refused(producer.topic_of(pending))?;
+            // In some libraries, an idempotent producer fails every record after its first authorization error.
             producer.end_by_quirk(topic);
             Some(Fact::NotAuthorized {
                 error,
@@ -129,17 +131,19 @@ impl Producer {
 
         if !self.config.library.has(Quirk::WaitsForAuthentication) {
             self.refusals.has_authentication_failed = true;
+            // If Java's producer has no producer id yet, it never requests one again.
             self.refusals.has_given_up_id |= self.idempotence.identity().is_none();
             let exception = failure.exception();
             let refusal = |_: &mut Self, _: &PendingSend, _: &Ctx| Some(Fact::AuthenticationFailed { exception });
             self.fail_blocked(error, &refusal, caller, ctx);
-            // `TransactionManager.authenticationFailed`
+            // A call in progress fails with a fatal error (`TransactionManager.authenticationFailed`).
             if self.calling.is_some() {
                 self.enter_error(Exception::Of(error), true, ctx);
             }
         }
 
         let lost = self.requests.close(broker, channel, ctx);
-        self.on_lost(&lost, false, ErrorCode::NetworkException, ctx);
+        let was_connected = false;
+        self.on_lost(&lost, was_connected, ErrorCode::NetworkException, ctx);
     }
 }

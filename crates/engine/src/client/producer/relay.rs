@@ -87,10 +87,11 @@ impl Producer {
             relay_token: Some(ticket),
             ..PendingSend::new(record, ctx.cause())
         };
+        // The caller `()` ignores all callbacks. The outcome reaches the application through the ticket instead.
         self.send(pending, &mut (), ctx);
     }
 
-    /// Appends a relayed record to a batch.
+    /// Appends a waiting relayed record to a batch. `ticket` identifies the application's `send()` call.
     pub(super) fn try_relay(&mut self, ticket: u32, ctx: &mut Ctx) -> SendAttempt {
         let waiting = &self.relay.waiting;
         let Some(index) = waiting.iter().position(|relayed| relayed.ticket == ticket) else {
@@ -186,6 +187,8 @@ impl Producer {
         }
     }
 
+    /// Reports to the application that each relayed record of `batch` has failed, with the exception that its callback
+    /// gets.
     pub(super) fn relayed_have_failed(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
         let is_aborted = self.transactions.as_ref().is_some_and(|manager| manager.is_aborting());
         let id = self.metadata.partition_id(partition);

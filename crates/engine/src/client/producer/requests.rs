@@ -49,6 +49,7 @@ impl Producer {
     }
 
     pub(super) fn on_metadata(&mut self, image: &MetadataImage, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        // The number of responses in a row that had nothing new. The backoff grows with each one after the first.
         let equivalent_responses = self.metadata.update(image, &self.config.topic, ctx.now());
         if equivalent_responses > 0 {
             self.metadata
@@ -59,6 +60,7 @@ impl Producer {
         if self.metadata.partitions() > 0 {
             self.accumulator.resize(self.metadata.partitions());
         }
+        // A user may lack the permission for a topic. Blocked `send()` calls for such a topic fail.
         if self.requests.login().is_some() {
             self.notice_hidden_topics(image, caller, ctx);
         }
@@ -139,6 +141,7 @@ impl Producer {
         if !self.requests.has_timed_out(ctx.now()) {
             return;
         }
+        // Java's sender notices a timeout only when it wakes up, so the check is put off until then.
         if let Some(wake_up_us) = self.sleeps_through_timeout(ctx.now()) {
             self.sender.has_missed_timeout = true;
             return self.requests.check_deadlines_at(wake_up_us, ctx);
@@ -148,6 +151,7 @@ impl Producer {
         while let Some(late) = self.requests.overdue(ctx.now()) {
             ctx.set_cause(late.cause);
             let was_connected = self.requests.is_connected(late.to);
+            // This connection has timed out, so its broker no longer counts as one that refuses connections.
             let refused_by = self.sender.refused_by.iter();
             self.sender.refused_by = refused_by.filter(|other| *other != late.to).collect();
             let lost = self.requests.close(late.to, late.channel, ctx);
@@ -177,6 +181,7 @@ impl Producer {
     /// established connection (`Metadata.failedUpdate`), and at once otherwise.
     pub(super) fn on_lost(&mut self, lost: &[InFlightRequest], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
         for request in lost {
+            // A lost request has no response body, and its batches have no base offset.
             self.on_transaction_response(request.correlation, None, ctx);
             for (partition, batch) in self.sender.take_batches(request.correlation) {
                 self.complete(partition, batch, error, 0, ctx);

@@ -91,10 +91,12 @@ impl Producer {
     /// then sends the batches that are ready.
     pub(super) fn run_sender(&mut self, ctx: &mut Ctx) {
         self.sender.last_run_us = ctx.now();
+        // A request that timed out while the sender was asleep is noticed only now.
         if std::mem::take(&mut self.sender.has_missed_timeout) {
             self.requests.check_deadlines_at(ctx.now(), ctx);
         }
 
+        // What happens in this iteration must not become the cause of the caller's later events in the trace.
         let trigger = ctx.cause();
         if let Some(epoch) = self.idempotence.maybe_bump_epoch() {
             ctx.record_as_cause(Fact::ProducerEpochBumped { epoch });
@@ -112,6 +114,7 @@ impl Producer {
 
     /// Sends the batches that are ready, and schedules the sender's next iteration (`Sender.sendProducerData`).
     fn send_ready(&mut self, ctx: &mut Ctx) {
+        // Unlike Java's producer, some clients use up their retries while a leader cannot be reached.
         if self.config.counts_unreachable && !self.config.is_idempotent() {
             self.count_unreachable(ctx);
         }
@@ -124,6 +127,7 @@ impl Producer {
             } else if self.requests.is_ready(broker) {
                 self.send_to(broker, ctx);
             } else {
+                // The broker is disconnected. A Metadata request finds out whether it is back.
                 self.probe_connection(broker, ctx);
             }
         }
@@ -150,6 +154,7 @@ impl Producer {
             };
             match readiness {
                 Readiness::Empty => {}
+                // The partition must wait for its request in flight, or until it is added to the transaction.
                 _ if self.is_muted(partition) => {}
                 Readiness::Now(_) => ready.brokers.insert(leader),
                 Readiness::At(at) => ready.wake = Some(ready.wake.map_or(at, |wake| wake.min(at))),
@@ -193,6 +198,8 @@ impl Producer {
             .readiness(partition, leader_epoch, now, self.config.linger_us, hurry)
     }
 
+    /// Gives the partitioner the length of each partition's queue, by which it weights the partitions for records
+    /// without a key.
     fn rebuild_load(&mut self) {
         if !self.config.adaptive_partitioning {
             return;
@@ -201,6 +208,7 @@ impl Producer {
         let latencies = &self.sender.latencies;
         let metadata = &self.metadata;
         self.partitioner.note_queues(|lengths| {
+            // This fills in `lengths`, but only once every partition has had a batch. `None` keeps the old lengths.
             if !self.accumulator.lengths_if_all_opened(lengths) {
                 return None;
             }
@@ -238,14 +246,15 @@ impl Producer {
         led.any(|partition| matches!(self.readiness(partition, now), Readiness::Now(_)) && !self.is_muted(partition))
     }
 
+    /// Sends a Produce request with `batches`, each given with the index of its partition.
     fn send_request(&mut self, broker: BrokerId, mut batches: Vec<(u32, QueuedBatch)>, ctx: &mut Ctx) {
         let me = ctx.me();
         let transaction = self.transactional().map(Box::new);
         let built = batches.iter_mut().filter_map(|(partition, batch)| {
             batch.attempts += 1;
             batch.sent_in_epoch = self.metadata.leader_epoch(*partition);
-            let number = self.idempotence.number(*partition, batch.ordinal, batch.records());
-            Some((self.metadata.partition_id(*partition)?, batch.build(me, number)))
+            let sequence = self.idempotence.number(*partition, batch.ordinal, batch.records());
+            Some((self.metadata.partition_id(*partition)?, batch.build(me, sequence)))
         });
         let request = ProduceRequest {
             acks: self.config.acks,
@@ -254,9 +263,11 @@ impl Producer {
             batches: built.collect(),
         };
 
+        // The 0 is the round counter, by which a consumer recognises stale responses. A producer has none.
         let correlation = self.requests.send(broker, 0, RequestBody::Produce(request), ctx);
         if self.config.acks == Acks::None {
             // There is no response: the client treats the batches as stored once the bytes are handed to the socket.
+            // It never learns their base offset, so that is 0.
             for (partition, batch) in batches {
                 self.acknowledge(partition, &batch, 0, ctx);
             }

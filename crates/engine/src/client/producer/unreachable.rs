@@ -34,6 +34,8 @@ impl Producer {
                 }
                 batch.attempts += 1;
                 batch.sent_in_epoch = epoch;
+                // Close the batch without a sequence number, and handle the error like a response, which retries or
+                // fails the batch. An error has no base offset.
                 batch.build(ctx.me(), None);
                 self.complete(partition, batch, error, 0, ctx);
             }

@@ -101,6 +101,8 @@ impl ShareConsumer {
         self.driver.as_deref_mut()
     }
 
+    /// Makes one call, and keeps its exception in `thrown`. A `poll()` takes two calls: `Poll` begins it, and `Return`
+    /// ends it.
     pub(super) fn execute(&mut self, call: ShareCall, ctx: &mut Ctx) {
         let mode = self.config.acknowledgement_mode;
         let Some(driver) = &mut self.driver else { return };
@@ -157,6 +159,8 @@ impl ShareConsumer {
         Ok(())
     }
 
+    /// Returns from `poll()`: with the records whose locks were renewed if there are any, and else with the fetched
+    /// ones.
     fn end_poll(&mut self, ctx: &mut Ctx) {
         let renewed = self.driver.as_mut().map(|driver| std::mem::take(&mut driver.renewed));
         let records = match renewed.filter(|renewed| !renewed.is_empty()) {
@@ -172,6 +176,7 @@ impl ShareConsumer {
             delivery_count: record.delivery_count,
         });
         driver.returned = delivered.collect();
+        // None of the records is acknowledged yet.
         driver.held = records.into_iter().map(|record| (record, None)).collect();
     }
 
@@ -211,6 +216,7 @@ impl ShareConsumer {
                 driver.renewed.push(record);
             }
 
+            // The acknowledgement callback gets the offsets grouped by partition and error.
             let partition = record.partition.index;
             match driver
                 .callback_results

@@ -32,7 +32,8 @@ impl ShareConsumer {
             let fetches = wants_more && (asks_all || self.fetch_target == Some(broker));
             let acknowledges = partitions.iter().any(|id| self.acknowledgements.contains_key(id));
             if (fetches || acknowledges) && self.requests.can_send_request(broker, Api::ShareFetch, ctx.now()) {
-                self.send_fetch(broker, &partitions, fetches, false, ctx);
+                let is_final = false;
+                self.send_fetch(broker, &partitions, fetches, is_final, ctx);
             }
         }
     }
@@ -87,6 +88,8 @@ impl ShareConsumer {
         leaders
     }
 
+    /// Sends the queued acknowledgements of `partitions`. With `wants_more`, also fetches from those that are assigned.
+    /// With `is_final`, closes the share session.
     fn send_fetch(
         &mut self,
         to: BrokerId,
@@ -116,9 +119,11 @@ impl ShareConsumer {
             acquire_mode: self.config.acquire_mode,
             partitions: requests,
         });
+        // The 0 is the round by which other consumers recognise stale responses. A share consumer has no rounds.
         self.requests.send(to, 0, body, ctx);
     }
 
+    /// Handles the results of the acknowledgements, and buffers the acquired records.
     pub(super) fn on_fetched(&mut self, from: BrokerId, fetched: &ShareFetchResponse, ctx: &mut Ctx) {
         self.note_answered(from, Some(fetched));
         let mut failed = false;
@@ -131,6 +136,7 @@ impl ShareConsumer {
             self.take(part, ctx);
         }
         if failed {
+            // The leader may have changed. The throttle serves as the backoff before the next fetch.
             self.metadata.request_update();
             self.requests.throttle(from, FETCH_RETRY_MS, ctx);
         }
@@ -153,6 +159,7 @@ impl ShareConsumer {
                             delivery_count: range.delivery_count,
                             subject: record.subject,
                             sequence: record.sequence,
+                            // Retry headers have the time at which the record was first sent.
                             sent_us: headers.map_or_else(|| entry.batch.sent_us(index), |headers| headers.sent_us),
                             ends_batch: offset + 1 == entry.end_offset() || offset == range.last,
                         });

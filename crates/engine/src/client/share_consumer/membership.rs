@@ -91,6 +91,7 @@ impl ShareConsumer {
         self.requests.send(to, 0, body, ctx);
     }
 
+    /// Handles a heartbeat response: takes over the epoch and the assignment, or reacts to the error.
     pub(super) fn on_heartbeat(&mut self, answer: &ShareGroupHeartbeatResponse, ctx: &mut Ctx) {
         let member = &mut self.membership;
         match answer.error {
@@ -115,6 +116,8 @@ impl ShareConsumer {
                     error,
                 });
                 self.throw_if_refused(error, ctx);
+                // After a fatal error, an application with a `driver` (one that is driven from outside) gets the error,
+                // and any other closes.
                 match (error, &mut self.driver) {
                     // The group id belongs to a group of another type, the user may not read the group, or the cluster
                     // has no share groups. `poll()` throws, and no heartbeat follows.

@@ -84,6 +84,7 @@ impl ShareConsumer {
             acknowledgements: ShortMap::new(),
             fetch_target: None,
             fetch_order: Vec::new(),
+            // Only an application that is driven from outside, call by call, has a driver.
             driver: config.is_led.then(Box::default),
             config,
         }
@@ -129,6 +130,8 @@ impl ShareConsumer {
     }
 
     fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+        // A broker sends this in place of any response if authentication has failed. `poll()` throws, and all requests
+        // on the connection are lost.
         if let ResponseBody::SaslAuthenticate(_) = response.body
             && let Some(asked) = self.requests.find(response.correlation)
         {
@@ -140,6 +143,7 @@ impl ShareConsumer {
             return;
         };
         match response.body {
+            // Without a list of topics, any newer image resets the backoff of the refresh.
             ResponseBody::Metadata(image) => self.metadata.update(image, None),
             ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
             ResponseBody::ShareGroupHeartbeat(answer) => self.on_heartbeat(&answer, ctx),
@@ -210,6 +214,7 @@ impl ShareConsumer {
             self.finish_close(ctx);
             return false;
         }
+        // There is a `driver` if the application is driven from outside, call by call, and does not poll by itself.
         if self.driver.as_ref().is_some_and(|driver| !driver.has_begun) {
             return false; // The first poll() joins the group.
         }
@@ -225,6 +230,7 @@ impl ShareConsumer {
         }
 
         let coordinator = &mut self.membership.coordinator;
+        // The 0 is the round by which other consumers recognise stale responses. A share consumer has no rounds.
         coordinator.find(&config.group, 0, &self.metadata, &mut self.requests, ctx);
         self.send_heartbeat(ctx);
         if self.driver.is_some() {
@@ -248,12 +254,13 @@ impl ShareConsumer {
     /// `max.poll.records` (`ShareFetchCollector.collect`).
     fn take_buffered(&mut self, ctx: &mut Ctx) -> VecDeque<AcquiredRecord> {
         let max_records = self.config.consumer.max_poll_records.max(1) as usize;
-        let ends = self
+        // Find the first end of a batch at or after the record that reaches the limit.
+        let extra_records = self
             .buffer
             .iter()
             .skip(max_records - 1)
             .position(|record| record.ends_batch);
-        let count = ends.map_or(self.buffer.len(), |index| index + max_records);
+        let count = extra_records.map_or(self.buffer.len(), |extra| extra + max_records);
         if count > 0 {
             ctx.record_as_cause(Fact::Polled {
                 records: u32::try_from(count).unwrap_or(u32::MAX),

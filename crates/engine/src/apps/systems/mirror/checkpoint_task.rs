@@ -85,6 +85,7 @@ impl CheckpointTask {
                 self.reading.send(found.coordinator, SOURCE_GROUP, request, ctx);
             }
             ResponseBody::OffsetFetch(source) if source.error == ErrorCode::None => {
+                // Offsets are translated only after the group is discovered, which is when it first has any.
                 if self.is_found {
                     self.translate(&source.offsets, task);
                     self.reading.repeat_in(seconds(self.config.checkpoint_interval_s), ctx);
@@ -134,6 +135,7 @@ impl CheckpointTask {
                 }
                 let commit = OffsetCommitRequest {
                     group: self.group.clone(),
+                    // Like an admin client, MirrorMaker commits without being a member of the group.
                     member: "".into(),
                     instance: None,
                     generation: None,

@@ -56,6 +56,8 @@ impl SourceConnector {
         self.config_syncs.start_in(0, ctx);
     }
 
+    /// Begins a round if a refresh of the topics or a sync of their configs is due. A round first asks a random
+    /// bootstrap broker of the source cluster for its metadata.
     pub(super) fn poll(&mut self, ctx: &mut Ctx) {
         let refreshes = self
             .refreshes
@@ -84,6 +86,7 @@ impl SourceConnector {
     /// partitions to replicate and the id of the remote topic; otherwise `None`.
     pub(super) fn on_target(&mut self, target: &MetadataImage, ctx: &mut Ctx) -> Option<(u16, TopicId)> {
         let source = self.source.take()?;
+        // The round has ended, so this response is late.
         if !self.describing.is_waiting() {
             return None;
         }
@@ -94,6 +97,7 @@ impl SourceConnector {
         self.has_seen_topics |= original.is_some() && remote.is_some();
         // The admin client does not wait here for the result of a change, so the round begins again.
         self.describing.retry(ctx);
+        // The run itself creates both topics at its start, so the connector waits until it has seen them.
         if !self.has_seen_topics {
             return None;
         }

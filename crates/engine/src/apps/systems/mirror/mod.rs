@@ -83,6 +83,7 @@ impl Mirror {
             input => self.task.on_producer(input, ctx),
         }
 
+        // A graceful stop ends with the exit of the process after a shutdown, and otherwise with a restart of the task.
         if self.stop.is_over(self.task.is_drained(), ctx) {
             self.task.flush(ctx.now());
             if self.is_ending {
@@ -119,11 +120,13 @@ impl Mirror {
     }
 
     fn on_admin_response(&mut self, from: BrokerId, response: Response, ctx: &mut Ctx) {
+        // Each purpose has a fixed correlation id.
         match (response.correlation, response.body) {
             (SOURCE_GROUP, body) => self.checkpoints.on_source(body, &self.task, ctx),
             (TARGET_GROUP, body) => self.checkpoints.on_target(from, body, &self.task, ctx),
             (SOURCE_TOPICS, ResponseBody::Metadata(image)) => self.connector.on_source(image, ctx),
             (TARGET_TOPICS, ResponseBody::Metadata(image)) => {
+                // More partitions or a new remote topic need a restart of the task, which begins with a graceful stop.
                 if let Some((partitions, remote_topic)) = self.connector.on_target(&image, ctx)
                     && self.task.configure(partitions, remote_topic)
                 {

@@ -42,12 +42,14 @@ impl OffsetSyncWriter {
             let (last_source, last_remote) = last.latest;
             source == last_source + 1 && remote >= last_remote
         };
+        // `synced` is the remote offset of the last sync. While it is recent enough, the sync for this record is
+        // delayed.
         let synced = self.partitions.get(&partition).filter(follows).map(|last| last.synced);
-        let recent = synced.filter(|synced| remote < synced + 1 + lag_max);
+        let recent_sync = synced.filter(|synced| remote < synced + 1 + lag_max);
         let state = PartitionState {
             latest: (source, remote),
-            is_delayed: recent.is_some(),
-            synced: recent.unwrap_or(remote),
+            is_delayed: recent_sync.is_some(),
+            synced: recent_sync.unwrap_or(remote),
         };
         self.partitions.insert(partition, state);
         if !state.is_delayed {
@@ -99,6 +101,8 @@ pub struct OffsetSyncStore {
 impl OffsetSyncStore {
     /// Adds an offset sync: the offsets of one record in the source and in the remote topic. If the source offset has
     /// moved back, all older syncs are discarded.
+    /// The slots are sorted newest first, and slot `n` is at most `2^(n - 1)` source offsets older than the one before
+    /// it. The new sync takes slot 0, and each later slot that is then too far behind gets a newer sync.
     pub fn add(&mut self, source: Offset, remote: Offset) {
         if self.syncs.first().is_none_or(|newest| source < newest.0) {
             self.syncs = vec![(source, remote); SYNCS_PER_PARTITION];

@@ -129,13 +129,15 @@ impl SourceTask {
     /// Handles an input for the producer.
     pub(super) fn on_producer(&mut self, input: Input, ctx: &mut Ctx) {
         match self.writer.on(input, ctx) {
+            // The remote topic has acknowledged a record. `in_target` notes it for the metrics, once even if it is
+            // repeated.
             Some((source, Ok((remote_partition, offset)))) => {
                 self.set_target(remote_partition.topic);
                 self.in_target.apply(source.subject, source.sequence, true);
                 self.partitions[usize::from(source.partition)].to = source.offset + 1;
-                let pair = (source.offset, offset);
+                let source_and_remote = (source.offset, offset);
                 self.syncs
-                    .on_replicated(source.partition, pair, self.config.offset_lag_max);
+                    .on_replicated(source.partition, source_and_remote, self.config.offset_lag_max);
                 self.send_syncs(ctx.now());
             }
             Some((_, Err(_))) => {

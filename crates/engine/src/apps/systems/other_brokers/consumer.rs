@@ -128,12 +128,14 @@ impl OtherBroker {
             .resize(count, OtherConsumer::new(usual_us, Connection::Gone));
         let consumer = &mut self.consumers[index];
         match fault {
+            // Starting a process that is already up only ends its freeze or its hang.
             ConsumerFault::Start if consumer.is_up() => {
                 consumer.frozen_us = None;
                 consumer.is_stalled = false;
             }
             ConsumerFault::Start => *consumer = OtherConsumer::new(consumer.processing_us, Connection::Wanted(now)),
             ConsumerFault::Crash => self.kill(index, now),
+            // The process ends for good, so a later consumer with this index must not inherit its slowness.
             ConsumerFault::Retire => {
                 consumer.processing_us = usual_us;
                 self.kill(index, now);
@@ -143,6 +145,7 @@ impl OtherBroker {
             ConsumerFault::Slow(time_us) => consumer.processing_us = time_us.unwrap_or(usual_us),
             ConsumerFault::Rewind => {
                 let records = match &mut self.product {
+                    // Only Pulsar can deliver acknowledged messages again.
                     Product::Pulsar(topic) => topic.rewind(now) as u32,
                     Product::RabbitMq(_) | Product::Sqs(_) => 0,
                 };
@@ -181,6 +184,8 @@ impl OtherBroker {
                 name: &format!("c{}", index + 1),
                 prefetch: self.prefetch,
             };
+            // A frozen consumer has missed its keep-alive checks, so the broker drops it. It subscribes again as soon
+            // as it resumes. Any other consumer is due to subscribe, and retries if it is refused.
             consumer.connection = if consumer.frozen_us.is_some() {
                 rules.disconnect(index, now);
                 Connection::Wanted(now)
@@ -203,6 +208,7 @@ impl OtherBroker {
                 && !consumer.is_stuck()
                 && let Some(delivery) = self.product.rules_mut().receive(index, now)
             {
+                // A message always takes some time. Otherwise one that is redelivered for ever would stop virtual time.
                 let min_us = if consumer.has_failed {
                     ROUND_TRIP_US
                 } else {
@@ -240,6 +246,7 @@ impl OtherBroker {
                 let subject = item.subject;
                 let sequence = item.sequence;
                 let consumer = index as u8 + 1;
+                // In the trace, the cause is the event that requeued the message, or else the one that published it.
                 ctx.set_cause(self.returns.remove(&(subject, sequence)).unwrap_or(published));
                 ctx.record_as_cause(Fact::MessageProcessed {
                     subject,

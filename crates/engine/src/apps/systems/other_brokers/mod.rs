@@ -131,10 +131,13 @@ impl OtherBroker {
     fn make_progress(&mut self, ctx: &mut AppCtx) {
         let now = ctx.now();
         self.alarm.rang(now);
+        // A notice reports what the broker has done, such as requeuing a message. Notices are traced after each step,
+        // so that the trace keeps the order of events.
         for index in 0..self.consumers.len() {
             self.record_notices(ctx);
             self.finish(index, ctx);
         }
+        // Open and close the connections that are due, and then run the broker's own timeouts.
         self.keep_connections(now);
         self.product.rules_mut().advance(now);
         self.record_notices(ctx);
@@ -172,6 +175,7 @@ impl OtherBroker {
         match notice {
             BrokerNotice::Returned((WorkItem { subject, sequence, .. }, _), why) => {
                 let event = ctx.record(Fact::MessageReturned { subject, sequence, why });
+                // The trace will name this event as the cause when the message is processed.
                 self.returns.insert((subject, sequence), event);
             }
             BrokerNotice::Dead {

@@ -144,6 +144,7 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
         };
         message.receives = message.receives.saturating_add(1);
         message.visible_us = now + self.visibility_timeout_us;
+        // In a FIFO queue, the message blocks its group while it is in flight.
         self.busy_groups.extend(message.group.clone());
         self.hidden.insert(delivery.tag, message);
         Some(delivery)

@@ -124,19 +124,22 @@ impl Consumer {
         }
         self.membership.generation = None;
         self.membership.state = MemberState::Unjoined;
+        // A new number cancels the pending heartbeat timer.
         self.membership.heartbeat_timer += 1;
     }
 
     /// Completes `close()`: commits, drops the partitions and leaves the group.
     pub(in crate::client::consumer) fn close_modern(&mut self, ctx: &mut Ctx) {
         if self.modern.as_ref().is_some_and(|modern| modern.state != State::Left) {
+            // While the commit is pending, wait. This function is called again after each input.
             if self.maybe_auto_commit_sync(self.config.close_timeout_us, ctx) {
                 return;
             }
             if let Some(modern) = &mut self.modern {
                 modern.state = State::Left;
             }
-            self.give_up_partitions(self.membership.generation.is_none(), ctx);
+            let are_lost = self.membership.generation.is_none();
+            self.give_up_partitions(are_lost, ctx);
             self.leave_modern(ctx);
         }
         if !self.requests.has_in_flight(Api::ConsumerGroupHeartbeat) {
@@ -175,6 +178,7 @@ impl Consumer {
         self.membership.state = MemberState::Stable;
         self.membership.heard_of_coordinator(ctx.now());
         self.coordinator.succeeded();
+        // The interval starts again now, unless a heartbeat is already due.
         if !self.modern.as_ref().is_some_and(|modern| modern.is_due) {
             self.schedule_group_heartbeat(ctx);
         }
@@ -194,6 +198,7 @@ impl Consumer {
             ErrorCode::StaleMemberEpoch => self.back_off_coordinator(ctx),
             error if error.is_retriable() => {
                 if let Some(modern) = &mut self.modern {
+                    // The coordinator may have missed the last heartbeat, so the next one has all fields.
                     modern.start_over();
                 }
                 self.back_off_coordinator(ctx);

@@ -14,7 +14,8 @@ impl Consumer {
             return;
         };
 
-        // With `enable.auto.commit`, positions are committed before partitions are revoked.
+        // With `enable.auto.commit`, positions are committed before partitions are revoked. While that commit is
+        // pending, nothing else happens, and this function is called again.
         if self.maybe_auto_commit_sync(self.config.max_poll_interval_us, ctx) {
             return;
         }
@@ -28,6 +29,7 @@ impl Consumer {
 
         let mut new = target.to_vec();
         new.retain(|partition| self.fetcher.slot(*partition).is_none());
+        // Responses to requests of an earlier round may be about partitions that are revoked now.
         self.membership.round += 1;
         self.fetcher.set_assignment(&target, self.membership.round);
         if let Some(image) = self.metadata.image() {

@@ -138,6 +138,7 @@ impl KeyHash {
                 .into_iter()
                 .all(|hash| self.sign.of(hash) % partitions == other.sign.of(hash) % partitions)
         };
+        // 3 stands for any partition count, and 4 for the powers of two.
         if agree_with(3) {
             HashAgreement::Always
         } else if agree_with(4) {

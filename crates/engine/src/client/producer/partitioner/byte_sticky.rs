@@ -25,6 +25,7 @@ impl ByteSticky {
     ) -> Option<(u32, bool)> {
         self.bytes = self.bytes.saturating_add(record_bytes);
         if self.bytes >= ENOUGH_BYTES {
+            // The partition has had its share. This record is the first of the next one.
             self.bytes = record_bytes;
             self.current = None;
         }

@@ -34,6 +34,7 @@ impl IntervalSticky {
             .filter(|(partition, since)| can_keep(*partition) && now - since <= LINGER_US);
         let (partition, since) = kept.unwrap_or_else(|| (draw(topic, random), now));
         self.current = Some((partition, since));
+        // `self.kept` is the last partition whose leader was connected. Only a move to such a partition is reported.
         let moved = self.kept != Some(partition) && is_connected(partition);
         if moved {
             self.kept = Some(partition);

@@ -86,6 +86,7 @@ impl Partitioner {
             load: LoadStats::default(),
             queues: Vec::new(),
             queues_of_topic: 0,
+            // There are no queue lengths yet that `load` would have to be rebuilt from.
             is_weighed: true,
             cache: StickyPartitionCache::default(),
             round_robin: None,
@@ -122,6 +123,7 @@ impl Partitioner {
         random: &mut Random,
         dictionary: &Dictionary,
     ) -> Option<PartitionChoice> {
+        // Bring `load` up to date with the lengths of the batch queues.
         self.weigh();
         match self.class.without_key() {
             Keyless::StickyByBatchSize => Some(PartitionChoice::Sticky),
@@ -144,6 +146,7 @@ impl Partitioner {
                 .get_or_insert_with(|| RoundRobin::from_any(random))
                 .next(topic)
                 .map(PartitionChoice::Partition),
+            // Without load statistics, all available partitions are equally likely.
             Keyless::Random => next_partition(random.int(), &LoadStats::default(), topic.available, topic.partitions)
                 .map(PartitionChoice::Partition),
             Keyless::LeastBytes => {

@@ -130,6 +130,8 @@ impl TransactionManager {
             ProducerCall::Commit => self.transition(State::InTransaction, State::Committing)?,
             ProducerCall::SendOffsets(offsets) => {
                 self.transition(State::InTransaction, State::InTransaction)?;
+                // With `transaction.version` 2 (`bumps_epoch`), the broker adds the offsets to the transaction, so the
+                // coordinator may know of it without an AddOffsetsToTxn.
                 self.is_started |= self.bumps_epoch;
                 self.offsets = Some(PendingOffsets {
                     commit: offsets.clone(),
@@ -210,7 +212,9 @@ impl Producer {
 
     /// Starts a call, or resumes it after a timeout. Until a call that timed out has been repeated, no other is allowed.
     fn begin_call(&mut self, call: &ProducerCall) -> Result<CallProgress, ThrownException> {
+        // A call that has timed out stays pending, but has no deadline any more.
         let timed_out = self.calling.take_if(|earlier| earlier.until_us.is_none());
+        // `Reopen` replaces the producer, so it is allowed in any state.
         if *call == ProducerCall::Reopen {
             return Ok(CallProgress::Blocks);
         }
@@ -220,6 +224,7 @@ impl Producer {
                 self.calling = Some(earlier);
                 return Err(Exception::IllegalState.into());
             }
+            // The work of the call went on after its timeout, and may have finished since.
             return match earlier.result {
                 Some(result) => result.map(|()| CallProgress::Done),
                 None => Ok(CallProgress::Blocks),
@@ -244,6 +249,7 @@ impl Producer {
         };
         match calling.until_us {
             Some(until_us) if until_us <= ctx.now() => {
+                // The call stays pending without a deadline: its work continues, and the application may repeat it.
                 calling.until_us = None;
                 let call = calling.call.clone();
                 self.tell_application(call, Err(Exception::Of(ErrorCode::RequestTimedOut).into()), ctx);
@@ -279,6 +285,7 @@ impl Producer {
             Ok(()) if matches!(call, ProducerCall::Flush | ProducerCall::Begin) => {}
             Ok(()) => _ = ctx.record_as_cause(Fact::CallReturned { call: call.name() }),
         }
+        // A relay is the producer inside a consumer's process, so its caller is that consumer.
         let application = match ctx.me() {
             NodeId::Relay(number) => NodeId::Consumer(number),
             me => me,
@@ -326,8 +333,10 @@ impl Producer {
 
         let is_idle = self.sender.requests.is_empty() && self.accumulator.records() == 0 && old.in_flight.is_none();
         if is_idle {
+            // `next_id` is set if the application continues with another `transactional.id`.
             *old = TransactionManager::new(old.next_id.take().unwrap_or_else(|| old.id.clone()));
             old.state = State::Initializing;
+            // The new producer is transactional too, but has no producer id or sequence numbers yet.
             self.idempotence = Idempotence::new(true);
         } else {
             // In this state the old producer drops its queued batches.
@@ -344,6 +353,7 @@ impl Producer {
         };
         // This changes no state. It only checks that a transaction is open.
         let mut allowed = transactions.transition(State::InTransaction, State::InTransaction);
+        // A call without a deadline has timed out, and must be repeated before anything else.
         if self.calling.as_ref().is_some_and(|calling| calling.until_us.is_none()) {
             allowed = allowed.and(Err(Exception::IllegalState.into()));
         }
@@ -355,6 +365,8 @@ impl Producer {
                 exception,
             });
         } else if !transactions.has_partition(partition) && !transactions.unadded.contains(&partition) {
+            // With `transaction.version` 2 (`bumps_epoch`), the broker adds the partition when the first batch arrives.
+            // Otherwise the partition waits in `unadded` for an AddPartitionsToTxn.
             transactions.is_started |= transactions.bumps_epoch;
             let list = if transactions.bumps_epoch {
                 &mut transactions.partitions
@@ -382,6 +394,7 @@ impl Producer {
                 | ErrorCode::TransactionalIdAuthorizationFailed
                 | ErrorCode::UnsupportedVersion
         );
+        // These errors would not tell the application to abort, so it gets one that does.
         let is_unclear = error.is_retriable() || error == ErrorCode::InvalidTxnState;
         let error = if is_unclear {
             ErrorCode::TransactionAbortable

@@ -44,7 +44,8 @@ impl Producer {
     /// Sends the next request that the transaction needs.
     #[inline(never)]
     pub(in crate::client::producer) fn run_transaction(&mut self, ctx: &mut Ctx) {
-        // A producer that is reopened has to drop its batches first, and may be idle right after that.
+        // If the application has asked for a new producer, `reopen` replaces this one once it is idle. Until then it
+        // dooms the queued batches, so the second call may find the producer idle.
         self.reopen();
         self.drop_doomed_batches(ctx);
         self.reopen();
@@ -76,11 +77,14 @@ impl Producer {
             .map_or(ErrorCode::TransactionAbortable, Exception::code);
         for partition in 0..self.accumulator.partitions() {
             while let Some(batch) = self.accumulator.pop(partition) {
+                // A batch that was sent before has used up sequence numbers, so only a new epoch makes them safe again.
+                // With `transaction.version` 2, the abort bumps the epoch anyway.
                 if batch.attempts > 0
                     && let Some(transactions) = &mut self.transactions
                 {
                     transactions.needs_new_epoch = !transactions.bumps_epoch;
                 }
+                // `false`: it is not known whether the batch was written.
                 self.idempotence.failed(partition, batch.ordinal, error, false);
                 self.report_failure(partition, &batch, error, ctx);
             }
@@ -158,6 +162,7 @@ impl Producer {
         } else {
             TRANSACTION_COORDINATOR
         };
+        // The response confirms only the partitions that wait to be added now. `send()` may list more meanwhile.
         let adds = transactions.unadded.len();
         let coordinator = &transactions.coordinators[index];
         if coordinator.not_before() > ctx.now() {
@@ -166,6 +171,7 @@ impl Producer {
                 .arm(coordinator.not_before(), ClientTimer::GroupRetry, ctx);
         }
 
+        // `None` if no connection is ready. Only consumers count rounds, so the request is sent in round 0.
         let correlation = match (coordinator.broker(), group) {
             (Some(_), _) => coordinator
                 .ready(&self.requests, ctx.now())
@@ -264,6 +270,8 @@ impl Producer {
             ErrorCode::GroupAuthorizationFailed => {
                 Permission::new(user, Read, ResourceType::Group, &commit?.group, names)
             }
+            // Partitions are added to the transaction before offsets are committed. So the error is about writing if
+            // one still waits to be added, and otherwise about reading the topic of the offsets.
             ErrorCode::TopicAuthorizationFailed => match transactions.unadded.first() {
                 Some(partition) => {
                     Permission::on_topic(user, Write, self.metadata.partition_id(*partition)?.topic, names)
@@ -274,6 +282,7 @@ impl Producer {
         })
     }
 
+    /// Applies a response without an error. `adds` is the number of partitions that its request has added.
     fn on_transaction_success(&mut self, body: &ResponseBody, adds: usize, ctx: &mut Ctx) {
         debug_assert!(self.transactions.is_some(), "the producer is transactional");
         let Some(transactions) = self.transactions.as_deref_mut() else {
@@ -352,6 +361,7 @@ impl TransactionManager {
                 (Exception::Of(error), false)
             }
             ErrorCode::TransactionalIdAuthorizationFailed => (Exception::Of(error), true),
+            // The application recovers from this error by aborting, so it is fatal if the abort itself gets it.
             ErrorCode::TransactionAbortable => (Exception::Of(error), self.state == State::Aborting),
             _ if api == Api::InitTransactions => (Exception::Kafka, true),
             // The group's coordinator passes these on from the transaction coordinator. The client does not expect them

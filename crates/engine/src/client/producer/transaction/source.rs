@@ -86,14 +86,17 @@ impl Producer {
             .is_some_and(|manager| manager.next_id.is_some());
 
         let next = if is_automatic && let Err(thrown) = result {
+            // The remedy is a retry, an abort or a new producer, depending on the exception.
             Some(thrown.remedy(call))
         } else if is_ready && has_next_id {
+            // `transactional.id` has changed, which needs a new producer.
             Some(ProducerCall::Reopen)
         } else if is_ready && is_automatic {
             Some(ProducerCall::Begin)
         } else if self.source.waiting.is_empty() {
             None
         } else {
+            // The user has made this call while the application's thread was busy.
             Some(self.source.waiting.remove(0))
         };
         match next {

@@ -25,6 +25,7 @@ impl<T: Copy> PulsarTopic<T> {
     /// Recomputes the active consumer or the owners of the keys, after a consumer has joined or left.
     pub(super) fn reassign(&mut self, now: Micros) {
         if self.consumers.is_empty() {
+            // The broker keeps the redelivery counts only while there is a consumer.
             self.redeliveries.clear();
         }
         // Partition 0 goes to the first consumer by name (`AbstractDispatcherSingleActiveConsumer`).
@@ -37,6 +38,7 @@ impl<T: Copy> PulsarTopic<T> {
             }
             PulsarSubscription::Failover if first != self.active => {
                 self.active = first;
+                // Nothing is delivered for a while. Then the new consumer starts at the oldest unacknowledged message.
                 self.rewinds_us.get_or_insert(now + FAILOVER_DELAY_US);
             }
             PulsarSubscription::Failover | PulsarSubscription::Exclusive => self.active = first,
@@ -118,6 +120,7 @@ impl<T: Copy> PulsarTopic<T> {
         sent
     }
 
+    /// Delivers a message to the consumer at `index`, unless it was acknowledged meanwhile.
     fn send(&mut self, id: MessageId, index: usize) {
         let Some(entry) = self.ledgers.unacked.get(&id) else {
             return;
@@ -125,6 +128,7 @@ impl<T: Copy> PulsarTopic<T> {
         let consumer = &mut self.consumers[index];
         self.pending.insert(id, consumer.id);
         if self.subscription == PulsarSubscription::KeyShared {
+            // No other consumer gets this key while this one holds unacknowledged messages of it.
             let (_, held) = self.holders.entry(entry.hash).or_insert((consumer.id, 0));
             *held += 1;
         }

@@ -187,7 +187,9 @@ impl<T: Copy> PulsarTopic<T> {
         self.unsent.first().map(|(sent_us, _)| sent_us + SEND_TIMEOUT_US)
     }
 
+    /// Applies what is due during an outage: sends time out, the next broker takes over, and the clients reconnect.
     fn advance_outage(&mut self, now: Micros) {
+        // When the oldest waiting message times out, all that wait fail with it.
         if self.send_deadline().is_some_and(|deadline| deadline <= now) {
             let failed = self.unsent.drain(..).map(|(_, entry)| entry.body);
             let why = "its send has timed out";
@@ -272,6 +274,7 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
 
     fn advance(&mut self, now: Micros) {
         self.advance_outage(now);
+        // Delivery pauses until `rewinds_us`, and then begins again at the oldest unacknowledged message.
         if self.rewinds_us.take_if(|at| *at <= now).is_some() {
             // The consumer that was active keeps its receiver queue. So both may process a message.
             self.take_back_all(None, "another consumer is active now");

@@ -12,6 +12,7 @@ pub(super) fn routes(binding: &str, key: &str) -> bool {
                 matches[n] |= matches[n - 1];
             }
         } else {
+            // Backwards, so that `matches[n]` is still the result of the previous part.
             for (n, word) in words.iter().enumerate().rev() {
                 matches[n + 1] = matches[n] && (part == "*" || part == *word);
             }

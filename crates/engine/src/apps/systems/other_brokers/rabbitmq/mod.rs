@@ -133,6 +133,7 @@ impl<T: Copy> RabbitMqQueue<T> {
         });
     }
 
+    /// Delivers ready messages to the consumers in turn. A consumer whose prefetch is full drops out of `turns`.
     fn dispatch(&mut self) {
         while self.ready.len() > 0
             && let Some(consumer) = self.turns.pop_front()
@@ -176,6 +177,7 @@ impl<T: Copy> DeliveryRules<T> for RabbitMqQueue<T> {
         self.disconnect(subscriber.id, now);
         let channel = ConsumerChannel {
             prefetch: match subscriber.prefetch {
+                // A prefetch of 0 asks for no limit, but a quorum queue has one of its own.
                 0 if self.is_quorum => QUORUM_PREFETCH,
                 0 => usize::MAX,
                 prefetch => prefetch as usize,

@@ -70,11 +70,14 @@ impl<T> ReadyMessages<T> {
         }
     }
 
+    /// Removes and returns the next message to deliver.
     pub(super) fn pop(&mut self) -> Option<QueuedMessage<T>> {
         match self {
             Self::Classic { messages, .. } => messages.pop_first().map(|(_, message)| message),
             Self::Quorum { returned, .. } if !returned.is_empty() => returned.pop_front(),
             Self::Quorum { high, normal, turn, .. } => {
+                // High priority goes first, except in the last turn of each round, which takes the older message. So
+                // normal messages do not starve.
                 let is_high = match (high.front(), normal.front()) {
                     (None, None) => return None,
                     (Some(high), Some(normal)) => *turn + 1 < ROUND || high.arrival < normal.arrival,
