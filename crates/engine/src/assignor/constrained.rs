@@ -55,6 +55,7 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
         }
     }
 
+    // A partition is transferred if another member has to revoke it first.
     let mut transferred = vec![false; count];
     for partition in 0..count {
         if owners[partition].is_some() {
@@ -92,6 +93,7 @@ impl Quotas {
             self.below.push_back(member);
             return owned;
         }
+        // `extras` is how many more members may exceed `min_quota`. Once none may, no member waits for one more.
         if owned >= self.max_quota && self.extras > 0 {
             self.extras -= 1;
             if self.extras == 0 {

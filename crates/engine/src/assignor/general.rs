@@ -26,6 +26,7 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Owners {
     let movable = |partition: &usize| group.subscribers(group.topic(*partition)).count() >= 2;
     free.retain(movable);
     let all: Vec<usize> = in_order.into_iter().filter(movable).collect();
+    // A member takes part in the balancing if it could gain a partition, or lose one.
     for member in 0..state.loads.len() {
         state.takes_part[member] = state.loads[member] < group.max_assignment_size(member)
             || all.iter().any(|&partition| state.owners[partition] == Some(member));
@@ -33,11 +34,13 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Owners {
 
     let before = state.owners.clone();
     let score_before = state.score();
-    // Moving a free partition takes it from no previous owner, so those are tried first.
+    // Moving a free partition takes it from no previous owner, so those are tried first, unless a member has had to
+    // give up partitions that it no longer subscribes to.
     if !state.revokes {
         state.reassign(&free);
     }
     let moved = state.reassign(&all);
+    // The score measures imbalance, so lower is better. A first assignment has no owners worth keeping.
     if !was_empty && moved && state.score() >= score_before {
         return before;
     }
@@ -80,6 +83,8 @@ impl<'a> State<'a> {
             }
         }
 
+        // A claim from an older generation has lost its partition. The newest such claimant is preferred if it moves
+        // again.
         let mut previous_owners: Vec<Option<(Option<u32>, usize)>> = vec![None; owners.len()];
         for (member, claimant) in group.members.iter().enumerate() {
             if claimant.generation < claims.newest {
@@ -148,16 +153,18 @@ impl<'a> State<'a> {
     /// partitions swap places (`PartitionMovements`).
     fn reassign_one(&mut self, partition: usize, to: usize) {
         let Some(owner) = self.owners[partition] else { return };
+        // `movements` has the original and the current owner of each partition that has moved.
         let from = self.movements[partition].map_or(owner, |(from, _)| from);
-        let actual = self
+        let to_move = self
             .group
             .partitions_of(self.group.topic(partition))
             .find(|&other| self.movements[other] == Some((to, from)))
             .unwrap_or(partition);
-        let Some(old) = self.owners[actual] else { return };
-        let origin = self.movements[actual].map_or(old, |(from, _)| from);
-        self.movements[actual] = (origin != to).then_some((origin, to));
-        self.owners[actual] = Some(to);
+        let Some(old) = self.owners[to_move] else { return };
+        let origin = self.movements[to_move].map_or(old, |(from, _)| from);
+        // A partition that returns to its original owner has not moved.
+        self.movements[to_move] = (origin != to).then_some((origin, to));
+        self.owners[to_move] = Some(to);
         self.loads[old] -= 1;
         self.loads[to] += 1;
     }

@@ -45,6 +45,7 @@ impl NumberedGroup {
             .filter(|(topic, _)| members.iter().any(|member| member.topics.contains(topic)))
             .collect();
         sort_by_key(&mut wanted, |(topic, _)| *topic);
+        // The number of each topic's first partition, followed by the total.
         let mut first = vec![0];
         let mut total = 0;
         for (_, partitions) in &wanted {
@@ -56,16 +57,16 @@ impl NumberedGroup {
         sort_by(&mut input_indexes, |&a, &b| {
             compare_as_java(members[a].member_id, members[b].member_id)
         });
-        let number = |topic: &Topic| wanted.iter().position(|(known, _)| known == topic);
+        let topic_index = |topic: &Topic| wanted.iter().position(|(known, _)| known == topic);
         let claimant = |input_index: usize| {
             let member = &members[input_index];
-            let mut topics: Vec<usize> = member.topics.iter().filter_map(number).collect();
+            let mut topics: Vec<usize> = member.topics.iter().filter_map(topic_index).collect();
             sort(&mut topics);
-            let claim = |(topic, index): &(Topic, u32)| {
-                let topic = number(topic)?;
+            let partition_number = |(topic, index): &(Topic, u32)| {
+                let topic = topic_index(topic)?;
                 (*index < wanted[topic].1).then(|| first[topic] + *index as usize)
             };
-            let mut owned: Vec<usize> = member.owned.iter().filter_map(claim).collect();
+            let mut owned: Vec<usize> = member.owned.iter().filter_map(partition_number).collect();
             sort(&mut owned);
             owned.dedup();
             Claimant {
@@ -183,16 +184,19 @@ pub(super) struct Claims {
 }
 
 impl Claims {
+    /// Resolves the claims of the members: the highest generation wins a partition, and a tie leaves it without an
+    /// owner.
     pub(super) fn from_group(group: &NumberedGroup) -> Self {
         let count = group.partitions();
         let mut owners: Owners = vec![None; count];
         let mut disputed = vec![false; count];
-        let mut last: Owners = vec![None; count];
+        // Unlike `owners`, this remembers a claimant of a disputed partition, so that an older claim still loses.
+        let mut best_claimant: Owners = vec![None; count];
         let mut newest = None;
         for (member, claimant) in group.members.iter().enumerate() {
             newest = newest.max(claimant.generation);
             for &partition in &claimant.owned {
-                let other = last[partition].map(|other| group.members[other].generation);
+                let other = best_claimant[partition].map(|other| group.members[other].generation);
                 match other {
                     Some(other) if claimant.generation < other => continue,
                     Some(other) if claimant.generation == other => {
@@ -201,7 +205,7 @@ impl Claims {
                     }
                     _ => owners[partition] = Some(member),
                 }
-                last[partition] = Some(member);
+                best_claimant[partition] = Some(member);
             }
         }
         Self {

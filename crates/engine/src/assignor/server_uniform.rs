@@ -31,9 +31,11 @@ fn homogeneous(group: &NumberedGroup) -> Owners {
     let min_quota = count / members;
     let extras = count % members;
     let has_more = |member: usize| group.members[member].owned.len() > min_quota;
+    // The number of members that keep one partition more than `min_quota`.
     let keeping = (0..members).filter(|&member| has_more(member)).count().min(extras);
     let mut keeping_left = keeping;
     let mut others_left = members - keeping;
+    // Must be called once for each member, in order.
     let mut quota = |member: usize| {
         let has_extra = if keeping_left > 0 && has_more(member) {
             keeping_left -= 1;

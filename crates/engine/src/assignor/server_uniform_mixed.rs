@@ -19,6 +19,7 @@ pub(super) fn assign(group: &NumberedGroup) -> Owners {
     }
 
     let mut loads = loads(&owners, group.members.len());
+    // The topics with the most partitions per subscriber come first.
     let topics = in_order(group);
     for &topic in &topics {
         let mut balance = Balance::new(group.subscribers(topic).collect(), &loads);
@@ -63,6 +64,7 @@ fn even_out(group: &NumberedGroup, topics: &[usize], owners: &mut Owners, loads:
             if last_moved == Some(topic) {
                 return;
             }
+            // If nothing ever moves, the first topic marks where the round began.
             if even_out_topic(group, topic, owners, loads) || last_moved.is_none() {
                 last_moved = Some(topic);
             }
@@ -90,6 +92,7 @@ fn even_out_topic(group: &NumberedGroup, topic: usize, owners: &mut Owners, load
             break;
         };
         let to = balance.next_least_loaded(loads);
+        // Choosing the two members updates the highest and lowest load, and may show that a move gains nothing.
         if balance.is_even() {
             break;
         }
@@ -138,6 +141,8 @@ impl Balance {
         let min_load = load(members.first());
         let max_load = load(members.last());
         let count = members.len();
+        // Both ends start empty, with loads just outside the real ones, so that the first `next_least_loaded` or
+        // `next_most_loaded` begins a round with the members of the lowest or highest load.
         Self {
             sorted_members: members,
             least_end: 0,
@@ -175,6 +180,8 @@ impl Balance {
 
     /// The member that gives up the next partition, which then counts as removed. `None` if none is left.
     pub(super) fn next_most_loaded(&mut self, loads: &[usize]) -> Option<usize> {
+        // The givers are `sorted_members[most_start..most_end]`, and all have `max_load`. They give up one partition
+        // each, from right to left. After such a round their load is lower, and members with that load join them.
         if self.next_most < self.most_start as i64 {
             if self.most_end <= self.most_start && self.most_start > 0 {
                 // No member with this load has anything to give, so continue with the next lower load.

@@ -25,6 +25,7 @@ pub fn assign(partitions: &[PartitionId], members: &[Subscriber]) -> Vec<Vec<Par
     for pool in partitions.chunk_by(|a, b| is_homogeneous || a.topic == b.topic) {
         let subscribes = |index: &usize| members[*index].topics.contains(&pool[0].topic);
         let subscribers: Vec<usize> = (0..members.len()).filter(subscribes).collect();
+        // The number of members that each partition should get.
         let sharing = subscribers.len().div_ceil(pool.len());
 
         // The quotas are differences of a rounded running total, so they add up to exactly `sharing * pool.len()`.

@@ -19,11 +19,12 @@ impl ReplicaAssignment {
         brokers: u8,
     ) -> Option<Vec<Vec<BrokerId>>> {
         let fits = self.0.len() == usize::from(partitions)
-            && self.0.iter().all(|own| own.len() == usize::from(replication_factor));
+            && self.0.iter().all(|list| list.len() == usize::from(replication_factor));
         if !fits {
             return None;
         }
-        let to_brokers = |own: &Vec<u32>| own.iter().map(|id| ids.find(*id, brokers).ok()).collect();
+        // The lists have `node.id`s, which `ids` maps to the first `brokers` brokers of the simulation.
+        let to_brokers = |list: &Vec<u32>| list.iter().map(|id| ids.find(*id, brokers).ok()).collect();
         self.0.iter().map(to_brokers).collect()
     }
 }

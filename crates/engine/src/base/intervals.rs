@@ -97,6 +97,7 @@ impl Intervals {
     /// The parts of `within` that are in this set, ascending.
     pub fn common<'a>(&'a self, within: &Range<u32>) -> impl Iterator<Item = Range<u32>> + use<'a> {
         let Range { start, end } = *within;
+        // The set is stored either in `ranges` or in `bitmap`, never in both.
         let mut ranges = self.ranges[self.ranges.partition_point(|range| range.end <= start)..].iter();
         let mut numbers = self
             .bitmap

@@ -68,6 +68,7 @@ impl Fields {
             .into_iter()
             .find(|one| one.name().eq_ignore_ascii_case(wanted));
         let operation = operation.ok_or(ParseAclError::MissingOperation)?;
+        // The resource is the cluster, unless a field names another one.
         let mut acl = Acl::allow(user, operation, ResourceType::Cluster, Acl::CLUSTER);
         if user.contains(':') {
             acl.principal = user.into();

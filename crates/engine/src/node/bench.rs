@@ -21,6 +21,8 @@ pub(crate) struct Bench {
 
 impl Bench {
     pub(crate) fn new(random: Random) -> Self {
+        // The trace keeps a million events. Its statistics have one topic and one group, with as many producers and
+        // consumers as can be numbered, so that a test can use any of them.
         let mut trace = Trace::new(1_000_000);
         trace.statistics.add_topic(u8::MAX);
         trace.statistics.subscribe(TopicIndex::FIRST, GroupIndex::FIRST, None);
@@ -33,6 +35,7 @@ impl Bench {
             bug: None,
             share_states: ShareStates::default(),
             remote_store: RemoteStore::default(),
+            // The optimisations that save time or memory are on.
             shortcuts: Shortcuts::new(true),
         }
     }

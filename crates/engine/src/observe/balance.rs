@@ -119,14 +119,17 @@ impl<'w> Focus<'w> {
             ..Balance::default()
         };
 
-        // What the group has done with a record, or still will.
+        // `count_new` skips records that are processed or already counted, so the order below is one of priority. First
+        // comes what the group has done with a record, or still will.
         balance.in_dlq = classes.count_new(self.skipped_with_stream_dead_letter().iter());
         let has_retry_topics = self.group_so_far().any(|group| group.application.tiers() > 0);
         for (topic, skipped) in self.downstreams[self.group].handled.all_skipped() {
+            // A record of this topic may have been skipped in a retry topic.
             if has_retry_topics || Some(*topic) == self.topic_id() {
                 balance.skipped += classes.count_new(skipped.iter());
             }
         }
+        // A record counts where it has got furthest: in the DLQ, in a retry topic, or else in the topic itself.
         for role in self.group().side_roles().into_iter().rev().chain([ConsumerRole::Main]) {
             let class = if role == ConsumerRole::DeadLetter {
                 &mut balance.in_dlq
@@ -143,11 +146,13 @@ impl<'w> Focus<'w> {
             balance.waiting += classes.count_new(self.held_records().filter(|id| !is_aborted(id)));
         }
         balance.lost = classes.count_new(self.retry_logs().lost());
+        // Search for missed records without a limit on how many are read.
         balance.never_read = classes.count_new(self.missed_within(u64::MAX).records.iter());
 
         // What has happened to the other records in the topic.
         balance.aborted = classes.count_new(aborted.iter());
         balance.removed = classes.count_new(identities.removed.iter());
+        // A stored record that fits no class was never read either, although the search above has not found it.
         balance.uncounted = classes.count_new(classes.unclassified(&stored).iter());
         balance.never_read += balance.uncounted;
 
@@ -174,6 +179,7 @@ impl<'w> Focus<'w> {
         }
 
         let (stored, aborted) = self.stored_and_aborted();
+        // The topic has lost a record that is in none of its logs, unless it has removed the record on purpose.
         let lost_by_topic = lost
             .without(&stored)
             .without(&aborted)
@@ -195,13 +201,16 @@ impl<'w> Focus<'w> {
     }
 
     /// Completes a balance with the acknowledged records that are neither `stored` in the topic nor removed from it.
+    /// The ledger (the audit of writes) knows some of them by their identity, as `named`. Of the `unnamed` rest it
+    /// knows only how many there are.
     pub(super) fn add_absent(self, balance: &mut Balance, mut classes: Classes, stored: RecordSet) {
         let absent = self.absent_records();
         let mut named = stored;
         named.insert_all(&self.writes().identities.removed);
         named.insert_all(&absent.named);
 
-        // A counted record that is found nowhere else is one of those that the ledger knows only by their number.
+        // A record that the balance has counted, but that is not named, must be one of the unnamed absent ones. It must
+        // not be counted again.
         let counted_named = named.count() - classes.unclassified(&named).count();
         let counted_unnamed = balance.total().saturating_sub(counted_named);
         let gone = classes.count_new(absent.named.iter()) + absent.unnamed.saturating_sub(counted_unnamed);
@@ -231,6 +240,7 @@ impl<'w> Focus<'w> {
             }
         }
         let stored = RecordSet::from_unsorted(stored);
+        // An aborted record may have been sent again in a transaction that has committed.
         let aborted = RecordSet::from_unsorted(aborted).without(&stored);
         (stored, aborted)
     }
@@ -266,6 +276,7 @@ impl<'w> Focus<'w> {
     /// The number of records of aborted transactions that the group has processed, and that are still in a log.
     #[must_use]
     pub fn aborted_processed(self) -> u64 {
+        // A group's isolation level can change during the run, so all of its past settings count.
         if self.group_so_far().all(GroupSetup::reads_committed) {
             return 0;
         }

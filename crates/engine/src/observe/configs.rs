@@ -45,8 +45,8 @@ pub struct ConfigSources<'a> {
 }
 
 impl ConfigSources<'_> {
-    /// Returns the broker-level synonyms of a config, in order of precedence. `broker` is the id of the responding
-    /// broker, or empty to leave out per-broker values.
+    /// Returns the broker-level synonyms of a config as `(source, name, value)`, in order of precedence. `broker` is
+    /// the id of the responding broker, or empty to leave out per-broker values.
     fn of_brokers(self, definition: &ConfigDefinition, broker: &str) -> Vec<(&'static str, String, String)> {
         let name = definition.synonym();
         let configs = &self.image.configs;
@@ -118,11 +118,13 @@ impl ConfigSources<'_> {
             ("__consumer_offsets", "compression.type") => Some("producer".to_owned()),
             ("__transaction_state", "compression.type") => Some("uncompressed".to_owned()),
             _ => {
-                let mut as_set = LogConfig::default();
+                // If the stored text gives the simulated value, prefer the text, which is not clamped. Otherwise the
+                // typed value was set directly, and wins.
+                let mut from_text = LogConfig::default();
                 let simulated = state.log.as_deref().and_then(value_in);
-                as_set.set_text(name, text);
+                from_text.set_text(name, text);
                 simulated
-                    .filter(|value| Some(value) != value_in(&as_set).as_ref())
+                    .filter(|value| Some(value) != value_in(&from_text).as_ref())
                     .or(text.map(str::to_owned))
             }
         }
@@ -163,10 +165,12 @@ impl ConfigSources<'_> {
             let name = definition.synonym();
             let mut synonyms = self.of_brokers(&definition, broker);
             let mut config = DescribedConfig::new(&name, "null", synonyms.clone());
+            // These two configs have their default, a week, in a synonym that counts in hours.
             if let Some(start @ ("log.retention" | "log.roll")) = name.strip_suffix(".ms") {
                 synonyms.push((DEFAULT, format!("{start}.hours"), "168".to_owned()));
             }
             if broker.is_empty() {
+                // The cluster-wide defaults list only the synonym that takes precedence.
                 synonyms.truncate(1);
             }
             config.synonyms = synonyms;

@@ -35,6 +35,8 @@ impl<'w> Focus<'w> {
         groups.filter_map(|group| self.lost_dead_letters_of(group)).sum()
     }
 
+    /// Counts the records that the share group with this index has given up for its DLQ, and that are neither there nor
+    /// processed. `None` if it has given up none.
     fn lost_dead_letters_of(self, group: usize) -> Option<u64> {
         let name: GroupId = self.topic().share_groups[group].name.as_str().into();
         let counters = &self.writes().share;
@@ -50,7 +52,8 @@ impl<'w> Focus<'w> {
         let mut index = self.world().unread.get(IndexScope::ShareDlq(filter));
         index.refresh(&ranges, &given_up.changes, is_open);
 
-        // A record stays in flight while its dead letter is being written.
+        // `missing` has the open records that the DLQ lacks. One that is still in flight is not lost, because its dead
+        // letter is being written.
         let missing = index.missing();
         let being_written = self.in_flight_records(&name).intersection(missing).count();
         Some((missing.len() - being_written) as u64)

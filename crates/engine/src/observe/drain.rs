@@ -51,23 +51,25 @@ impl Focus<'_> {
     #[must_use]
     pub fn drain(&self) -> Vec<Drain> {
         let owned = self.owned_partitions();
-        let real = self.own_real_members();
+        // Real members are external Kafka clients, as opposed to simulated consumers.
+        let real_members = self.own_real_members();
         let group = self.group_named(self.group().name()).map(|(_, group)| group);
         let drains = self.topic_partitions().map(|(id, state)| {
-            let counted = self.writes().partitions.get(usize::from(id.index));
+            let writes = self.writes().partitions.get(usize::from(id.index));
             let high_watermark = self.readable_end(id);
             let committed = group.and_then(|group| group.committed(id));
+            // The committed offset; without one, where `auto.offset.reset` put the group, or the log start.
             let start = self.lag_start(self.group().name(), id, committed);
             let lag = high_watermark.saturating_sub(start);
             let owner = owned.iter().find(|owned| owned.partition == id);
             let processed = owner.map_or(start, |owned| owned.processed.max(start));
-            let in_per_s = counted.map_or(0, |counted| counted.in_per_s(self.now));
+            let in_per_s = writes.map_or(0, |writes| writes.in_per_s(self.now));
             let out_per_s = self.reads().out_rate(id.index, self.now);
 
             // No broker knows how fast a real client works, so there is no forecast for it.
-            let is_real = real.iter().any(|member| member.partitions.contains(&id));
+            let is_real = real_members.iter().any(|member| member.partitions.contains(&id));
             let is_owned = is_real || owner.is_some();
-            let left = if is_real {
+            let unprocessed = if is_real {
                 0
             } else {
                 high_watermark.saturating_sub(processed)
@@ -77,7 +79,7 @@ impl Focus<'_> {
                 lag,
                 in_per_s,
                 out_per_s,
-                when: self.drain_time(id, state, (is_owned, lag), left, (in_per_s, out_per_s)),
+                when: self.drain_time(id, state, (is_owned, lag), unprocessed, (in_per_s, out_per_s)),
             }
         });
         drains.collect()
@@ -101,7 +103,8 @@ impl Focus<'_> {
     ) -> DrainTime {
         let has_leader = state.leader.is_some_and(|leader| self.is_alive(leader.into()));
         let has_work = lag > 0 || in_per_s > 0;
-        // Without a leader, the end of the log is unknown.
+        // Without a leader, the end of the log is unknown. So a partition that has write counters may have lag, even if
+        // none is seen.
         if !has_leader && (has_work || self.writes().partitions.len() > usize::from(id.index)) {
             return DrainTime::Never(NoDrainReason::NoLeader);
         }

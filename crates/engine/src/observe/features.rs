@@ -49,6 +49,7 @@ impl World {
         Some(wanted.keys().map(|name| (name.clone(), all.clone())).collect())
     }
 
+    /// Returns the controller's message for rejecting the update of the feature `name` to `level`.
     fn feature_message(&self, kind: UpgradeType, (name, level): (&str, u8), why: FeatureRefusal) -> String {
         let reason = match why {
             FeatureRefusal::Unsupported(node, version) => {

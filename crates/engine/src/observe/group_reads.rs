@@ -43,6 +43,7 @@ impl Focus<'_> {
                 group: focus.group().name().to_owned(),
                 is_share: false,
                 processed: effects.applied,
+                // A repeat that the sink has ignored as a duplicate was still processed.
                 processed_again: effects.repeated + effects.ignored,
                 never_read: missed.total(),
                 partitions: missed.partitions,

@@ -85,19 +85,23 @@ impl Focus<'_> {
         let view = self.view();
         let in_topic = view.partitions.iter().filter_map(|row| {
             let id = self.topic_id()?.partition_at(row.index);
+            // Without a position or a commit, the group starts where `auto.offset.reset` put it, or at the log start.
             let next = self.lag_start(self.group().name(), id, row.position.or(row.committed));
             self.first_waiting(row.index, (row.unprocessed > 0).then_some(next))
         });
-        let unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
+        // In reverse, so that the first partition wins a tie.
+        let longest_unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
         let mut waits = GroupWaits {
+            // The percentile is in thousandths, so this is the maximum.
             longest_us: latency.percentile_us(1_000).max(self.reads().longest_given_up_us),
             still_waits: None,
-            unowned: unowned
+            unowned: longest_unowned
                 .filter(|row| row.unowned_us > 0)
                 .map(|row| (row.partition, row.unowned_us)),
             rebalances: self.history().map_or(0, |group| group.rebalanced_after_forming),
             growing: self.drain().into_iter().filter(grows).collect(),
         };
+        // A record that still waits counts too, if it is older than the longest wait so far.
         waits.include(
             in_topic
                 .chain(self.waiting_retries())
@@ -123,6 +127,8 @@ impl Focus<'_> {
         for number in self.setup().producers_of(self.topic) {
             for batch in self.producer(number).into_iter().flat_map(Producer::unacknowledged) {
                 let node = NodeId::Producer(number);
+                // A record is known by its ordinal: its number among the producer's records for the partition. It was
+                // stored if the log has it, or if retention or compaction has removed it since.
                 let stored = audit.found(node, batch.partition).map(|found| &found.stored);
                 let expired = self
                     .writes()
@@ -193,6 +199,7 @@ impl Focus<'_> {
             longest_us: counters.map_or(0, |own| own.longest_wait_us),
             ..GroupWaits::default()
         };
+        // A record that still waits counts too, if it is older than the longest wait so far.
         waits.include(self.waiting_in_producers());
         for shared in &self.share_groups()[group].partitions {
             let partition = shared.partition;

@@ -47,8 +47,10 @@ impl<'w> Focus<'w> {
         self.missed_within(MAX_READ)
     }
 
-    /// Like [`Self::missed`], but reads up to `budget` records.
+    /// Counts the records that the group has passed and will never read, like [`Self::missed`], but reads up to
+    /// `budget` records.
     pub(super) fn missed_within(self, budget: u64) -> Missed {
+        // It is not known what a group of real clients, outside the simulation, has processed.
         if self.is_real_group() {
             let partitions = self.topic_partitions().map(|_| NeverRead::default()).collect();
             return Missed {
@@ -86,7 +88,8 @@ impl<'w> Focus<'w> {
     pub fn deleted_unread(self) -> u64 {
         let name = self.group().name();
         let handled = &self.downstreams[self.group].handled;
-        // Offsets tell nothing about a group that reads the same records in two regions.
+        // Offsets tell nothing about a group that reads the same records in two regions. Nor is it known what a group
+        // of real clients, outside the simulation, has processed.
         let reads_in_west = self.in_west().is_some_and(|west| west.reads().processed > 0);
         if reads_in_west || self.is_real_group() {
             return 0;
@@ -145,6 +148,8 @@ impl Search<'_> {
         let mut parts = Vec::new();
         // Read the newest gaps first, because a failover can only miss the newest records.
         for gap in handled.gaps(id, next).into_iter().rev() {
+            // A gap is a range of offsets that the group has not handled. Its records are read as far as the log has
+            // them and the budget lasts. Before `from`, each offset counts as one missed record.
             let end = gap.end.min(log.end().max(gap.start));
             let from = gap.start.max(log.start()).max(end.saturating_sub(self.budget)).min(end);
             parts.extend([by_offset(gap.start..from), self.read(focus, (role, id), log, from..end)]);
@@ -154,6 +159,7 @@ impl Search<'_> {
         if next > log.end() {
             return parts.into_iter().sum();
         }
+        // After a truncation, other records can lie at offsets that the group has already handled.
         for reused in handled.reused(id, log) {
             // The group may have passed these records as aborted. Without their marker, the next commit includes them.
             let from = if focus.has_read_committed() {
@@ -186,12 +192,15 @@ impl Search<'_> {
                 let has = |sink: &Sink| sink.has(record.subject, record.sequence);
                 // A redriven dead letter was forwarded from this topic before, but must still be read again.
                 let headers = entry.batch.headers().get(entry.index_of(offset));
+                // In the main topic, only a redriven record has retry headers.
                 let is_redriven = headers.is_some_and(|headers| role == ConsumerRole::Main || headers.redrives > 0);
                 let is_passed_on = !is_redriven
                     && [handled.skipped(id.topic), handled.sent_on(id.topic)]
                         .into_iter()
                         .flatten()
                         .any(|set| set.contains(record.subject, record.sequence));
+                // A record is missed unless the group has skipped it, forwarded it, or processed it in either region.
+                // It counts once, however many copies there are.
                 if !is_passed_on
                     && !self.processed.into_iter().flatten().any(has)
                     && self.counted.insert(record.subject, record.sequence)

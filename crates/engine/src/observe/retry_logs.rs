@@ -63,6 +63,8 @@ impl<'w> Focus<'w> {
             redrive_client: self.redrive_client().map(|(_, app)| app),
         };
 
+        // The sink knows which records the group has processed. A record is open from when it is forwarded to a retry
+        // topic or the DLQ until it is processed or skipped. The index tracks where the open ones are.
         let sink = self.applied();
         let is_open = |(subject, sequence)| {
             !sink.is_some_and(|sink| sink.has(subject, sequence))
@@ -114,6 +116,7 @@ impl<'w> RetryLogs<'w> {
     pub(super) fn oldest(&self, role: ConsumerRole, max: usize) -> Vec<FailedView> {
         let index = self.index();
         let mut oldest = Vec::new();
+        // A partition is in the order of arrival, so its first `max` waiting records, from offset 0 on, are enough.
         for range in self.ranges(role) {
             oldest.extend(
                 index
@@ -262,7 +265,7 @@ impl<'w> RetryLogs<'w> {
     }
 
     /// Returns the missing records that are not lost: a consumer has them in memory, they count as never read, or the
-    /// other region has processed them.
+    /// other region has processed them. A record is missing if it was forwarded, is unfinished, and waits in no log.
     fn accounted_for(&self) -> BTreeSet<RecordId> {
         let index = self.index();
         let missing = index.missing();
@@ -288,11 +291,13 @@ impl<'w> RetryLogs<'w> {
         found
     }
 
+    /// Describes the failed record at `offset` of a retry topic or the DLQ. `None` if the log does not have it.
     fn view(&self, range: &UnreadRange, offset: Offset) -> Option<FailedView> {
         let partition = range.partition;
         let (batch, index) = range.locate(offset)?;
         let sent_us = batch.sent_us(index);
         let headers = batch.headers().get(index).copied();
+        // A record without retry headers, such as one from the console producer, counts as not tried yet.
         let headers = headers.unwrap_or(RetryHeaders::untried(partition, offset, sent_us));
         let redrive = self
             .redrive_client

@@ -52,7 +52,7 @@ impl<'w> Focus<'w> {
             in_dlq.extend(range.records_from(0).map(|(_, record)| record.id()));
         }
 
-        // A record belongs to the first class that claims it.
+        // A record belongs to the first class that claims it: `insert_all` returns how many records were new.
         let mut counted = RecordSet::default();
         let mut balance = Balance {
             processed: counters
@@ -62,6 +62,7 @@ impl<'w> Focus<'w> {
             waiting: counted.insert_all(&stored.unfinished),
             ..Balance::default()
         };
+        // These were given up for the DLQ, but are not in it.
         let lost_dead_letters = given_up.for_dlq.without(&counted);
         let mut claim = |records: &RecordSet| counted.insert_all(records);
         balance.lost = claim(&lost_dead_letters);
@@ -80,6 +81,7 @@ impl<'w> Focus<'w> {
         }
         // Each replica compacts by itself, so a record that the group has passed as a gap may still be in this log.
         balance.removed += claim(&self.writes().identities.removed);
+        // Any finished record that is still unclaimed was passed without a known reason.
         for (missed, records) in never_read.iter_mut().zip(&stored.finished) {
             let passed = claim(records);
             missed.records += passed;
@@ -88,6 +90,7 @@ impl<'w> Focus<'w> {
         }
         balance.aborted = claim(&stored.aborted);
 
+        // Last come the acknowledged records that are in no log.
         self.add_absent(&mut balance, Classes::with(counted), stored.all);
         ShareOutcome {
             balance,
@@ -124,6 +127,7 @@ impl<'w> Focus<'w> {
         groups.map(|group| self.never_read_by(group)).sum()
     }
 
+    /// Counts the records that a share group has passed, or that were deleted, without it having handled them.
     fn never_read_by(self, group: usize) -> NeverRead {
         let name: GroupId = self.topic().share_groups[group].name.as_str().into();
         let counters = &self.writes().share;
@@ -136,6 +140,7 @@ impl<'w> Focus<'w> {
             unhandled.count()
         };
 
+        // The index caches the unhandled records before the group's start offsets, so only new ones are read.
         let ranges = self.passed_ranges(&name);
         let mut index = self.world().unread.passed_by(self.topic, name);
         index.refresh(&ranges, |(subject, sequence)| {
@@ -153,6 +158,8 @@ impl<'w> Focus<'w> {
         }
     }
 
+    /// Returns the part of each partition's log before the share group's start offset. `began` is its first start
+    /// offset.
     fn passed_ranges(self, group: &GroupId) -> Vec<PassedRange<'w>> {
         let world = self.world();
         let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
@@ -170,6 +177,7 @@ impl<'w> Focus<'w> {
         ranges.collect()
     }
 
+    /// Sorts the records in the topic's logs by where the share group stands.
     fn stored_records(self, group: &GroupId) -> StoredRecords {
         let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
         let mut stored = StoredRecords::default();

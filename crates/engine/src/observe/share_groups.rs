@@ -92,6 +92,7 @@ impl Focus<'_> {
         first..first + usize::from(groups[group].consumers)
     }
 
+    /// Describes the share group `name`. `consumers` has the indexes of its consumers among all share consumers.
     fn share_group(&self, name: &str, consumers: Range<usize>) -> ShareGroupView {
         let coordinator = self
             .nodes
@@ -126,6 +127,7 @@ impl Focus<'_> {
         }
     }
 
+    /// Describes the group's state in each partition of the topic that has a leader and a share state.
     fn share_partitions(&self, group: &str) -> Vec<SharePartitionView> {
         let Some(topic) = self.topic_id() else {
             return Vec::new();
@@ -140,6 +142,7 @@ impl Focus<'_> {
             }
             // A leader caches the state only while members fetch from it, but the lag grows without them, too.
             let state = self.share_states.last_known(id, group)?;
+            // This copy is only read, so its leader epoch of 0 does not matter.
             let shared = SharePartition::restored(self.share_group_config(group), 0, state);
             Some(partition_view(index, &shared, high_watermark))
         });

@@ -35,11 +35,13 @@ impl World {
     pub fn agreement(&self) -> Option<DatabaseAgreement> {
         let topic = self.on_topic(self.setup.find_topic(&self.setup.systems.service_topic)?);
         let database_rows = self.database().map_or(&[][..], |database| database.rows());
+        // Each `Sink` is a set of records. With `dedup` off (`false`), it also counts duplicates.
         let mut rows = Sink::default();
         let mut events = Sink::default();
         for row in database_rows {
             rows.apply(row.subject, row.sequence, false);
         }
+        // Each partition is read from its leader, or from its longest replica if it has no leader.
         for replica in topic.longest_logs() {
             for (_, record) in replica.log().entries_from(0).flat_map(LogEntry::records) {
                 events.apply(record.subject, record.sequence, false);
@@ -54,6 +56,7 @@ impl World {
         } else {
             0
         };
+        // An event that retention, compaction or DeleteRecords has removed is not missing.
         let expired = &topic.writes().identities.expired;
         let missing = database_rows.iter().filter(|row| {
             let is_due = row.sent_us + grace_us <= self.now && !topic.is_deleted();

@@ -25,9 +25,11 @@ pub fn write_action_for(command: &Command, ids: &BrokerIds) -> Option<String> {
     renumber(&write_action(command)?, &|number| Ok(ids.of(BrokerId(number as u8)))).ok()
 }
 
-/// Replaces the number of each broker in an action. The action's pattern says which values are brokers.
+/// Replaces the number of each broker in an action, such as `cut:b1:b2,b3`, with the result of `other`. The action's
+/// pattern, such as `cut:{from}:{to}`, says which values are brokers.
 fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, UnknownBroker>) -> Result<String, UnknownBroker> {
     let mut values: Vec<String> = text.split(':').map(str::to_owned).collect();
+    // The name may follow that of a topic or a group, as in `orders/reassign`.
     let name = values[0].trim().rsplit('/').next().unwrap_or_default();
     let pattern = ActionForm::named(name).next().map_or("", |form| form.pattern);
     for (value, placeholder) in values.iter_mut().zip(pattern.split(':')) {

@@ -81,6 +81,7 @@ pub fn parse_duration(text: &str) -> Result<Micros, ParseNumberError> {
         .find(|c: char| c.is_ascii_alphabetic() || c == 'µ')
         .unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
+    // Moving the decimal point by `places`, and then multiplying by `times`, gives microseconds.
     let (places, times) = match unit {
         "us" | "µs" => (0, 1),
         "ms" => (3, 1),

@@ -5,6 +5,7 @@ use crate::base::{NodeId, NodeSet, System};
 
 /// Parses the name of one node, such as `b3` or `ctrl1`. `None` if it is invalid.
 pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
+    // Pulsar has no process in the simulation, but an action can crash one of its brokers.
     let can_fail = |system: &System| system.is_process() || *system == System::Pulsar;
     if let Some(system) = System::ALL
         .into_iter()
@@ -33,15 +34,16 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
 pub(crate) fn parse_node_set(text: &str) -> Result<NodeSet, String> {
     let mut set = NodeSet::default();
     for part in text.split(',').map(str::trim) {
+        // A system cannot be in a set, so its set is empty, and it is rejected.
         let one = parse_node(part)
             .map(NodeSet::only)
             .filter(|set| *set != NodeSet::default());
-        let whole = || {
+        let all_of_kind = || {
             let kind = NodeSet::KINDS.iter().find(|kind| kind.prefix == part)?;
             Some((1..=kind.max_number).map(kind.node).collect())
         };
         let all = (part == "all").then_some(NodeSet::ALL);
-        let Some(nodes) = one.or(all).or_else(whole) else {
+        let Some(nodes) = one.or(all).or_else(all_of_kind) else {
             return Err(format!(
                 "\"{}\" is not a node: write b3, p1, c2 or ctrl1, or b, p, c, ctrl or all for all of them",
                 decimal::shorten(part)

@@ -77,6 +77,7 @@ impl Setup {
         let reader = self.groups_of(topic).find(|group| stream(*group).is_kafka_streams())?;
         let is_join = stream(reader).operation == StreamOperation::Join;
         let inputs = self.topics_of(if is_join { reader } else { writer });
+        // The repartition topic takes its partition count from these topics.
         let follows = || {
             inputs
                 .iter()

@@ -120,23 +120,23 @@ impl Setup {
     /// groups with consumers.
     fn needs(
         &self,
-        topic_counts: &dyn Fn(TopicIndex) -> bool,
-        group_counts: &dyn Fn(GroupIndex) -> bool,
-        system_counts: &dyn Fn(System) -> bool,
+        includes_topic: &dyn Fn(TopicIndex) -> bool,
+        includes_group: &dyn Fn(GroupIndex) -> bool,
+        includes_system: &dyn Fn(System) -> bool,
     ) -> Vec<RequiredAcl> {
         let mut all = Vec::new();
         for topic in self
             .topic_indexes()
-            .filter(|topic| self.topics[*topic].producers > 0 && topic_counts(*topic))
+            .filter(|topic| self.topics[*topic].producers > 0 && includes_topic(*topic))
         {
             all.extend(self.needs_of_producers(topic));
         }
         for system in System::ALL {
-            if self.systems.has(system) && system_counts(system) {
+            if self.systems.has(system) && includes_system(system) {
                 all.extend(self.needs_of_system(system));
             }
         }
-        for group in self.group_indexes().filter(|group| group_counts(*group)) {
+        for group in self.group_indexes().filter(|group| includes_group(*group)) {
             all.extend(self.needs_of_group(group));
         }
         for (topic, group) in self.share_groups().filter(|(_, group)| group.consumers > 0) {
@@ -150,9 +150,11 @@ impl Setup {
         each_once(all)
     }
 
+    /// Returns the ACLs that the topic's producers need, each with its purpose.
     fn needs_of_producers(&self, topic: TopicIndex) -> Vec<RequiredAcl> {
         let own = &self.topics[topic];
         let mut all = Vec::new();
+        // Single producers can have configs of their own, with another user or transactional id.
         let others = own.own_producers.iter().map(|(_, producer)| producer);
         for producer in [&own.producer].into_iter().chain(others) {
             let user = &self.user_of_producer(topic, producer);
@@ -167,6 +169,7 @@ impl Setup {
         all
     }
 
+    /// Returns the ACLs that a system needs, each with its purpose. Empty if it has no user.
     fn needs_of_system(&self, system: System) -> Vec<RequiredAcl> {
         let Some(user) = self.user_of_system(system) else {
             return Vec::new();
@@ -187,6 +190,7 @@ impl Setup {
         }
     }
 
+    /// Returns the ACLs that a group's application needs, each with its purpose.
     fn needs_of_group(&self, group: GroupIndex) -> Vec<RequiredAcl> {
         let user = self.user_of_group(group);
         let own = &self.groups[group];
@@ -213,8 +217,10 @@ impl Setup {
         if let Some(topic) = application.stream_dlq() {
             add("writes dead letters", Write, Topic, topic);
         }
+        // Each retry tier and the DLQ has a topic, and a group of its own that reads it.
         for role in own.side_roles() {
             let topic = self.topic_for(group, role);
+            // The purposes of the ACLs for writing and for reading the topic.
             let (writes, reads) = match role {
                 ConsumerRole::DeadLetter => ("writes dead letters", "needs these only to send dead letters back"),
                 _ => ("tries records again", "tries records again"),

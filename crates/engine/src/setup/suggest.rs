@@ -18,6 +18,7 @@ pub fn nearest<'a>(wrong: &str, known: impl IntoIterator<Item = &'a str>) -> Opt
     nearest_of(wrong, &mut known.into_iter())
 }
 
+/// Returns the known name that is a few edits away from `wrong`, or else one that is made of the same words.
 #[cold]
 fn nearest_of<'a>(wrong: &str, known: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
     const LONGEST: usize = 64;
@@ -31,7 +32,7 @@ fn nearest_of<'a>(wrong: &str, known: &mut dyn Iterator<Item = &'a str>) -> Opti
         .iter()
         .map(|name| (distance(&wrong, &name.to_ascii_lowercase()), *name));
     let (distance, name) = with_distance.min_by_key(|(distance, _)| *distance)?;
-    // Any word of one letter is only one edit away from any other.
+    // One edit is allowed, and one more for every four letters, but not so many that they replace the whole word.
     let is_near = distance <= 1 + length / 4 && distance < length;
     if is_near {
         Some(name)

@@ -75,7 +75,7 @@ streams.version INT _ 0..255
 transaction.version INT _ 0..255";
 
 /// Returns the tables that define the fields of a call. `None` if its fields are partitions or configs, which the
-/// cluster checks.
+/// cluster checks. A table has a line for each field, such as `offset STRING`, and may be empty.
 fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
     Some(match call {
         AdminCall::OpenProducer => [PRODUCER_PROPERTIES, ""],
@@ -107,6 +107,7 @@ fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
 /// Returns a message that names the first field or value that the call does not accept.
 pub(crate) fn checked_fields(call: AdminCall, fields: &Fields) -> Result<Fields, String> {
     if matches!(call, AdminCall::CreateAcl | AdminCall::DeleteAcl) {
+        // Only check that the fields describe an ACL. Its user does not matter here.
         fields.acl("")?;
     }
     let Some(tables) = tables(call) else {
@@ -119,6 +120,7 @@ pub(crate) fn checked_fields(call: AdminCall, fields: &Fields) -> Result<Fields,
             return Err(format!("there is no field {}{hint}", shorten(name)));
         };
         let value = match (name, value) {
+            // Free text, flags without a value, and named offsets are kept as they are.
             ("key" | "value" | "headers" | "next" | "flush" | "monotonic", _)
             | ("offset", Some("earliest" | "latest")) => value.map(str::to_owned),
             (_, None) => return Err(format!("{name} needs a value")),

@@ -244,6 +244,8 @@ impl<'w> Focus<'w> {
         }
         let is_shown = |name: &str| self.group_names().iter().any(|shown| shown == name);
         match event.fact {
+            // `For` only addresses a command to a topic or a group by name. It is the cause of the inner command, which
+            // is judged by that name.
             Fact::Commanded(CommandFact::For { .. }) => false,
             Fact::Commanded(command) => {
                 let name = match self.trace.get(event.cause).map(|cause| cause.fact) {
@@ -268,6 +270,8 @@ impl<'w> Focus<'w> {
             | Fact::PartitionsAdded { topic, .. } => !self.is_foreign(topic.partition_at(0)),
             Fact::Sent(sent) => self.shows(event.node) && self.shows(sent.to),
             fact => {
+                // The node is shown or writes its results to the topic, and the event is not about another topic. An
+                // important event (a milestone) must not be about a hidden client either.
                 (self.shows(event.node) || self.gets_results_of(event.node))
                     && !fact.partition().is_some_and(|partition| self.is_foreign(partition))
                     && (!fact.is_milestone() || fact.client().is_none_or(|client| self.shows(client)))

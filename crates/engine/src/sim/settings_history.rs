@@ -31,6 +31,7 @@ impl World {
     /// Writes the value of a command that has taken effect into the setup, if it changes a [live](Setting::is_live)
     /// setting.
     pub(super) fn adopt_value_of(&mut self, command: &Command) {
+        // `name` is the topic or group that the command is addressed to. Without one it applies to the first.
         let (name, action) = command.split();
         let (name, change) = match action {
             Command::Group { group, consumers } => (Some(&**group), Some((Setting::CONSUMERS, consumers.to_string()))),
@@ -42,13 +43,14 @@ impl World {
         };
         if let Command::Key(rule) = action {
             let topic = TopicIndex(index);
-            // A rule that needs too many keys is refused.
+            // A rule that needs too many keys was refused, and the topic still has its old one.
             if self.on_topic(topic).key_rule() != rule {
                 return;
             }
             let old = self.setup.topics[topic].workload.key.clone();
             self.settings_history.key_rules.push((self.now, topic, old));
         }
+        // The setup must still tell that the topic has records of its own after the rate has dropped to 0.
         if setting == Setting::RATE && self.setup.topics[index].workload.rate.per_second > 0 {
             Arc::make_mut(&mut self.setup).topics[index].workload.had_rate = true;
         }

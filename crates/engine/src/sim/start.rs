@@ -104,11 +104,13 @@ impl World {
         world
     }
 
+    /// Schedules the start of all nodes, and the script. A `cause` of 0 means that no earlier event is the cause.
     fn start_nodes(&mut self) {
         let setup = self.setup.clone();
         let topics = self.topics_wanted();
         for controller in 1..=setup.controllers {
             let node = NodeId::Controller(controller);
+            // Any controller may win the first election, so each is told about the topics.
             for topic in &topics {
                 self.tell(node, Input::Command(NodeCommand::CreateTopic(topic.clone().into())), 0);
             }
@@ -162,21 +164,24 @@ pub(super) fn bootstrap(setup: &Setup) -> Arc<[BrokerId]> {
     (1..=setup.brokers).map(BrokerId).collect()
 }
 
+/// Creates the nodes that exist from the start, each with a random stream of its own. Consumers are added later.
 fn nodes(setup: &Setup) -> Nodes {
-    let stream = |node: NodeId| Random::named(setup.seed, &node.to_string());
+    let random_of = |node: NodeId| Random::named(setup.seed, &node.to_string());
     let mut controller_config = setup.controller.clone();
     controller_config.version = setup.version;
     controller_config.formatted = setup.formatted();
     controller_config.sharing = setup.broker.sharing.clone();
+    // In combined mode, a controller shares its process and its settings with a broker.
     if setup.combined {
         controller_config.own_min_insync_replicas = setup.broker.min_insync_replicas;
     }
     let controller_config = Arc::new(controller_config);
+    // These are the initial users and ACLs of a secured cluster.
     let first_access: Arc<[_]> = setup.first_access().into();
     let controllers = (1..=setup.controllers).map(|number| {
-        let mut stream = stream(NodeId::Controller(number));
-        let controller = Controller::new(number, setup.controllers, controller_config.clone(), &mut stream);
-        (controller.with_first_access(first_access.clone()), stream)
+        let mut random = random_of(NodeId::Controller(number));
+        let controller = Controller::new(number, setup.controllers, controller_config.clone(), &mut random);
+        (controller.with_first_access(first_access.clone()), random)
     });
 
     let brokers = (1..=setup.brokers).map(|number| new_broker(setup, BrokerId(number), setup.version));
@@ -185,7 +190,7 @@ fn nodes(setup: &Setup) -> Nodes {
         .flat_map(|topic| producers_of(setup, topic))
         .collect();
     Nodes {
-        admin: (AdminClient::new(bootstrap(setup)), stream(NodeId::User)),
+        admin: (AdminClient::new(bootstrap(setup)), random_of(NodeId::User)),
         controllers: controllers.collect(),
         brokers: brokers.collect(),
         producer_apps: vec![ProducerApp::default(); producers.len()],
@@ -212,6 +217,8 @@ pub(super) fn new_broker(setup: &Setup, id: BrokerId, version: KafkaVersion) -> 
 pub(super) fn producers_of(setup: &Setup, index: TopicIndex) -> Vec<(Producer, Random)> {
     let topic = &setup.topics[index];
     let mut producers = Vec::new();
+    // `number` counts the producers of the whole run, and `ordinal` those of this topic. A producer may have settings
+    // of its own.
     for (number, ordinal) in setup.producers_of(index).zip(1..) {
         let own = topic.own_producers.iter().find(|(of, _)| *of == ordinal);
         let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
@@ -275,17 +282,18 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareApp, Random)> {
             .iter()
             .take_while(|other| other.name != group.name)
             .count();
-        let like = &setup.groups[setup.groups_of(topic).next().unwrap_or(GroupIndex::FIRST)];
+        // A share group takes its consumer settings and its application from the topic's first consumer group.
+        let template = &setup.groups[setup.groups_of(topic).next().unwrap_or(GroupIndex::FIRST)];
         let config = ShareConsumerConfig {
             consumer: ConsumerConfig {
                 group: group.name.as_str().into(),
-                ..like.consumer.clone()
+                ..template.consumer.clone()
             },
             acknowledgement_mode: of_topic.acknowledgement_mode,
             acquire_mode: of_topic.acquire_mode,
             is_led: false,
         };
-        let application = Arc::new(like.application.clone());
+        let application = Arc::new(template.application.clone());
         for _ in 0..group.consumers {
             let number = u8::try_from(consumers.len() + 1).unwrap_or(u8::MAX);
             let node = NodeId::ShareConsumer(number);

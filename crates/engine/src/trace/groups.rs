@@ -48,6 +48,7 @@ impl Groups {
                     history.add(event);
                 }
             }
+            // A member with a successor belongs to a consumer that has restarted and is in the group again.
             Fact::MemberRemoved {
                 consumer,
                 has_successor: false,

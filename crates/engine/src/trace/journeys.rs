@@ -86,12 +86,14 @@ impl Journeys {
         }
     }
 
+    /// Adds the event to its record's journey. A new journey may evict the oldest.
     #[cold]
     fn note(&mut self, event: &Event) {
         let Some((id, partition, offset, what)) = step_of(&event.fact) else {
             return;
         };
         if !self.of.contains_key(&id) {
+            // A record that succeeds at its first attempt has no journey.
             if what == JourneyStepKind::Processed {
                 return;
             }
@@ -120,6 +122,7 @@ impl Journeys {
     }
 }
 
+/// Returns the step that `fact` adds to a journey: the record's subject and sequence, its place, and what happened.
 fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneyStepKind)> {
     Some(match *fact {
         Fact::AttemptFailed {

@@ -60,8 +60,10 @@ impl Partials {
         let NodeId::Consumer(number) = consumer else { return };
         let consumer = usize::from(number);
         let key = key.unwrap_or(subject);
+        // `grown` returns the element at an index, and extends the vector if it is too short.
         let count = grown(grown(&mut self.counts, consumer), key.index());
         *count += 1;
+        // The consumer's first record with this key begins another partial count of the subject's total.
         if *count == 1 {
             let sum = grown(&mut self.subjects, subject.index());
             let is_new_key = !std::mem::replace(grown(&mut self.listed, key.index()), true);

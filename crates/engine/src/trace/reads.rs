@@ -249,8 +249,10 @@ impl Reads {
             }
             Fact::AttemptFailed { .. } => self.retries.failed_attempts += 1,
             Fact::RecordSkipped { subject, sequence, .. } => {
+                // A record that is skipped again counts only once.
                 self.retries.skipped += u64::from(self.skipped.insert(subject, sequence));
             }
+            // Remember the dead letters that go back to the topic, to explain later why they are out of order.
             Fact::RecordSentOn {
                 subject,
                 sequence,
@@ -282,6 +284,7 @@ impl Reads {
         self.latency_sum_us += latency_us;
         self.latency.add(latency_us);
         if self.topic == Some(partition.topic) {
+            // `grown` returns the entry at that index, and extends the list if necessary.
             let counted = grown(&mut self.partitions, partition.index.into());
             counted.processed += 1;
             counted.recent.add(at);
@@ -289,6 +292,7 @@ impl Reads {
         self.processed += 1;
         let about = grown(&mut self.subjects, subject.index());
         about.processed += 1;
+        // A later record about the same subject was processed first, so this one is out of order.
         if sequence < about.highest {
             self.add_late(at, partition, (subject, sequence));
         } else {

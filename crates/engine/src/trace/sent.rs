@@ -28,6 +28,7 @@ pub struct Sent {
 }
 
 impl Sent {
+    /// Summarises a message. `Api::Metadata` is only a placeholder, which each request and response overwrites.
     #[must_use]
     pub(crate) fn from_message(to: NodeId, message: &Message, bytes: u32) -> Self {
         let mut sent = Sent {
@@ -101,6 +102,7 @@ impl Sent {
         }
     }
 
+    /// Fills in the details of a request. The summary names its first partition, and counts the others in `more`.
     fn describe_request(&mut self, body: &RequestBody) {
         match body {
             RequestBody::Produce(produce) => {
@@ -132,6 +134,8 @@ impl Sent {
         }
     }
 
+    /// Fills in the details of a response. The summary names one partition, if possible one with records or an error,
+    /// and counts the others in `more`.
     fn describe_response(&mut self, body: &ResponseBody) {
         match body {
             ResponseBody::Produce(produced) => {

@@ -147,6 +147,7 @@ impl ShareCounters {
         self.groups.get(group)
     }
 
+    /// Counts a record that a member of a share group has processed, and whether it is a repeat or out of order.
     pub(super) fn add_processed(&mut self, group: u8, subject: KeyId, sequence: u32) {
         let group = grown(&mut self.groups, group.into());
         self.processed += 1;
@@ -162,6 +163,8 @@ impl ShareCounters {
         }
         *highest = (*highest).max(sequence);
 
+        // A slow member can still process a record that was given up for the dead-letter topic. List it again, so that
+        // the index of the dead letters looks at it once more.
         for given_up in self.given_up.values_mut() {
             if given_up.for_dlq.contains(subject, sequence) {
                 given_up.changes.push((subject, sequence));

@@ -265,6 +265,8 @@ impl Statistics {
     /// Reports records that retention, compaction or DeleteRecords has removed. `deltas` are offsets within the batch.
     pub(crate) fn expired(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
         if let Some(writes) = self.writes_of(batch.producer) {
+            // The ledger knows the records of a simulated producer by their ordinals. Each replica reports a removal,
+            // and `expire` is true only for the first.
             let ordinals = batch.ordinal.saturating_add(deltas.start)..batch.ordinal.saturating_add(deltas.end);
             if writes.ledger.expire(batch.producer, partition.index, ordinals) {
                 writes
@@ -275,7 +277,8 @@ impl Statistics {
         } else if batch.payload().is_none()
             && let Some(topic) = self.topic_with(partition.topic)
         {
-            // Real clients, whose batches have a payload, have a ledger of their own.
+            // An application or a system wrote these. Real clients, whose batches have a payload, have a ledger of
+            // their own.
             let records = batch.records_at(deltas).iter().map(Record::id);
             self.writes[topic].identities.expired.extend(records.clone());
             self.writes[topic].identities.removed.extend(records);
@@ -313,6 +316,7 @@ impl Statistics {
                 if let Some(writes) = self.writes_of(event.node) {
                     writes.add(event);
                 }
+                // The merge step of a group, which puts records back in order, waits for those that were sent.
                 if self.has_merges {
                     self.merges(event.node).for_each(|merge| merge.add(event));
                 }
@@ -342,6 +346,8 @@ impl Statistics {
                 }
             }
             (NodeId::Consumer(_), _) => {
+                // The group has one entry in `reads` for each of its topics. An event without a partition counts for
+                // all of them.
                 let part = self.part_of(event.node);
                 let partition = if part.len() > 1 { event.fact.partition() } else { None };
                 for reads in &mut self.reads[part] {

@@ -72,6 +72,8 @@ pub(crate) fn check_configs(entries: &[ConfigEntry]) -> Result<Vec<ConfigEntry>,
     Ok(entries)
 }
 
+/// Validates one config change, and returns it with the value in the form that is stored. The resource is written as
+/// `topics/orders`. An entry without a value deletes the config, and needs no check.
 fn checked(entry: &ConfigEntry) -> Result<ConfigEntry, ErrorCode> {
     let (entity_type, _) = entry.resource.split_once('/').ok_or(ErrorCode::InvalidRequest)?;
     let Some(value) = entry.value.as_deref() else {
@@ -81,6 +83,7 @@ fn checked(entry: &ConfigEntry) -> Result<ConfigEntry, ErrorCode> {
     let as_it_is = || value.to_owned();
     let value = match entity_type {
         "topics" => check_topic_config(name, value).map_err(|_| ErrorCode::InvalidConfig)?,
+        // The config's definition lists only `latest` and `earliest`, and would reject a duration.
         "groups" if name == "share.auto.offset.reset" && value.starts_with("by_duration:") => as_it_is(),
         "groups" => ConfigDefinition::of_groups()
             .find(|definition| definition.name == name)

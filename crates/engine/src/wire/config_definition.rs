@@ -150,7 +150,8 @@ impl ConfigDefinition {
         Self::of_topics().find(|definition| !name.is_empty() && definition.synonym() == name)
     }
 
-    /// Parses a table with one config definition per line.
+    /// Parses a table with one definition per line: `name TYPE default valid synonym`. A `_` is an empty field, and
+    /// fields at the end may be left out.
     pub fn all(table: &'static str) -> impl Iterator<Item = Self> {
         table.lines().map(|line| {
             let mut fields = line.split(' ').map(|field| match field {
@@ -191,6 +192,7 @@ impl ConfigDefinition {
     /// Fails where Kafka throws a `ConfigException`. The message calls the config `name`.
     pub fn check(&self, name: &str, value: &str) -> Result<String, ConfigError> {
         let wrong = |shown: &str, why: &str| Err(ConfigError::invalid_value(name, shown, why));
+        // `valid` is a range or a comma-separated list of words. A missing bound is empty, and so never parses below.
         let (min, max) = self.bounds().unwrap_or_default();
         let value = value.trim();
         if self.kind == "DOUBLE"
@@ -200,6 +202,7 @@ impl ConfigDefinition {
         }
 
         let number = match self.kind {
+            // The range -1..9 of this config has a gap at 0.
             "INT" if self.name == "compression.gzip.level" && value == "0" => {
                 return wrong(value, "Value must be between 1 and 9 or equal to -1");
             }
@@ -240,6 +243,7 @@ impl ConfigDefinition {
 
         match number {
             None => wrong(value, &format!("Not a number of type {}", self.kind)),
+            // Java prints a whole double with `.0`, in the messages below, too.
             Some(_) if self.kind == "DOUBLE" && !value.contains('.') => self.check(name, &format!("{value}.0")),
             Some(number) if min.parse().is_ok_and(|min: i64| number < min) => {
                 wrong(value, &format!("Value must be at least {min}"))

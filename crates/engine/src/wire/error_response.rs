@@ -71,6 +71,7 @@ impl ResponseBody {
             Api::TxnOffsetCommit => Self::TxnOffsetCommit(error),
             Api::WriteTxnMarkers => Self::WriteTxnMarkers(Vec::new()),
             Api::Envelope => Self::Envelope(Err(error.into())),
+            // This is for `Api::Heartbeat`, and the fallback for any API that is not listed.
             _ => Self::Heartbeat(error),
         }
     }

@@ -60,6 +60,7 @@ fn named_bytes(metadata: &Subscription) -> u32 {
     NAMED + elements(metadata.owned.len(), 4)
 }
 
+/// Estimates the size of a request's body. `elements` multiplies a count by the assumed bytes of each element.
 fn request_bytes(body: &RequestBody) -> u32 {
     match body {
         RequestBody::SaslAuthenticate => 0,
@@ -120,6 +121,7 @@ fn request_bytes(body: &RequestBody) -> u32 {
     }
 }
 
+/// Estimates the size of a response's body. `elements` multiplies a count by the assumed bytes of each element.
 fn response_bytes(body: &ResponseBody) -> u32 {
     match body {
         ResponseBody::SaslAuthenticate(_) => 60,

@@ -59,6 +59,8 @@ impl Condition {
     ///
     /// Returns the part that is wrong. `partitions` is the number of partitions that exist.
     pub fn parse(text: &str, partitions: u16) -> Result<Self, ParseConditionError> {
+        // `accepts` has the orderings that satisfy the operator. Longer operators are tried first, so `>=` is not read
+        // as `>`.
         let split = |(operator, accepts): &(&str, _)| Some((text.split_once(operator)?, *accepts));
         let found = OPERATORS.iter().find_map(split);
         let ((left, bound), accepts) = found.ok_or(ParseConditionError::MissingOperator)?;
@@ -69,7 +71,8 @@ impl Condition {
             "" => None,
             text => Some(index(text).ok_or_else(|| ParseConditionError::UnknownPartition(decimal::shorten(text)))?),
         };
-        if !metric.allows(partition.is_some(), false) {
+        let has_key = false;
+        if !metric.allows(partition.is_some(), has_key) {
             return Err(match metric.of {
                 MetricScope::Key => ParseConditionError::NeedsKey(metric.name),
                 MetricScope::Partition => ParseConditionError::NeedsPartition(metric.name),

@@ -227,6 +227,7 @@ impl Readings<'_> {
     }
 
     fn count_stored(&self) -> StoredRecords {
+        // If a key is selected, only the records about it count. Otherwise all do.
         let is_selected =
             |record: &Record| !matches!(self.selection, MetricSubject::Key(key) if key != Some(record.subject));
         let mut stored = StoredRecords::default();

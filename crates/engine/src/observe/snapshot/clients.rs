@@ -81,6 +81,7 @@ impl Focus<'_> {
         });
         let owned: Vec<OwnedView> = owned.collect();
         let lag = |id| {
+            // The lag counts from the committed offset, or without one from where the group has started to read.
             let start = self.lag_start(group.id(), id, group.committed(id));
             self.readable_end(id).saturating_sub(start)
         };
@@ -111,10 +112,13 @@ impl Focus<'_> {
         let consumer = app.consumer();
         let group = self.group_named(&consumer.config().group).map(|(_, group)| group);
         let mut lag = 0;
+        // Partitions of the other topics of the setup are only counted, in `owned_elsewhere`.
         let owned = consumer.owned().filter(|owned| !self.is_foreign(owned.partition));
         let owned = owned.map(|owned| {
             let high_watermark = self.readable_end(owned.partition);
             let committed = self.committed_by(&consumer.config().group, group, owned.partition);
+            // The lag counts from the committed offset, or without one from where `auto.offset.reset` has put the
+            // group.
             lag += high_watermark.saturating_sub(self.lag_start(&consumer.config().group, owned.partition, committed));
             let processed = if owned.has_position {
                 owned.processed

@@ -47,6 +47,8 @@ impl Focus<'_> {
 
     fn members(&self, group: &Group) -> Vec<MemberView> {
         let topic = self.topic_id();
+        // A real member is an actual Kafka client that has connected from outside. It gets a consumer number after
+        // those of the simulated consumers, or is left out if no picture could show it.
         let real = self.real_members();
         let numbered = group.members().filter_map(|(node, id, partitions)| {
             let is_same_member = |member: &&RealMember| member.id == id && member.at_coordinator.id() == group.id();
@@ -73,6 +75,7 @@ impl Focus<'_> {
 
     fn group_partitions(&self, name: &str, group: Option<&Group>) -> Vec<GroupPartitionView> {
         let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
+        // Real members are actual Kafka clients that have connected from outside the simulation.
         let mut real = self.real_members();
         real.retain(|member| **member.at_coordinator.id() == *name);
         let real_owner = |id| Some(real.iter().find(|member| member.partitions.contains(&id))?.number);
@@ -82,6 +85,7 @@ impl Focus<'_> {
             let committed = self.committed_by(name, group, id);
             let lag = self.lag_of(name, group, id);
             let lag_us = match leader {
+                // The age of the oldest record that counts as lag.
                 Some(replica) if lag > 0 => self.age_of(replica, self.lag_start(name, id, committed)),
                 _ => 0,
             };

@@ -18,7 +18,8 @@ impl Focus<'_> {
         let all: Vec<(PartitionId, &PartitionState)> = image.partitions_of(topic).collect();
         let all_recent: u64 = (0..all.len()).map(recent).sum();
         let group = self.group_named(self.group().name()).map(|(_, group)| group);
-        let real = self.own_real_members();
+        // Real clients that have joined the group from outside the simulation.
+        let real_members = self.own_real_members();
         let views = all.into_iter().map(|(id, state)| {
             let index = usize::from(id.index);
             let counted = counters.partitions.get(index);
@@ -26,10 +27,13 @@ impl Focus<'_> {
             let high_watermark = self.readable_end(id);
             let committed = self.committed_by(&self.group().consumer.group, group, id);
 
-            let owner = real.iter().find(|member| member.partitions.contains(&id));
+            let owner = real_members.iter().find(|member| member.partitions.contains(&id));
             let position = owner.map_or_else(|| self.position(id), |member| self.position_of(member, id));
-            let mut of_owners = self.own_apps().map(|(_, app)| app.begun_by_workers(id));
-            let begun = of_owners.find(|begun| begun.first().is_some_and(|(first, _)| Some(first.start) >= position));
+            // Workers can finish records ahead of the position. Each consumer lists the ranges that its workers have
+            // started, with whether they are finished. Ranges that start before the position are stale.
+            let mut per_consumer = self.own_apps().map(|(_, app)| app.begun_by_workers(id));
+            let begun =
+                per_consumer.find(|begun| begun.first().is_some_and(|(first, _)| Some(first.start) >= position));
             let begun = begun.unwrap_or_default();
             let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
             let finished_ahead: u64 = finished.map(|(offsets, _)| offsets.end - offsets.start).sum();
@@ -37,6 +41,7 @@ impl Focus<'_> {
             // The records that `auto.offset.reset` has skipped wait for no one, also if the group has never committed.
             let reset_to = self.downstreams[self.group].handled.reset_to(id);
             let done = position.or(committed).unwrap_or(reset_to) + finished_ahead;
+            // Records that were deleted before they were read count as lag, but not as unprocessed.
             let log_start = self.authoritative_replica(id, state).map_or(0, |(_, log)| log.start());
             let deleted_ahead = log_start.min(high_watermark).saturating_sub(done);
 
@@ -63,6 +68,7 @@ impl Focus<'_> {
                 share_permille: permille(sent, counters.sent),
                 recent_permille: permille(recent(index), all_recent),
                 top: self.top_keys(index),
+                // Without a commit, the lag counts from where `auto.offset.reset` has put the group, or the log start.
                 lag: high_watermark.saturating_sub(self.lag_start(self.group().name(), id, committed)),
                 unprocessed: high_watermark.saturating_sub(done + deleted_ahead),
                 deleted_ahead,
@@ -105,9 +111,10 @@ impl Focus<'_> {
             .flat_map(|(id, state)| state.replicas.iter().map(move |b| (id, state, *b)));
         let views = placed.filter_map(|(id, state, broker)| {
             let replica = self.broker(broker)?.replica(id)?;
+            // A follower's log is compared with the leader's, to find where it diverges.
             let leader = state.leader.filter(|leader| *leader != broker);
             let in_sync = state.isr.contains(&broker);
-            let leader = leader.and_then(|leader| {
+            let leader_replica = leader.and_then(|leader| {
                 // A leader that has crashed may have lost the end of its log. The ISR will not truncate to that.
                 let its_replica = self.broker(leader)?.replica(id)?;
                 let is_leading = its_replica.is_leader() && self.is_alive(leader.into());
@@ -122,7 +129,7 @@ impl Focus<'_> {
                 log_start: replica.log.start(),
                 log_end: replica.log.end(),
                 high_watermark: replica.high_watermark,
-                diverges_at: leader.map_or(replica.log.end(), |leader| replica.log.diverges_at(&leader.log)),
+                diverges_at: leader_replica.map_or(replica.log.end(), |leader| replica.log.diverges_at(&leader.log)),
                 last: self.last_records(id, replica),
                 truncated: replica
                     .truncation()
@@ -177,6 +184,8 @@ impl Focus<'_> {
 
     pub(super) fn record_view(&self, id: PartitionId, entry: &LogEntry, index: usize) -> RecordView {
         let record = &entry.batch.records()[index];
+        // The ledger identifies a record by its ordinal: how many records its producer had sent to the partition
+        // before.
         let ordinal = entry.batch.ordinal.wrapping_add(entry.batch.offset_delta(index));
         RecordView {
             offset: entry.offset_at(index),
@@ -185,6 +194,7 @@ impl Focus<'_> {
             sequence: record.sequence,
             value: record.value,
             acknowledged: match entry.batch.producer {
+                // A real client, connected from outside the simulation.
                 NodeId::External(_) => self.is_acknowledged_externally(id, entry),
                 producer => self.is_acknowledged(id, producer, ordinal),
             },

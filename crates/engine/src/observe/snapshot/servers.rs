@@ -49,6 +49,7 @@ impl Focus<'_> {
                 .filter(|(_, state)| state.leader == Some(id))
                 .count()
         });
+        // These requests wait in the purgatory.
         let (produces, fetches) = broker.parked();
         let (process, process_since_us) = self.process(id.into());
         BrokerView {
@@ -65,8 +66,10 @@ impl Focus<'_> {
             coordinates: self.is_alive(id.into()) && broker.coordinates(&self.group().consumer.group),
             parked_produces: u32::try_from(produces).unwrap_or(u32::MAX),
             parked_fetches: u32::try_from(fetches).unwrap_or(u32::MAX),
+            // These requests wait behind an earlier one on their connection.
             held: u32::try_from(broker.held()).unwrap_or(u32::MAX),
             heartbeats_us: broker.heartbeats_us().collect(),
+            // The broker's load as a share of its capacity.
             heat_permille: self.broker_heat(broker),
             queue_us: broker.queue_us(self.now),
         }

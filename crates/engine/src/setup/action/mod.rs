@@ -28,15 +28,17 @@ pub fn parse_action(text: &str) -> Result<Command, ParseActionError> {
     // Keep a trailing newline: it distinguishes one key that contains a comma from two keys.
     let text = text.trim_start().trim_end_matches(' ');
     let (name, rest) = text.split_once(':').unwrap_or((text, ""));
-    if let Some((of, action)) = name.split_once('/') {
+    // A prefix addresses a topic or a group, as in `orders/rate:500`.
+    if let Some((prefix, action)) = name.split_once('/') {
         if action.contains('/') {
             return Err(ParseActionError::TooManyPrefixes);
         }
-        return Ok(parse_action(&text[of.len() + 1..])?.given_to(of));
+        return Ok(parse_action(&text[prefix.len() + 1..])?.given_to(prefix));
     }
 
     let forms: Vec<&ActionForm> = ActionForm::named(name).collect();
     if let Some(example) = forms.first().map(|form| form.example) {
+        // The first form whose pattern fits reads the values.
         let read = forms.iter().find_map(|form| Some((form.read)(&parts(form, rest)?)));
         let read = match read.unwrap_or_else(|| Err(misfit(&forms, rest))) {
             Ok(Command::SlowDisk {
@@ -47,6 +49,7 @@ pub fn parse_action(text: &str) -> Result<Command, ParseActionError> {
         return read.map_err(|reason| ParseActionError::InvalidArguments { reason, example });
     }
 
+    // Any other action changes a setting.
     match Setting::find(name) {
         Some(_) if !text.contains(':') => Err(ParseActionError::MissingValue),
         Some(setting) => Ok(setting.command(rest)?),
@@ -75,6 +78,7 @@ fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<ActionParts<'a>> {
 
     let mut values = Vec::new();
     for (placeholder, text) in placeholders.iter().zip(&texts) {
+        // A placeholder in braces, such as `{node}`, takes any text. A fixed word must match.
         match placeholder.split(['{', '}']).nth(1) {
             Some(name) => values.push((name, *text)),
             None if placeholder == text => {}
@@ -94,9 +98,11 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
         .filter_map(|form| Some(form.pattern.split_once(':')?.1))
         .collect();
     if patterns.is_empty() {
+        // The action takes no value, so the message is like `heal heals all, and not b1`.
         let verb = name.split('-').next().unwrap_or_default();
         return format!("{name} {verb}s all, and not {}", shorten(rest));
     }
+    // The forms have only fixed words, and no placeholder such as `{node}`.
     if !patterns.iter().any(|pattern| pattern.contains('{')) {
         return format!("{name} takes {}, not {}", patterns.join(" or "), shown(rest));
     }
@@ -144,7 +150,7 @@ fn expected(what: &str, found: &str) -> String {
     format!("expected {what}, found {}", shown(found))
 }
 
-/// Reads a number: a consumer such as `c1`, milliseconds, or a plain number.
+/// Reads the number for the placeholder `name`: a consumer such as `c1`, a producer, milliseconds, or a plain number.
 fn read_number(text: &str, name: &str, action: &str) -> Result<u64, String> {
     let text = text.trim();
     if name == "consumer" {
@@ -160,6 +166,7 @@ fn read_number(text: &str, name: &str, action: &str) -> Result<u64, String> {
         };
     }
     if name.ends_with("_us") {
+        // Milliseconds with three decimal places are whole microseconds.
         return Ok(decimal::parse(text, 3)?);
     }
     // `parse` alone would accept a leading `+`.
@@ -249,13 +256,13 @@ fn is_former_worker(text: &str) -> bool {
 /// A process, such as `b3` or `c1`.
 impl Argument for NodeId {
     fn read(text: &str, _: &str, action: &str) -> Result<Self, String> {
-        let is_machine = matches!(action, "lose-disk" | "power-cut" | "restart");
+        let needs_server = matches!(action, "lose-disk" | "power-cut" | "restart");
         match parse_node(text) {
             Some(NodeId::System(System::Pulsar)) if action != "crash" => {
                 Err("pulsar can only be crashed: another broker takes over by itself".to_owned())
             }
             Some(node @ (NodeId::Broker(_) | NodeId::Controller(_))) => Ok(node),
-            Some(node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::System(_))) if !is_machine => {
+            Some(node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::System(_))) if !needs_server => {
                 Ok(node)
             }
             Some(node @ NodeId::Producer(_)) if matches!(action, "crash" | "start") => Ok(node),
@@ -264,7 +271,7 @@ impl Argument for NodeId {
                 "{} was a worker of the work queue, which SQS has replaced",
                 shown(text)
             )),
-            _ if is_machine => Err(expected("a broker or controller", text)),
+            _ if needs_server => Err(expected("a broker or controller", text)),
             _ => Err(expected("a broker, controller or consumer", text)),
         }
     }

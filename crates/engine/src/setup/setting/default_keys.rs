@@ -20,8 +20,9 @@ pub fn apply_default_keys(setup: &mut Setup) -> Result<(), SettingError> {
             && !commands().any(|command| matches!(command, Command::Keys(_)));
         let has_traffic = rate.per_second > 0 || !rate.bursts.is_empty() || has_scripted_rate;
         if topic.producers > 0 && has_traffic && topic.workload.keys.is_empty() {
-            let own = (setup.topics.len() > 1).then_some(index.0);
-            Setting::OWN_KEYS.apply_to(own, DEFAULT_KEYS, setup)?;
+            // With a single topic, the keys are set for the whole run, and not as an override of that topic.
+            let only_topic = (setup.topics.len() > 1).then_some(index.0);
+            Setting::OWN_KEYS.apply_to(only_topic, DEFAULT_KEYS, setup)?;
         }
     }
     Ok(())

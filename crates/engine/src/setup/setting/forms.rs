@@ -191,6 +191,7 @@ impl TextForm for KeyDistribution {
     }
 }
 
+/// Reads `weights`, `uniform`, `zipf:EXPONENT` or `hot:PERCENT`.
 fn read_distribution(text: &str) -> Option<KeyDistribution> {
     let (name, argument) = text.split_once(':').unwrap_or((text, ""));
     let argument = argument.trim();
@@ -198,6 +199,7 @@ fn read_distribution(text: &str) -> Option<KeyDistribution> {
         "weights" if text == "weights" => Some(KeyDistribution::Weights),
         "uniform" if argument.is_empty() => Some(KeyDistribution::Uniform),
         "zipf" => {
+            // Only a few exponents are supported. They are compared in tenths, so that `1.0` equals `1`.
             let exponent = decimal::parse(argument, 1).ok()?;
             let mut known = EXPONENTS.iter();
             let known = known.find(|(text, _)| decimal::parse(text, 1) == Ok(exponent));
@@ -216,6 +218,7 @@ impl TextForm for KeyRule {
     const ALLOWED: &'static str = "subject, none, salt:8, salt:8:ad-1,ad-2 (only these), salt:time:20000 (by time, \
                                    in ms), compound:region:6 or compound:user:1000:zipf:1";
 
+    /// Reads `none`, `subject`, `salt:time:MS`, `salt:SHARDS[:KEYS]` or `compound:PART:COUNT[:DISTRIBUTION]`.
     fn read(text: &str) -> Result<Self, String> {
         // Keep a trailing newline: it distinguishes one key that contains a comma from two keys.
         let text = text.trim_start().trim_end_matches(' ');
@@ -234,6 +237,7 @@ impl TextForm for KeyRule {
             "salt" => {
                 let (shards, only) = rest.split_once(':').unwrap_or((rest, ""));
                 Ok(KeyRule::Salt {
+                    // `count` returns `None` for a text that is no number, and an error for a number out of range.
                     shards: count(shards, KeyRule::MAX_SHARDS).ok_or_else(wrong)??,
                     only: TextForm::read(only)?,
                 })
@@ -320,6 +324,7 @@ impl TextForm for Vec<SendLimit> {
     const ALLOWED: &'static str =
         "a subject and records a second, as ad-1:100, several with commas between, or empty for none";
 
+    /// Reads limits of the form `SUBJECT:RECORDS_PER_SECOND`, one per line or separated by commas.
     fn read(text: &str) -> Result<Self, String> {
         let mut limits: Vec<SendLimit> = Vec::new();
         for limit in lines(text) {
@@ -419,6 +424,7 @@ impl TextForm for Vec<Poison> {
     }
 }
 
+/// Reads `key:KEY` or `offset:PARTITION:OFFSET`, each with an optional prefix `crash:`.
 fn read_poison(text: &str) -> Option<Poison> {
     let rest = text.strip_prefix("crash:");
     let rule = rest.unwrap_or(text);

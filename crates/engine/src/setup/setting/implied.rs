@@ -16,6 +16,7 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
         named.any(|(scoped, _)| scoped.targets(setup).contains(&topic.0))
     };
     let mut changes = Vec::new();
+    // `CAUSES` are the settings on which other defaults depend.
     for topic in setup
         .topic_indexes()
         .filter(|topic| CAUSES.iter().any(|name| is_chosen(name, *topic)))
@@ -36,6 +37,7 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
 
     for &(setting, value, topic) in &changes {
         // If all topics get the same value, set it for all of them instead of overriding it per topic.
+        // These are the topics that a value without a topic prefix would reach.
         let sharing = setting.targets(None, setup);
         let is_shared = sharing.contains(&topic.0)
             && sharing

@@ -142,6 +142,7 @@ impl Field for List<GroupSetup> {
     fn set(&mut self, value: &SettingValue) {
         let mut entries: Vec<MoreGroup> = Vec::new();
         entries.set(value);
+        // `more.groups` lists the groups after the first. One that existed before keeps its other settings.
         let before = self.split_off(1);
         for entry in entries {
             let processing_us = entry.processing_us.unwrap_or(self.defaults.application.processing_us);
@@ -151,6 +152,7 @@ impl Field for List<GroupSetup> {
             };
             group.consumers = entry.consumers;
             group.application.processing_us = processing_us;
+            // Without a processing time of its own, the group inherits it.
             set_override(&mut group.overrides, PROCESSING, entry.processing_us.is_some());
         }
     }
@@ -225,12 +227,15 @@ impl TextForm for Vec<LoosePart> {
     }
 }
 
+/// Reads an unconnected part of the design board, written `kind:name`. Each further `:name` is a topic or a database
+/// that the part will write to.
 fn read_loose_part(text: &str) -> Option<LoosePart> {
     let fields: Vec<&str> = text.split(':').map(str::trim).collect();
     let [kind, name, writes @ ..] = &fields[..] else {
         return None;
     };
     let kind = PartKind::ALL.into_iter().find(|known| known.name() == *kind)?;
+    // A topic or a service is in the run as soon as it is added, so it is never loose.
     let is_possible = match kind {
         PartKind::Topic | PartKind::Service => false,
         PartKind::Producers | PartKind::Database => writes.is_empty(),

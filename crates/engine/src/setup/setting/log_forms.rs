@@ -123,13 +123,15 @@ impl TextForm for Vec<ProducerClock> {
     fn read(text: &str) -> Result<Self, String> {
         /// A hundred years.
         const MAX_US: Micros = 100 * 365 * 86_400_000_000;
-        let by = |millis: &str| decimal::parse(millis, 3).ok().filter(|us| *us <= MAX_US);
+        // Milliseconds with three decimals are microseconds.
+        let skew_us = |millis: &str| decimal::parse(millis, 3).ok().filter(|us| *us <= MAX_US);
+        // The text is a comma-separated list such as `right,ahead:500`.
         let clock = |word: &str| match word.split_once(':').unwrap_or((word, "")) {
             ("right", "") => Some(ProducerClock::Right),
             ("seconds", "") => Some(ProducerClock::Seconds),
             ("microseconds", "") => Some(ProducerClock::Microseconds),
-            ("ahead", millis) => by(millis).map(ProducerClock::Ahead),
-            ("behind", millis) => by(millis).map(ProducerClock::Behind),
+            ("ahead", millis) => skew_us(millis).map(ProducerClock::Ahead),
+            ("behind", millis) => skew_us(millis).map(ProducerClock::Behind),
             _ => None,
         };
         let clocks =
@@ -199,6 +201,7 @@ fn iso_duration(text: &str) -> Option<Micros> {
         .strip_prefix('P')
         .filter(|rest| rest.ends_with(['D', 'H', 'M', 'S']))?;
     let (days, mut time) = rest.split_once('T').unwrap_or((rest, ""));
+    // A number with six decimals is read as millionths, so times the seconds of its unit it is in microseconds.
     let micros = |number: &str, seconds: u64| decimal::parse(number, 6).ok()?.checked_mul(seconds);
     let mut sum = if days.is_empty() {
         0

@@ -268,17 +268,21 @@ impl Setting {
     /// Sets the value for the topic or group at index `only`. With `None`, acts like [`Setting::apply`].
     pub(crate) fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
         match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
+            // The number has no field of its own, and is converted into other fields.
             (Some(via), SettingValue::Number(n), _) => (via.write)(setup, n),
-            (_, value, Some((topic, (_, own)))) => own(setup, Some(topic)).set(&value),
+            // One topic overrides a default of the cluster.
+            (_, value, Some((topic, (_, topic_field)))) => topic_field(setup, Some(topic)).set(&value),
             (_, value, None) => {
                 for index in self.targets(only, setup) {
                     (self.field_mut)(setup, Some(index)).set(&value);
                 }
+                // Also set the shared value, which topics or groups that are added later inherit.
                 if only.is_none() && self.is_inherited && self.scope() != Scope::Run {
                     (self.field_mut)(setup, None).set(&value);
                 }
             }
         }
+        // Mark the value as overridden, so that a later value for all topics or groups leaves it alone.
         if self.is_inherited
             && let Some(index) = only
         {
@@ -288,9 +292,10 @@ impl Setting {
             };
             lists::set_override(overrides, self.name, true);
         }
-        if let Some(then) = self.then {
-            then(setup);
+        if let Some(update_dependents) = self.then {
+            update_dependents(setup);
         }
+        // A preset also sets other settings.
         for (name, value) in self.stands_for(value) {
             Self::named(name)?.apply_to(only, value, setup)?;
         }

@@ -188,7 +188,8 @@ impl ScopedSetting {
         })
     }
 
-    /// Like [`Self::check_effect`], but ignores the script.
+    /// Fails if the setting differs from its default but has no effect, because a setting that it needs is off or a
+    /// condition is not met. Unlike [`Self::check_effect`], this ignores the script.
     pub(super) fn check_effect_now(&self, setup: &Setup) -> Result<(), SettingError> {
         let mut needs = NEEDS.iter().filter(|need| need.covers(self.setting.name));
         let unmet = needs.find_map(|need| Some((need.switch, self.value_that_is_off(need, setup)?)));
@@ -238,6 +239,7 @@ pub fn settings_without_effect(setup: &Setup) -> Vec<(ScopedSetting, String)> {
         NEEDS.iter().any(|need| need.covers(name)) || CONDITIONS.iter().any(|condition| condition.setting == name)
     };
     for setting in Setting::all().filter(|setting| depends(setting.name)) {
+        // Check the setting without a name prefix, and then for each topic or group that has a value of its own.
         let names = setup.names(setting.scope()).into_iter().enumerate();
         let own = names.filter(|(index, _)| setting.scope() != Scope::Run && setting.is_own(setup, *index));
         for of in [None].into_iter().chain(own.map(|(_, name)| Some(name.to_owned()))) {

@@ -151,7 +151,8 @@ impl Redeployment {
             .iter()
             .try_for_each(|(setting, _)| setting.check_effect_now(&next))?;
 
-        // Topics and groups that were created during the run need not pass the checks for a scenario.
+        // Only new problems count, because topics and groups that were created during the run need not pass the checks
+        // for a scenario.
         let known = problems(setup);
         match problems(&next).into_iter().find(|problem| !known.contains(problem)) {
             Some(problem) => Err(RedeploymentError::Conflict(problem)),
@@ -170,7 +171,8 @@ pub struct Deployments<'s> {
 }
 
 impl Setup {
-    /// Follows the redeployments of the script.
+    /// Applies the script's redeployments in order of time. Returns this setup and the one after each of them, and
+    /// those that are refused.
     #[must_use]
     pub fn deployments(&self) -> Deployments<'_> {
         let mut script: Vec<&(Micros, Command)> = self.commands.iter().collect();

@@ -58,6 +58,7 @@ impl ScopedSetting {
             return Setting::named(text).map(Self::from);
         };
         let setting = Setting::named(name)?;
+        // `topic` and `group.id` name the first topic or group, so they take no prefix either.
         if setting.scope() == Scope::Run || setting.is_name() {
             return Err(SettingError::UnexpectedPrefix { setting: setting.name });
         }
@@ -187,19 +188,21 @@ impl ScopedSetting {
             });
         }
 
-        let has_address = |command: &Command, setup: &Setup| {
+        // Whether the command names a topic or group that exists in `setup`.
+        let has_target = |command: &Command, setup: &Setup| {
             let (name, action) = command.split();
             name.is_some_and(|name| setup.names(action.fact().scope()).contains(&name))
         };
-        let had_address: Vec<bool> = setup
+        let had_target: Vec<bool> = setup
             .commands
             .iter()
-            .map(|(_, command)| has_address(command, setup))
+            .map(|(_, command)| has_target(command, setup))
             .collect();
         self.apply(value, setup)?;
 
-        for ((at, command), had_address) in std::mem::take(&mut setup.commands).into_iter().zip(had_address) {
-            let is_gone = had_address && !self.setting.is_name() && !has_address(&command, setup);
+        for ((at, command), had_target) in std::mem::take(&mut setup.commands).into_iter().zip(had_target) {
+            // Renaming a topic or group does not count as removing it.
+            let is_gone = had_target && !self.setting.is_name() && !has_target(&command, setup);
             if !is_gone && !self.is_changed_by(&command, setup) {
                 setup.commands.push((at, command));
             }
@@ -222,6 +225,7 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
         let (setting, value) = &settings[setting_index];
         setting.choose(value, setup).map_err(failed_at(setting_index))?;
     }
+    // No single setting is to blame if these defaults fail, so the error points at the first.
     super::implied::apply_implied(settings, setup).map_err(failed_at(0))?;
     super::default_keys::apply_default_keys(setup).map_err(failed_at(0))?;
 
@@ -249,6 +253,8 @@ fn leave_other_protocol(
 ) -> Result<(), SettingError> {
     let protocol = setup.groups[group].consumer.protocol;
     for setting in Setting::all().filter(|setting| setting.is_refused_with(protocol)) {
+        // Reset the group's own value if it has one, and otherwise the value at the level where the protocol was
+        // chosen.
         let own = setting
             .is_overridden(setup, group.0)
             .then(|| setup.groups[group].name().to_owned());

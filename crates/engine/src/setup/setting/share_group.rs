@@ -37,6 +37,7 @@ impl ShareConfig {
     /// Changes a group setting, which must be [valid](crate::server::share::settings::check_of_group). Returns whether
     /// the setting is simulated.
     pub fn set(&mut self, name: &str, value: &str) -> bool {
+        // The value is valid, so the fallback of 0 is only reached for settings that are not numbers, which ignore it.
         let number = value.parse::<u64>();
         let us = number.as_ref().map_or(0, |ms| ms.saturating_mul(1_000)) as Micros;
         match name {

@@ -28,7 +28,7 @@ const SIZES: [(&str, u64); 5] = [
 
 /// Converts `text` from another program's notation to that of the settings catalogue. Returns any other text unchanged.
 pub(super) fn normalize<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
-    let other = match setting.kind {
+    let converted = match setting.kind {
         SettingKind::Choice(options) if setting.name == "replica.selector.class" => {
             let class = text.trim().trim_start_matches("org.apache.kafka.common.replica.");
             choice(options, if class.is_empty() { "none" } else { class }).map(str::to_owned)
@@ -37,10 +37,11 @@ pub(super) fn normalize<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
         SettingKind::Switch => choice(&["true", "false"], text.trim()).map(str::to_owned),
         SettingKind::Number { .. } if is_in_bytes(setting.name) => size(text.trim()),
         SettingKind::Millis { .. } => millis(text.trim()),
+        // `partitioner.class` and `partition.assignment.strategy` take Java class names.
         SettingKind::Form(_) if setting.name.starts_with("partition") && text.contains(PACKAGE) => Some(classes(text)),
         _ => None,
     };
-    other.map_or(Cow::Borrowed(text), Cow::Owned)
+    converted.map_or(Cow::Borrowed(text), Cow::Owned)
 }
 
 /// Finds the option that matches `text`. Like Kafka, ignores case and reads -1 as `all`.

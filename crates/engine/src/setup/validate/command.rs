@@ -19,6 +19,7 @@ pub(crate) const MAX_SENT_BYTES: usize = 1_000;
 /// Returns the limit that the command exceeds.
 pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
     let wrong = |message| problem([], message);
+    // A command can be addressed to one topic or group, as in `name/action`.
     let (name, command) = command.split();
     if let Some(name) = name {
         let shown = decimal::shorten(name);
@@ -29,6 +30,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             return wrong(format!("this action is not for one topic or group: leave out {shown}/"));
         }
     }
+    // Without a setup, a node's number is checked against the highest that its kind can ever have.
     no_higher_than(command, "is not in the range", BrokerIds::PLAIN, |node| match node {
         NodeId::User | NodeId::External(_) => 0,
         NodeId::System(_) => u8::MAX,
@@ -63,6 +65,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             }
         }
         Command::Admin { call, resource, value } => {
+            // Messages start with the action's name, which is its text up to the first colon.
             let action = write_action(command).unwrap_or_default();
             let action = action.split(':').next().unwrap_or_default();
             if *call == AdminCall::ElectLeaders && !["preferred", "unclean"].contains(&resource.0.as_str()) {
@@ -111,6 +114,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         {
             return wrong("cut and impair need at least one node on each side".to_owned());
         }
+        // A node set cannot tell the consumers above 64 apart: `LATE_CONSUMERS` stands for all of them.
         Command::Cut { from, to, .. } | Command::Impair { from, to, .. }
             if [from, to]
                 .iter()
@@ -166,13 +170,16 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     let (name, command) = command.split();
     let is_for_topic = command.fact().scope() == Scope::Topic;
     let topic = if is_for_topic { name } else { None };
+    // A command that names no topic is checked against the first one.
     match topic.map_or(Ok(0), |name| find_in(setup, Scope::Topic, name)) {
+        // Check the limit on the number of keys.
         Ok(topic) => super::keying::live(command, setup, TopicIndex(topic))?,
         // The script creates the topic, so it is not in the setup.
         Err(_) if setup.commands.iter().any(|(_, other)| other.created_topic() == topic) => {}
         Err(error) => return problem(["more.topics", "topic"], error.to_string()),
     }
 
+    // `Link` exists in every mirrored run. `Mirror` is then a valid target, even if only the other region runs one.
     if let Command::Process {
         node: NodeId::System(system),
         ..
@@ -194,7 +201,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     }
     check_rack(command, setup)?;
 
-    let have = |node: NodeId| match node {
+    let highest_number = |node: NodeId| match node {
         NodeId::System(_) => u8::MAX,
         NodeId::User | NodeId::External(_) => 0,
         NodeId::ShareConsumer(_) => setup.share_consumer_count(),
@@ -203,7 +210,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         NodeId::Producer(_) => setup.producer_count(),
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     };
-    no_higher_than(command, "", &setup.broker_ids, have)
+    no_higher_than(command, "", &setup.broker_ids, highest_number)
 }
 
 /// Checks whether the brokers have racks, and whether the rack of a fault is one of them.
@@ -237,6 +244,7 @@ fn no_higher_than(
     ids: &BrokerIds,
     have: impl Fn(NodeId) -> u8,
 ) -> Result<(), SetupProblem> {
+    // Find the first node among the command's arguments that is out of range.
     let arguments = command.form().map_or(Vec::new(), |(_, arguments)| arguments);
     let Some(node) = arguments.iter().find_map(|(_, value)| value.missing(&have)) else {
         return Ok(());

@@ -159,6 +159,8 @@ fn not_played_of<Part>(table: &[NotSimulated<Part>], library: ClientLibrary, par
         .collect()
 }
 
+/// Returns notes on the group's client library: its behaviour that is not simulated, and settings that act
+/// unexpectedly.
 fn notes_of_group(setup: &Setup, index: GroupIndex) -> Vec<String> {
     let group = &setup.groups[index];
     let library = group.consumer.library;
@@ -186,6 +188,8 @@ fn notes_of_group(setup: &Setup, index: GroupIndex) -> Vec<String> {
         ));
     }
     let interval = Setting::MAX_POLL_INTERVAL_MS;
+    // Whether the user has changed `max.poll.interval.ms` from the library's default, and so expects it to have an
+    // effect.
     let is_changed =
         |(setting, usual): &(&str, &str)| *setting == interval.name && *usual != interval.read_of(Some(index.0), setup);
     if !group.consumer.has_poll_limit && ClientLibrary::consumer_defaults(library.name()).iter().any(is_changed) {

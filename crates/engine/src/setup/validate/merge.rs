@@ -44,17 +44,17 @@ fn other_records(setup: &Setup, topic: TopicIndex) -> Option<String> {
 fn fits(setup: &Setup, count: GroupIndex, topic: TopicIndex, merge: GroupIndex) -> Result<(), SetupProblem> {
     let name = setup.groups[count].name();
     let stream = &setup.groups[count].application.stream;
-    let between = &setup.topics[topic];
+    let counts_topic = &setup.topics[topic];
     // A merge need not set a window size. It takes that of its first count.
     let own_us = setup.groups[merge].application.stream.window_us;
-    let other = if own_us > 0 && own_us != stream.window_us {
+    let merge_window_us = if own_us > 0 && own_us != stream.window_us {
         own_us
     } else {
         setup.stream_of(merge).window_us
     };
-    if other != stream.window_us {
+    if merge_window_us != stream.window_us {
         let size = millis(stream.window_us);
-        let other = millis(other);
+        let other = millis(merge_window_us);
         let message = format!("a merge and its counts need one window.size.ms, but {name} has {size}, not {other}");
         return problem(["window.size.ms", "stream.operation"], message);
     }
@@ -62,14 +62,14 @@ fn fits(setup: &Setup, count: GroupIndex, topic: TopicIndex, merge: GroupIndex) 
         let message = format!(
             "a merge needs all counts of a subject in one partition, but {} is the changelog of {name}, and has the \
              partitions of its input: put another topic first in its output.topic, or use state.restore=replay",
-            between.name
+            counts_topic.name
         );
         return problem(["state.restore", "output.topic", "stream.operation"], message);
     }
-    if stream.window_us > 0 && between.log.cleanup.compact {
+    if stream.window_us > 0 && counts_topic.log.cleanup.compact {
         let message = format!(
             "{} has counts of windows, and cannot be compacted here, because its keys do not have the window",
-            between.name
+            counts_topic.name
         );
         return problem(["cleanup.policy", "window.size.ms"], message);
     }

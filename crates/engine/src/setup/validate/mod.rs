@@ -200,6 +200,7 @@ fn tiers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
             "remote.storage.enable needs remote.log.storage.system.enable".to_owned(),
         );
     }
+    // The topic is new, so it was not tiered before (`false`). The remote store was checked above (`true`).
     log.check_tiers(false, true).or_else(|message| {
         problem(
             ["remote.storage.enable"],
@@ -299,6 +300,7 @@ fn group_protocol(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> 
     let is_set = |name: &str| {
         Setting::find(name).is_some_and(|setting| setting.read_of(Some(group.0), setup) != setting.default())
     };
+    // The setting that does not fit, the name of the protocol, and the setting to use instead.
     let (wrong, protocol, instead) = match setup.groups[group].consumer.protocol {
         Protocol::Classic if is_set("group.remote.assignor") => {
             ("group.remote.assignor", "classic", "partition.assignment.strategy")

@@ -268,8 +268,11 @@ const RANGES: [Range; 4] = [
 ];
 
 impl Range {
+    /// Warns if the setting is outside the range that brokers allow by default, and names the broker setting for that
+    /// bound.
     fn note(&self, setup: &Setup) -> Option<String> {
         let value = Setting::find(self.setting)?.read(setup);
+        // The value may have up to three decimals, but the bounds are whole numbers.
         let thousandths = decimal::parse(&value, 3).ok()?;
         let (min, min_setting) = self.min;
         let (max, max_setting) = self.max;

@@ -10,7 +10,9 @@ pub(super) fn plain_loop(setup: &Setup, group: GroupIndex) -> Result<(), SetupPr
     let application = &setup.groups[group].application;
     let consumer = &setup.groups[group].consumer;
     let has_batches = application.batch_size > 1;
+    // Whether each retry also processes the good records of the same poll again.
     let repeats_poll = application.repeats_poll();
+    // Find a setting that needs a plain poll loop, and then another that rules such a loop out.
     let setting = if has_batches {
         "processing.batch.size"
     } else if application.fails_whole_poll {

@@ -13,9 +13,10 @@ pub(super) fn retries(setup: &Setup, group: GroupIndex) -> Result<(), SetupProbl
         let message = format!("retry.delays.ms has {waits} waits, but there can be at most {max} retry topics");
         return problem(["retry.delays.ms", "failure.policy"], message);
     }
+    // `copies` has the settings for the records that the application forwards, and `tiers()` counts its retry topics.
     let retry_records = &application.copies;
     let has_producer = !retry_records.producer.0.is_empty();
-    let unused = if has_producer && !application.forwards_records() {
+    let unused_setting = if has_producer && !application.forwards_records() {
         Some(("retry.producer", "retry topics or dead letters"))
     } else if application.commits_before_ack && !application.forwards_records() {
         Some(("retry.commit", "retry topics or dead letters"))
@@ -26,7 +27,7 @@ pub(super) fn retries(setup: &Setup, group: GroupIndex) -> Result<(), SetupProbl
     } else {
         None
     };
-    if let Some((name, needed)) = unused {
+    if let Some((name, needed)) = unused_setting {
         let message = format!("{name} has no effect without {needed}: choose a failure.policy that has them");
         return problem([name, "failure.policy"], message);
     }

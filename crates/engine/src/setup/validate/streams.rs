@@ -19,6 +19,7 @@ const OF_LIBRARY: [&str; 7] = [
     DEAD_LETTERS,
 ];
 
+/// Refuses a `stream.operation` that lacks the topics it needs, or that does not work with the group's other settings.
 pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let stream = &application.stream;
@@ -29,11 +30,12 @@ pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupPro
     let inputs = setup.topics_of(group);
     let first_output = setup.outputs_of(group).next();
     let output = first_output.map(|topic| &setup.topics[topic]);
+    // The results get a source name only if they must be told from other records in the output topic.
     let has_other_writers = first_output.is_some_and(|topic| setup.source_name(group, inputs[0], topic).is_some());
     let has_changelog = stream.operation == StreamOperation::Count && stream.restore == Restore::Changelog;
     let is_table = |topic: &TopicIndex| setup.topics[*topic].name == stream.table;
     let tasks = inputs.iter().map(|topic| setup.topics[*topic].partitions).max();
-    let holds_back = stream.emit != Emit::Updates && stream.is_kafka_streams();
+    let emits_only_final_counts = stream.emit != Emit::Updates && stream.is_kafka_streams();
     let is_count = stream.operation == StreamOperation::Count;
 
     let message = if application.forwards_records() && stream.is_stateful() {
@@ -60,7 +62,7 @@ pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupPro
         "the changelog needs as many partitions as the input"
     } else if has_changelog && stream.window_us > 0 && output.is_some_and(|output| output.log.cleanup.compact) {
         "the changelog of windows cannot be compacted here, because its keys do not have the window"
-    } else if is_count && holds_back && (stream.window_us == 0 || output.is_none() || has_changelog) {
+    } else if is_count && emits_only_final_counts && (stream.window_us == 0 || output.is_none() || has_changelog) {
         "window.emit needs a window.size.ms, and an output.topic that is not the changelog"
     } else if stream.operation == StreamOperation::Join && (inputs.len() < 2 || !inputs.iter().any(is_table)) {
         "stream.operation=join needs two topics in group.topics, and one of them in join.table"
@@ -79,6 +81,7 @@ pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupPro
     )
 }
 
+/// Refuses a dead-letter topic of Kafka Streams that is missing, shared with other writers, or read back by the group.
 pub(super) fn dead_letters(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let name = &application.stream.dead_letter_topic;
@@ -124,12 +127,13 @@ pub(super) fn commit_interval(setup: &Setup, group: GroupIndex) -> Result<(), Se
 
 /// Refuses settings of Kafka Streams that would have no effect. A group may inherit one that another group needs.
 pub(super) fn library(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
-    let has_library = |group: &GroupSetup| group.application.stream.is_kafka_streams();
+    let uses_kafka_streams = |group: &GroupSetup| group.application.stream.is_kafka_streams();
     let own = &setup.groups[group];
-    if has_library(own) {
+    if uses_kafka_streams(own) {
         return Ok(());
     }
-    let is_for_another = |name| setup.groups.iter().any(has_library) && !own.overrides.contains(&name);
+    // Whether this group has only inherited the setting, which another group needs for Kafka Streams.
+    let is_for_another = |name| setup.groups.iter().any(uses_kafka_streams) && !own.overrides.contains(&name);
     let is_set =
         |name| Setting::find(name).is_some_and(|setting| setting.read_of(Some(group.0), setup) != setting.default());
     let needs = "needs Kafka Streams: set a stream.operation, and kafka.streams=true";

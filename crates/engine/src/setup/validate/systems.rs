@@ -8,8 +8,10 @@ use crate::setup::{Setting, Setup};
 /// Refuses the settings of Connect's workers and of MirrorMaker in a run in which they can have no effect.
 fn without_effect(setup: &Setup) -> Result<(), SetupProblem> {
     let own = &setup.systems;
+    // Each pair says whether the run has a feature, and which settings turn it on.
     let connect = (setup.has_system(System::Connect), "service.writes=outbox");
     let workers = (own.has_other_workers, "connect.workers=several");
+    // Any mirrored run has a link, but this region runs a MirrorMaker of its own only if records also come back.
     let mirror = (own.has(System::Link), "mirror.topic");
     let way_back = (own.has(System::Mirror), "mirror.topic and mirror.direction=both-ways");
     for (name, (has, needed)) in [
@@ -30,6 +32,7 @@ fn without_effect(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
+/// Checks the topic of the simulated service, and refuses settings of Connect and MirrorMaker that have no effect.
 pub(super) fn service(setup: &Setup) -> Result<(), SetupProblem> {
     without_effect(setup)?;
     let name = &setup.systems.service_topic;
@@ -67,6 +70,8 @@ fn makes_subjects(setup: &Setup, group: GroupIndex) -> bool {
     outputs.any(|output| setup.is_merged(output) || setup.source_name(group, input, output).is_some())
 }
 
+/// Checks the mirrored topic, the remote topic that holds its copy from the other region, and the group that reads
+/// both.
 pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
     let name = &setup.systems.regions.topic;
     if name.is_empty() {
@@ -83,19 +88,19 @@ pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
         _ if setup.find_topic(&format!("east.{name}")).is_some() => {
             format!("east.{name} is the name of the remote topic in west, so no topic here may have it")
         }
-        (Some(topic), Some(other)) if setup.topics[topic].partitions != setup.topics[other].partitions => {
+        (Some(topic), Some(remote)) if setup.topics[topic].partitions != setup.topics[remote].partitions => {
             format!("{remote_topic} needs as many partitions as {name}")
         }
-        (_, Some(other)) if setup.has_own_records(other) || is_output(setup, &remote_topic) => {
+        (_, Some(remote)) if setup.has_own_records(remote) || is_output(setup, &remote_topic) => {
             format!("only MirrorMaker may write to {remote_topic}: set its rate to 0")
         }
-        (Some(topic), Some(other)) => match setup.groups_of(topic).next() {
-            // Only the region east can add subjects to the dictionary.
+        (Some(topic), Some(remote)) => match setup.groups_of(topic).next() {
+            // Such a group's results need new subject names, which only the region east can add to the dictionary.
             Some(group) if makes_subjects(setup, group) => format!(
                 "the first group of {name} runs in both regions, and can write only counts here, to a topic that has \
                  no other writer and no merge"
             ),
-            Some(group) if setup.topics_of(group).contains(&other) => return Ok(()),
+            Some(group) if setup.topics_of(group).contains(&remote) => return Ok(()),
             _ => format!("the first group of {name} must read {remote_topic}, too: add it to group.topics"),
         },
     };

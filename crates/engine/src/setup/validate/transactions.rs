@@ -19,6 +19,7 @@ pub(super) fn producers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupPro
         let message = "wrong credentials are simulated only for producers without a transactional.id";
         return problem(["credentials", "transactional.id"], message.to_owned());
     }
+    // `numbers_transactional_id` is on by default, and off with `transaction.id.suffix=none`.
     if producer.transactional_id.is_empty() && !producer.numbers_transactional_id {
         let message = "transaction.id.suffix has no effect without a transactional.id";
         return problem(["transaction.id.suffix", "transactional.id"], message.to_owned());

@@ -11,11 +11,11 @@ use crate::setup::Setup;
 pub fn unknown_targets(setup: &Setup) -> Vec<String> {
     let mut notes = Vec::new();
     for (index, topic) in setup.indexed_topics() {
-        let later = setup.commands_for(index).filter_map(|(_, command)| match command {
+        let from_script = setup.commands_for(index).filter_map(|(_, command)| match command {
             Command::Key(rule) => Some(rule),
             _ => None,
         });
-        for rule in [&topic.workload.key].into_iter().chain(later) {
+        for rule in [&topic.workload.key].into_iter().chain(from_script) {
             let KeyRule::Salt { only, .. } = rule else { continue };
             for key in only.iter().filter(|key| !may_have_key(setup, index, key)) {
                 notes.push(format!(
@@ -27,7 +27,7 @@ pub fn unknown_targets(setup: &Setup) -> Vec<String> {
     }
 
     for (index, group) in setup.indexed_groups() {
-        let later = setup.commands.iter().flat_map(|(_, command)| match command.split() {
+        let from_script = setup.commands.iter().flat_map(|(_, command)| match command.split() {
             (name, Command::Poison(rules)) if setup.addressed_group(name) == Some(index) => &rules[..],
             _ => &[],
         });
@@ -43,7 +43,7 @@ pub fn unknown_targets(setup: &Setup) -> Vec<String> {
                 .downstream
                 .poison
                 .iter()
-                .chain(later)
+                .chain(from_script)
                 .filter_map(|rule| poison_note(setup, &topics, rule)),
         );
     }
@@ -51,6 +51,7 @@ pub fn unknown_targets(setup: &Setup) -> Vec<String> {
     notes
 }
 
+/// Returns a note if the poison pill names a key or a partition that none of `topics` can have.
 fn poison_note(setup: &Setup, topics: &[TopicIndex], rule: &Poison) -> Option<String> {
     match &rule.what {
         PoisonTarget::Key(key) if !topics.iter().any(|topic| may_have_key(setup, *topic, key)) => Some(format!(
@@ -67,6 +68,7 @@ fn poison_note(setup: &Setup, topics: &[TopicIndex], rule: &Poison) -> Option<St
     }
 }
 
+/// Whether a record of the topic can have `key`. Returns `true` if the setup does not tell.
 fn may_have_key(setup: &Setup, index: TopicIndex, key: &str) -> bool {
     let topic = &setup.topics[index];
     // The setup does not tell which keys other writers use.

@@ -95,6 +95,7 @@ impl Focus<'_> {
             .since
     }
 
+    /// Works out whether a partition can be written to now, and whether its leader has applied its own election.
     fn writable(&self, id: PartitionId, state: &PartitionState) -> Writable {
         let Some(leader) = state.leader else {
             return Writable {
@@ -103,6 +104,7 @@ impl Focus<'_> {
             };
         };
         let replica = self.broker(leader).and_then(|broker| broker.replica(id));
+        // Only a replica that knows that it leads has an ISR.
         let isr = replica.and_then(|replica| replica.isr());
         let node = NodeId::from(leader);
         // The leader accepts a record if enough replicas are in sync. A follower that is down or cut off cannot

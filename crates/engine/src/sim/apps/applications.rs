@@ -21,6 +21,7 @@ impl World {
     /// topics and DLQs come last, and have the settings of the topic that their records come from.
     pub(crate) fn topics_wanted(&self) -> Vec<NewTopic> {
         let setup = &self.setup;
+        // Describes the topic `name` with the settings of `like`. A manual replica assignment is not inherited.
         let new = |name: &str, like: &TopicSetup| NewTopic {
             name: name.into(),
             partitions: like.partitions,
@@ -50,6 +51,7 @@ impl World {
                     ..new(&name, like)
                 }));
             }
+            // The side roles are the retry tiers and the DLQ. Several groups can share such a topic.
             for role in own.side_roles() {
                 let name = setup.topic_for(group, role);
                 if wanted.iter().any(|shared| *shared.name == name) {
@@ -126,11 +128,12 @@ impl World {
         } else {
             self.setup.retry_producer(group)
         };
-        let own_role = match role {
+        // The producer's main topic is the one that redriven dead letters go to, or else the group's input.
+        let target_role = match role {
             ConsumerRole::DeadLetter => application.redrives_to(),
             ConsumerRole::Main | ConsumerRole::Retry(_) => ConsumerRole::Main,
         };
-        producer.topic = self.setup.topic_for(group, own_role).into();
+        producer.topic = self.setup.topic_for(group, target_role).into();
         producer.login = self.setup.login(self.setup.user_of_group(group), Credentials::Valid);
         producer.transactional_id = "".into();
         producer.client_id = config.consumer.client_id.clone();
@@ -152,6 +155,7 @@ impl World {
         let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         let topic = |role| self.setup.topic_for(group, role).into();
         let changelog = self.setup.internal_changelog(group).map(Arc::from);
+        // Add the other topics that it writes: outputs, retry topics and the DLQ.
         relay.make_relay(
             application.written_topics().map(Arc::from).chain(changelog).collect(),
             (1..=application.tiers())
@@ -179,6 +183,7 @@ impl World {
             return;
         }
         let dictionary = Arc::make_mut(&mut self.dictionary);
+        // The `bool` says whether the record crashes the application.
         let mut subjects: Vec<(KeyId, bool)> = Vec::new();
         let mut offsets: Vec<(u16, Offset, bool)> = Vec::new();
         for rule in poison {
@@ -226,6 +231,7 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
         consumer.isolation = IsolationLevel::ReadCommitted;
     }
     if role == ConsumerRole::DeadLetter {
+        // The consumer of dead letters only sends them back, and writes no results.
         application.output_topic.clear();
     }
     if application.has_output() {
@@ -233,6 +239,7 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
         application.commit = CommitStrategy::EachPoll;
         consumer.auto_commit = false;
     }
+    // An application with output topics or state must finish its poll before it can lose a partition.
     if !application.survives_rebalance_in_work() || role == ConsumerRole::DeadLetter {
         consumer.rebalance_waits_for_work = true;
     }
@@ -255,6 +262,7 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
             application.commit = CommitStrategy::EachPoll;
         }
         if role == ConsumerRole::DeadLetter {
+            // It commits only the dead letters that it has sent back.
             consumer.auto_commit = false;
         }
         application.workers = 1;

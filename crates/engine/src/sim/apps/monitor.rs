@@ -89,6 +89,7 @@ impl World {
         let node = NodeId::System(System::Monitor);
         let causes = self.trace.counters().causes;
         for metric in AlertMetric::ALL {
+            // An alert fires at `limit` or above. Its cause is the latest event of the kind that raises the metric.
             let (limit, cause) = match metric {
                 AlertMetric::Offline => (1, causes.leader_lost),
                 AlertMetric::Lag => (self.setup.systems.alert_lag, causes.slowdown),
@@ -139,13 +140,13 @@ impl Focus<'_> {
     fn partitions_with(self, metric: AlertMetric) -> u64 {
         let image = self.authoritative_image();
         let default = self.setup.controller.min_insync_replicas;
-        let own = self
+        let configured = self
             .topic_id()
             .and_then(|id| image.topics.get(&id)?.min_insync_replicas)
             .or_else(|| image.configs.min_insync_replicas());
         let counted = self.topic_partitions().filter(|(_, state)| {
             let in_sync = state.isr.len();
-            let min_isr = state.replicas.len().min(own.unwrap_or(default).into());
+            let min_isr = state.replicas.len().min(configured.unwrap_or(default).into());
             match metric {
                 AlertMetric::Offline => state.leader.is_none(),
                 _ if state.leader.is_none() => false,

@@ -137,6 +137,7 @@ impl World {
             }
         }
 
+        // After the brokers, an upgrade restarts the old controllers, one in each round.
         if rolling.is_done && rolling.is_upgrade && self.uses_versions() {
             rolling.is_done = self.upgrade_controllers(rolling.cause);
         }

@@ -36,12 +36,15 @@ impl World {
         self.plan_redrive(group, None).is_ok()
     }
 
+    /// Returns the ranges of the group's DLQ to send back, or the reason why nothing can be. `only` selects a single
+    /// dead letter, by its partition and offset.
     fn plan_redrive(&self, group: GroupIndex, only: Option<(u16, Offset)>) -> Result<Redrive, &'static str> {
         let focus = self.on(self.setup.topics_of(group)[0], group);
         let application = &focus.group().application;
         if application.stream_dlq().is_some() {
             return Err("Kafka Streams has no redrive: its DLQ is a topic for another group to read");
         }
+        // If only the topic's share groups have dead letters, the user probably means those.
         let of_share_groups = focus.share_dlq_ranges(&ShareLetterFilter::Topic(focus.topic().name.clone()));
         let has_letters = |dlq: &[UnreadRange]| dlq.iter().any(UnreadRange::has_records);
         if !has_letters(&focus.unread_ranges(ConsumerRole::DeadLetter)) && has_letters(&of_share_groups) {

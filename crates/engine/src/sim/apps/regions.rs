@@ -147,6 +147,7 @@ impl World {
         let seen = west.trace.count();
         west.run_until(self.now);
         self.arrive_from(&mut west);
+        // Copy the events of west's MirrorMaker into east's trace, without a cause (0).
         for event in west.trace.since(seen) {
             if let Fact::Mirrored { .. } | Fact::OffsetsTranslated { .. } | Fact::TaskFailed = event.fact {
                 self.trace.record(self.now, event.node, 0, event.fact);
@@ -180,6 +181,8 @@ impl World {
             message,
         } in other.operations.regions.crossing.drain(..)
         {
+            // A request goes to this region's end of the link, which stands in for the other region's MirrorMaker.
+            // Anything else is for this region's own MirrorMaker.
             let to = NodeId::System(if let Message::Request(_) = message {
                 System::Link
             } else {
@@ -189,6 +192,7 @@ impl World {
                 from: broker.into(),
                 to,
                 message,
+                // The cause is in the trace of the other region, so it has no id here.
                 cause: 0,
                 sent: self.now,
                 incarnation: self.processes.incarnation(to),
@@ -211,6 +215,7 @@ impl World {
         } else {
             self.operations.regions.interrupted_rate
         };
+        // A failover starts this many consumers in the new region, and uses up the remembered rate.
         let consumers = self.operations.regions.consumers;
         self.operations.regions.interrupted_rate = if matches!(command, Command::Region { .. }) {
             rate
@@ -223,6 +228,7 @@ impl World {
             match *command {
                 Command::Region { region, is_up } if region == own => world.switch_region(is_up, cause),
                 Command::Failover(region) if region == own => world.serve(rate, consumers, command, cause),
+                // The region that is left gets a rate of 0, and no consumers.
                 Command::Failover(_) => world.serve(0, 0, command, cause),
                 _ => {}
             }
@@ -280,7 +286,9 @@ impl World {
         let mut aborted_mirrored = 0;
         // Each replica deletes by its own clock, so the leader can still have what a follower has deleted.
         let deleted = &source.writes().identities.deleted;
+        // The records that count as deleted and are not mirrored, but that MirrorMaker can still get.
         let mut still_there = RecordSet::default();
+        // One log for each partition: the leader's, or without a leader the longest.
         for log in source.longest_logs().map(Replica::log) {
             for entry in log.entries_from(log.start()) {
                 let records = &entry.batch.records()[entry.index_of(log.start())..];
@@ -307,10 +315,12 @@ impl World {
 
         let written = source.longest_logs().map(|replica| replica.log().end()).sum();
         let sinks = [source.applied(), target.remote_topic()?.applied()];
+        // A sink has the records that the group has processed in its region.
         let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
         Some(MirroringCounts {
             written,
             not_mirrored,
+            // The deleted records that the remote topic lacks, except those that can still be mirrored.
             never_mirrored: in_remote_topic.map_or_else(|| deleted.count(), |all| all.lacking(deleted).count())
                 - still_there.count(),
             aborted_mirrored,
@@ -393,6 +403,7 @@ fn west_of(east: &Setup, topic: TopicIndex, group: GroupIndex) -> Setup {
     let own = &east.groups[group];
     let producers_start_us = east.topics[topic].producers_start_us;
     regions.has_group_in_east = own.consumers > 0 && own.consumers_start_us <= producers_start_us;
+    // From here on, `regions.remote_topic()` is west's remote topic, which replaces east's in all names below.
     regions.is_west = true;
 
     for own in west.topics.iter_mut() {

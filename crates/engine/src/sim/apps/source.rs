@@ -159,6 +159,7 @@ impl World {
             producers_start_us,
             ..
         } = &setup.topics[topic];
+        // Listed records are those that the scenario spells out one by one. Each goes to the producer of its subject.
         let mut listed_by_producer = vec![Vec::new(); usize::from(*producers).max(1)];
         let dictionary = Arc::make_mut(&mut self.dictionary);
         for event in workload.listed.iter().filter(|event| event.at_us >= self.now) {
@@ -188,11 +189,13 @@ impl World {
         if self.setup.topics[topic].producers == 0 {
             return;
         }
+        // In a secured cluster, the producers start only once their ACLs have reached the brokers.
         let ready_us = self.grant_acls(&|setup| setup.permissions_of_producers(topic), cause);
         let at = self.setup.topics[topic].producers_start_us.max(ready_us);
         for node in self.setup.producers_of(topic).map(NodeId::Producer) {
             self.queue.push(at, QueuedEvent::Start { node, cause });
         }
+        // Each `Rate` event tells the producers the rate that applies at its time.
         self.queue.push(at, QueuedEvent::Rate(topic));
         for burst in &self.sources[topic].bursts {
             self.queue.push(burst.from_us.max(self.now), QueuedEvent::Rate(topic));
@@ -289,6 +292,7 @@ impl World {
     fn make_keys(&mut self, topic: TopicIndex, rule: &KeyRule) -> bool {
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let mut subjects = Vec::new();
+        // Only a rule with salted or compound keys needs to know the subjects.
         if rule.keys_per_subject() > 0 {
             let listed = self.setup.topics[topic].workload.listed.iter();
             let listed: Vec<KeyId> = listed.filter_map(|event| dictionary.key(&event.key)).collect();
@@ -299,12 +303,14 @@ impl World {
         match KeyGenerator::new(rule, &subjects, dictionary) {
             Ok(keying) => {
                 self.sources[topic].keying = keying;
+                // If the rule spreads a subject over several keys, the groups count by key from now on.
                 self.count_partials(topic);
                 true
             }
             Err(keys) => {
                 let refused = Fact::KeyRuleRefused { keys };
-                self.trace.record(self.now, NodeId::User, 0, refused);
+                let no_cause = 0;
+                self.trace.record(self.now, NodeId::User, no_cause, refused);
                 false
             }
         }
@@ -359,6 +365,8 @@ impl World {
         add_new(&mut self.sources[topic].known, key.as_slice());
 
         let keying = &self.sources[topic].keying;
+        // The key rule creates the salted keys of its subjects in advance, so a new subject needs the rule applied
+        // again.
         if key.is_some() && partition.is_none() && keying.lacks_keys_of(subject, &self.dictionary) {
             let rule = keying.rule().clone();
             self.sources[topic].salted_by_hand.push(subject);

@@ -40,6 +40,7 @@ impl World {
         let setup = self.setup.clone();
         for system in System::ALL.into_iter().filter(|system| setup.systems.has(*system)) {
             let id = self.add_system(system);
+            // The service starts with the producers of its topic, and the other systems at once. Cause 0 means none.
             let topic = if system == System::Service {
                 setup.find_topic(&setup.systems.service_topic)
             } else {
@@ -49,6 +50,7 @@ impl World {
             self.queue.push(at, QueuedEvent::Start { node: id, cause: 0 });
         }
 
+        // A migration from RabbitMQ to Kafka is tracked for the group that is compared with the other brokers.
         let others = &setup.systems.others;
         let group = self.beside_other_brokers().group;
         let migration = Migration::new(others.migration, others.switches_by_send_time);
@@ -61,7 +63,9 @@ impl World {
         if setup.systems.has_alerts {
             self.queue.push(0, QueuedEvent::Task(ScheduledTask::Scrape));
         }
+        // If a topic is mirrored, the other region is a world of its own.
         self.start_west();
+        // The producers learn whether to write to Kafka, to the other brokers, or to both.
         self.direct_producers(0);
     }
 
@@ -77,9 +81,9 @@ impl World {
         let setup = self.setup.clone();
         let config = &setup.systems;
         let topic = setup.find_topic(&config.service_topic).unwrap_or(TopicIndex::FIRST);
-        let own = &setup.topics[topic];
+        let service_topic = &setup.topics[topic];
         let user = setup.user_of_system(system);
-        // Only the service takes its topic's producer settings as `like`.
+        // A client that writes `topic` with the settings of `like`, without transactions, and as the system's user.
         let client = |topic: &str, like: &ProducerConfig| SystemClient {
             config: Arc::new(ProducerConfig {
                 topic: topic.into(),
@@ -100,23 +104,25 @@ impl World {
         };
         match system {
             System::Service => {
-                let values = if config.has_registry {
+                // With a registry, a record's value names its schema. There is one such value for each schema id.
+                let schema_values = if config.has_registry {
                     (1..=Schema::ALL.len() as u8)
                         .filter_map(|id| Arc::make_mut(&mut self.dictionary).value(&Schema::value_with(id)))
                         .collect()
                 } else {
                     Vec::new()
                 };
-                let records = (self.on_topic(topic).keys().to_vec(), own.workload.value_bytes);
+                let keys_and_value_bytes = (self.on_topic(topic).keys().to_vec(), service_topic.workload.value_bytes);
                 SystemNode::Service(Box::new(Service::new(
-                    client(&own.name, &own.producer),
+                    client(&service_topic.name, &service_topic.producer),
                     config,
-                    records,
-                    values,
+                    keys_and_value_bytes,
+                    schema_values,
                 )))
             }
+            // `key` adds a text to the dictionary, and fails only if that is full.
             System::Connect if let Some(name) = self.key("outbox-connector") => {
-                let connect = Connect::new(client(&own.name, &connect_producer), name, config);
+                let connect = Connect::new(client(&service_topic.name, &connect_producer), name, config);
                 SystemNode::Connect(Box::new(connect))
             }
             System::Registry => {
@@ -137,6 +143,7 @@ impl World {
                 let model = OtherBroker::new(system, &config.others, processing_us, setup.seed);
                 SystemNode::OtherBroker(Box::new(model))
             }
+            // The link to the other region. It also stands in for a system that could not be set up above.
             _ => SystemNode::Link,
         }
     }
@@ -160,6 +167,7 @@ impl World {
                 ..LogConfig::default()
             },
             accepts_dead_letters: false,
+            // The controller waits until this many brokers are active.
             when_brokers: self.cluster_brokers().count() as u8,
         })
     }
@@ -215,6 +223,7 @@ impl World {
         if *command == Command::CrashBetween && !runs_with_database {
             return self.had_no_effect(command, "no service with a database runs");
         }
+        // If there is a service, it is the first system.
         let Some((_, SystemNode::Service(service), _)) = self.nodes.systems.first_mut() else {
             return self.had_no_effect(command, "there is no service: set service.topic");
         };
@@ -231,6 +240,7 @@ impl World {
         if writes == ServiceWrites::Outbox && self.setup.systems.has_registry {
             return self.had_no_effect(command, "Kafka Connect has no schemas here: turn schema.registry off");
         }
+        // If there is a service, it is the first system.
         let Some((_, SystemNode::Service(service), _)) = self.nodes.systems.first_mut() else {
             return self.had_no_effect(command, "there is no service: set service.topic");
         };
@@ -238,6 +248,7 @@ impl World {
         service.set_writes(writes, self.now);
         let config = &mut Arc::make_mut(&mut self.setup).systems;
         let before = std::mem::replace(&mut config.service_writes, writes);
+        // The systems that the earlier value needed keep running, so the setup must still have them.
         config.earlier_writes.push(before);
         for &system in writes.systems() {
             if self.system(system).is_none() {
@@ -366,14 +377,15 @@ impl World {
     /// queue.
     fn direct_producers(&mut self, cause: EventId) {
         let Focus { topic, group, .. } = self.beside_other_brokers();
+        // During a migration from RabbitMQ, its step decides which of the two sides are written.
         let step = self.downstreams[group]
             .migration
             .as_ref()
             .map(|migration| migration.step());
         let is_written = |product: &System| {
-            let is_left =
+            let is_migrated_from =
                 *product == System::RabbitMq && step.is_some_and(|step| !step.writes_to(MigrationSide::Queue));
-            self.setup.systems.has(*product) && !is_left
+            self.setup.systems.has(*product) && !is_migrated_from
         };
         let others: Vec<NodeId> = System::OTHER_BROKERS
             .into_iter()

@@ -39,17 +39,19 @@ impl World {
             return self.now;
         }
         for acl in permissions(&self.setup) {
-            let given = &self.operations.granted_acls.acls;
-            let of_user = || given.iter().filter(|own| own.principal == acl.principal);
+            let granted = &self.operations.granted_acls.acls;
+            let of_user = || granted.iter().filter(|own| own.principal == acl.principal);
             if of_user().any(|own| own.operation == acl.operation && own.covers(acl.resource_type, &acl.name)) {
                 continue;
             }
+            // The first ACL of a user also creates the user, unless it has a password already.
             if of_user().next().is_none() && self.image().configs.password_of(acl.user()).is_none() {
                 let password = vec![ConfigEntry::password(acl.user(), Some(Login::PASSWORD))];
                 self.ask_controller_for_client(AdminRequest::AlterDynamicConfigs(password), cause);
             }
             self.operations.granted_acls.acls.push(acl.clone());
             self.operations.granted_acls.ready_us = self.now + ACL_PROPAGATION_US;
+            // `true` adds the ACL.
             let request = self.alter_acl(acl, true);
             self.ask_controller_for_client(request, cause);
         }
@@ -83,6 +85,7 @@ impl World {
     /// Gives the producers of a topic whatever they lack: a valid login, its password in the cluster, and their ACLs.
     pub(in crate::sim) fn fix_credentials(&mut self, topic: TopicIndex, command: &Command, cause: EventId) {
         let user = self.setup.user_of_producers(topic);
+        // There is no login if the cluster is not secured.
         let Some(valid) = self.setup.login(&user, Credentials::Valid) else {
             return self.had_no_effect(command, "the producers have valid credentials");
         };
@@ -103,6 +106,7 @@ impl World {
             self.ask_controller(AdminRequest::AlterDynamicConfigs(password), command, cause);
         }
         for acl in missing {
+            // `true` adds the ACL.
             if let Some(request) = self.acl_request(acl, true, command) {
                 self.ask_controller(request, command, cause);
             }

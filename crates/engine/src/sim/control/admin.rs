@@ -150,6 +150,7 @@ impl World {
     fn await_commit(&mut self, mut call: ControllerCall, appended: AppendedRecord) {
         call.appended = Some(appended);
         if let Some(leader) = self.quorum_leader() {
+            // The same epoch at the same offset means the same record. If it is gone, the request is sent again.
             let has_record = leader
                 .metadata_log()
                 .get(appended.offset)
@@ -166,7 +167,8 @@ impl World {
         }
     }
 
-    /// Sends the request to the active controller, or schedules a retry if there is none.
+    /// Sends the request to the active controller, or schedules a retry if there is none. A call that a controller has
+    /// appended already only waits for its commit.
     pub(crate) fn administer(&mut self, call: ControllerCall) {
         if let Some(appended) = call.appended {
             self.await_commit(call, appended);
@@ -177,10 +179,12 @@ impl World {
         } else if let Some(controller) = self.active_controller() {
             let request = NodeCommand::Admin(call.request.clone());
             let result = self.ask_at_once(NodeId::Controller(controller), request, call.cause);
+            // A call without a command comes from a system, and there is no user to report its result to.
             match (result, &call.command, &call.request) {
                 (Ok(()), Some(command), request) => self.accepted(request, command, call.cause),
                 (Ok(()), None, AdminRequest::CreateTopic(topic)) => self.adopt_topic(topic, call.cause),
                 (Ok(()), None, _) if self.now < call.until_us => {
+                    // The request's record is the last one that the controller has appended.
                     let log = self.authority().metadata_log();
                     if let Some(last) = log.last() {
                         let appended = AppendedRecord {

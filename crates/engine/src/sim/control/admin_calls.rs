@@ -22,6 +22,8 @@ impl World {
         let Ok(fields) = &checked_fields(call, fields) else {
             return self.refused(command, ErrorCode::InvalidRequest);
         };
+        // Each arm gives the request for the controller, or `None` if it has carried out the call in another way. What
+        // `name` means depends on the call: a topic, a group, a partition, or the kind of election.
         let request = match call {
             AdminCall::CreateTopic => self.new_topic(name, fields).map(Some),
             AdminCall::DeleteTopic => Ok(Some(AdminRequest::DeleteTopic(name.into()))),
@@ -50,6 +52,7 @@ impl World {
                             GroupOperation::Commit(given.ok_or(ErrorCode::InvalidRequest)?)
                         }
                     };
+                    // Add the group's name to the dictionary, because the coordinator's events refer to it.
                     self.key(name);
                     self.ask_coordinator(name, work, command, cause);
                     Ok(None)
@@ -84,10 +87,12 @@ impl World {
     }
 
     /// Follows up on a request that the controller has accepted.
+    /// The `adopt_` calls bring the setup up to date with the change.
     pub(crate) fn accepted(&mut self, request: &AdminRequest, command: &Command, cause: EventId) {
         match (request, command) {
             (AdminRequest::CreateTopic(topic), Command::Admin { value, .. }) => {
                 self.adopt_topic(topic, cause);
+                // The command's other configs are set by a second request, now that the topic exists.
                 let configs = super::created_topics::configs_in(&topic.name, value);
                 if !configs.is_empty() {
                     self.ask_controller(AdminRequest::AlterDynamicConfigs(configs), command, cause);
@@ -99,6 +104,7 @@ impl World {
                 self.note_quotas_without_client(entries, command);
                 for entry in entries {
                     self.adopt_config(entry);
+                    // A config of a share group or a default quota needs another request to take effect.
                     if let Some(request) = self.effect_of(entry) {
                         self.ask_controller(request, command, cause);
                     }

@@ -27,6 +27,7 @@ impl World {
             return self.had_no_effect(command, "the other brokers have no rack");
         }
 
+        // By default, the broker joins the rack with the fewest brokers, and runs the newest version in the cluster.
         let racks = || self.cluster_brokers().filter_map(|broker| self.setup.rack_of(broker));
         let smallest = racks().min_by_key(|name| racks().filter(|other| other == name).count());
         let rack = rack.or(smallest).map(str::to_owned);
@@ -39,6 +40,7 @@ impl World {
         let (broker, random) = new_broker(setup, id, newest.unwrap_or_default());
         self.nodes.brokers.push((broker.joining_later(), random));
         self.processes.add_broker(self.now);
+        // Its disk has no throughput limit, and no controller has had a heartbeat from it.
         self.disks.push(None);
         self.last_heartbeat_us.iter_mut().for_each(|row| row.push(None));
         self.queue.push(self.now, QueuedEvent::Start { node: id.into(), cause });
@@ -49,6 +51,7 @@ impl World {
     #[must_use]
     pub fn why_not_removable(&self, broker: BrokerId) -> Option<&'static str> {
         let image = self.image();
+        // Whether the broker has replicas of Kafka's internal topics, or of the others.
         let has_replicas = |is_internal: bool| {
             let topics = image.topics.iter();
             let mut topics = topics.filter(|(_, topic)| topic.name.starts_with("__") == is_internal);
@@ -119,6 +122,8 @@ impl World {
         }
     }
 
+    /// Returns a reassignment for each partition of the topic `only`, or of all topics, that places it on the brokers
+    /// `to` as if it were new. Fails if one of them is fenced or unknown, or if they are too few.
     fn generate_reassignment(&self, only: Option<&str>, to: &[BrokerId]) -> Result<Vec<AdminRequest>, ErrorCode> {
         let image = self.image();
         let usable = |broker: &BrokerId| {

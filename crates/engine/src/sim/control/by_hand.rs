@@ -25,11 +25,12 @@ impl World {
         topics: Vec<Arc<str>>,
     ) -> Option<u8> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
-        let key = self.key(&consumer.group)?;
-        self.trace.groups.add_consumer(key);
+        let group_key = self.key(&consumer.group)?;
+        self.trace.groups.add_consumer(group_key);
         self.trace.statistics.add_consumer(GroupIndex::FIRST);
 
         let node = NodeId::Consumer(number);
+        // A relay is the producer in a consumer's process. This one has no retry topics and no dead-letter topic.
         let relay = NodeId::Relay(number);
         let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());
         let mut producer = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
@@ -40,6 +41,7 @@ impl World {
         self.nodes.consumers.push((app, random(node)));
         self.nodes.relays.push(Some((producer, random(relay))));
         self.processes.add_consumer(vec![node, relay]);
+        // The event id 0 means that the start has no cause in the trace.
         self.tell(node, Input::Start, 0);
         self.tell(relay, Input::Start, 0);
         Some(number)

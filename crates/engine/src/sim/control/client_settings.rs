@@ -28,7 +28,7 @@ impl World {
 
     /// Whether a client to which this type of quota applies has this `client.id`.
     fn has_client(&self, quota: QuotaType, id: &str) -> bool {
-        // A real client can write and fetch.
+        // The dictionary lists the ids of the real clients, which can both write and fetch.
         if self.dictionary.client_ids().contains(&id) {
             return true;
         }

@@ -20,8 +20,8 @@ impl World {
     pub(crate) fn execute(&mut self, command: &Command) {
         let (name, action) = command.split();
         let scope = action.fact().scope();
-        // The event id 0 stands for no cause.
-        let named = name.map_or(0, |name| self.note_address(name));
+        // If the command names a topic or group, that is recorded first, as its cause. The event id 0 stands for none.
+        let address_event = name.map_or(0, |name| self.note_address(name));
         let Some(index) = self.setup.addressee(scope, name) else {
             return self.had_no_effect(command, "there is no such topic or group");
         };
@@ -30,7 +30,8 @@ impl World {
             Scope::Run | Scope::Topic => TopicIndex(index),
         };
         let fact = self.fact_of(action);
-        let cause = self.note(fact, named);
+        let cause = self.note(fact, address_event);
+        // A fault of a consumer also hits its counterparts at the message brokers that are compared with Kafka.
         self.share_command(action, cause);
         if let Some(request) = self.controller_request(action, topic) {
             // Its value takes effect when a controller accepts it.
@@ -75,6 +76,7 @@ impl World {
                 };
                 AdminRequest::UpdateFeatures(self.feature_update(kind, vec![(Feature::EligibleLeaders, (*on).into())]))
             }
+            // The request of `kafka-features upgrade --release-version`.
             Command::Finalize(version) => self.finalizing(*version),
             Command::Unclean(on) => AdminRequest::AlterConfigs {
                 topic: topic_name,
@@ -149,6 +151,7 @@ impl World {
         let mut fact = command.fact();
         match (command, &mut fact) {
             (Command::Group { group, consumers }, _) if self.setup.find_group(group) == Some(GroupIndex::FIRST) => {
+                // Scaling the first group by its name gives the same fact as scaling it without one.
                 return CommandFact::Consumers(*consumers);
             }
             (Command::Group { group: text, .. }, CommandFact::Group { group: id, .. })

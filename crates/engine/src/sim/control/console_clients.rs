@@ -51,6 +51,7 @@ pub(super) fn set_producer_properties(config: &mut ProducerConfig, fields: &Fiel
     if let Some(id) = fields.get("client.id") {
         config.client_id = id.into();
     }
+    // The last argument is the lowest value allowed. Lower ones are raised to it.
     set_time(fields, "linger.ms", &mut config.linger_us, 0);
     set_time(fields, "request.timeout.ms", &mut config.request_timeout_us, 1);
     if fields.number("delivery.timeout.ms").is_some() {
@@ -176,6 +177,7 @@ impl World {
     /// Sends one record with the console producer, which is opened if needed. Without the field `value`, the record is
     /// a tombstone.
     fn produce_line(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
+        // The open producer may be for another topic, or be that of `kafka-producer-perf-test`.
         if self
             .console_producer()
             .is_none_or(|open| open.topic() != topic || open.test().is_some())
@@ -186,16 +188,17 @@ impl World {
         let key = fields.get("key");
         let value = fields.get("value");
         let headers = fields.get("headers");
+        // Every record needs a subject, even without a key. This fails if the dictionary of texts is full.
         let subject = self.key(key.unwrap_or("(no key)")).ok_or(ErrorCode::PolicyViolation)?;
         let dictionary = Arc::make_mut(&mut self.dictionary);
-        let text = value.map_or(Some(ValueId::NULL), |value| {
+        let value_id = value.map_or(Some(ValueId::NULL), |value| {
             dictionary.value_with_headers(value, headers)
         });
         let record = Record {
             key: key.map(|_| subject),
             subject,
             sequence: self.next_sequence(topic, subject, key.is_some()),
-            value: text,
+            value: value_id,
             value_bytes: (value.map_or(0, str::len) + headers.map_or(0, str::len)) as u32,
             timestamp_delta_us: 0,
         };
@@ -211,11 +214,13 @@ impl World {
         fields: &Fields,
         cause: EventId,
     ) -> Result<(), ErrorCode> {
+        // `PolicyViolation` stands for a limit of the simulator: too many consumers, or a full dictionary.
         let number = u8::try_from(self.consumer_count() + 1).map_err(|_| ErrorCode::PolicyViolation)?;
         let mut config = consumer_config(group, fields);
         config.login = self.console_login(fields);
         let first = config.topics.first().and_then(|name| self.image().topic(name));
         let (first, _) = first.ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        // With `--partition`, the consumer reads that partition of its topic without joining the group.
         let assigned = fields.number("partition").map(|index| {
             let partition = index.min(u16::MAX.into()) as u16;
             let to = match (fields.number("offset"), fields.get("offset")) {
@@ -225,6 +230,7 @@ impl World {
             };
             (first.partition_at(partition), to)
         });
+        // The group of the setup in which the picture shows the consumer, if there is one.
         let shown = if assigned.is_none() {
             self.group_to_show(&config)
         } else {
@@ -236,8 +242,8 @@ impl World {
             is_counted: shown.is_some(),
         });
 
-        let key = self.key(group).ok_or(ErrorCode::PolicyViolation)?;
-        self.trace.groups.add_consumer(key);
+        let group_key = self.key(group).ok_or(ErrorCode::PolicyViolation)?;
+        self.trace.groups.add_consumer(group_key);
         // No group has the index `MAX_GROUPS`, so a consumer that is not shown counts for none.
         self.trace
             .statistics
@@ -255,6 +261,7 @@ impl World {
         self.nodes
             .consumers
             .push((app, Random::named(self.setup.seed, &node.to_string())));
+        // A relay is the producer in a consumer's process. This process has none.
         self.nodes.relays.push(None);
         self.processes.add_consumer(vec![node]);
         // A console consumer is not one of its group's configured members, so the picture drops it when it has ended.
@@ -286,7 +293,7 @@ fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
         group: group.into(),
         client_id: fields.get("client.id").unwrap_or("console-consumer").into(),
         instance_id: fields.get("group.instance.id").unwrap_or_default().into(),
-        numbers_instance_id: false,
+        numbers_instance_id: false, // The id is used as given, without the consumer's number.
         topics: topics.map(Into::into).collect(),
         auto_offset_reset: match fields.get("auto.offset.reset") {
             Some("earliest") => Some(OffsetSpec::Earliest),
@@ -306,6 +313,7 @@ fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
     }
     // The console consumer never calls `commitSync()`, so it commits only with auto-commit.
     config.auto_commit = fields.get("enable.auto.commit") != Some("false");
+    // The last argument is the lowest value allowed. Lower ones are raised to it.
     set_time(
         fields,
         "auto.commit.interval.ms",

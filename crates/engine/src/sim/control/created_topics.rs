@@ -39,6 +39,7 @@ impl Setup {
         }
 
         let workload = Workload {
+            // A few keys of the first topic, so that the producer has something to send once it gets a rate.
             keys: self.topics[0].workload.keys.iter().take(12).cloned().collect(),
             ..Workload::default()
         };
@@ -58,6 +59,8 @@ impl Setup {
 }
 
 impl World {
+    /// Builds the request that creates a topic from the `fields` of an admin call, or returns the error that Kafka
+    /// gives.
     pub(crate) fn new_topic(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
         check_topic_name(name).map_err(|_| ErrorCode::InvalidRequest)?;
         // Kafka creates no topic whose configs are wrong (`ReplicationControlManager.createTopics`).
@@ -71,6 +74,7 @@ impl World {
             return Err(ErrorCode::InvalidRequest);
         }
 
+        // A manual assignment, if there is one, decides both the partition count and the replication factor.
         let replicas = self.assignment(fields)?;
         let defaults = &self.setup.broker;
         let partitions = match replicas.len() {
@@ -81,6 +85,7 @@ impl World {
         let replication_factor = replication_factor.or(fields.number("replication.factor"));
         Ok(AdminRequest::CreateTopic(Box::new(NewTopic {
             name: name.into(),
+            // Fails if growing from 0 to that many partitions exceeds the simulation's limits.
             partitions: self.with_spare_capacity(0, partitions)?,
             replication_factor: replication_factor.map_or(defaults.default_replication_factor, |replication_factor| {
                 replication_factor.min(255) as u8
@@ -123,7 +128,7 @@ impl World {
             return;
         };
         if self.setup.is_side_topic(&new.name) {
-            // The group's clients find their topic by its name.
+            // A retry topic or a DLQ is not listed in the setup. The group's clients find it by its name.
             return;
         }
 
@@ -141,11 +146,13 @@ impl World {
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         if known.is_some() {
             let old = std::mem::replace(&mut self.sources[topic], source);
+            // The new records must not reuse the sequence numbers of the old topic.
             self.sources[topic].continue_from(old);
             self.audits[topic] = Audit::default();
             self.trace.statistics.restart_topic(topic);
             for (number, producer) in setup.producers_of(topic).zip(producers) {
                 let index = usize::from(number) - 1;
+                // The client is replaced, but its random stream is kept.
                 self.nodes.producers[index].0 = producer.0;
                 self.nodes.producer_apps[index] = self.nodes.producer_apps[index].successor();
             }
@@ -157,6 +164,7 @@ impl World {
                 self.processes.add_producer();
             }
             (self.nodes.producer_apps).resize_with(self.nodes.producers.len(), Default::default);
+            // `add_silent_topic` has given the topic one producer, and has added a group for it as the last one.
             self.trace.statistics.add_topic(1);
             self.open_group();
             self.start_group(GroupIndex(setup.groups.len() - 1));

@@ -26,6 +26,7 @@ impl World {
                 self.set_poison(group, rules);
             }
             Command::FailurePercent(_) | Command::Downstream { .. } | Command::SinkDelay(_) | Command::SinkLock(_) => {
+                // The new value goes into the setup, from which the running downstream then takes its configuration.
                 self.adopt_value_of(command);
                 self.downstreams[group].config = self.setup.groups[group].downstream.clone();
             }

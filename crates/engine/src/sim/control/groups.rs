@@ -70,6 +70,7 @@ impl World {
             return Err("that is a share group, or it reads retries or dead letters");
         }
         Arc::make_mut(&mut self.setup).add_group_on(name, topic);
+        // Set up the group's statistics and its downstream service, and then start its consumers.
         self.open_group();
         self.start_group(group);
         Ok(group)
@@ -81,6 +82,7 @@ impl World {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
         let key = self.key(app.consumer().group())?;
+        // A group that existed only because each topic needs one becomes a normal group with its first consumer.
         self.promote_placeholder_group(group);
         self.trace.groups.add_consumer(key);
         self.trace.statistics.add_consumer(group);
@@ -99,6 +101,7 @@ impl World {
         }
         self.nodes.relays.push(relay);
 
+        // In a secured cluster, the consumer starts only once its user and its ACLs exist.
         let ready_us = self.grant_acls(&|setup| setup.permissions_of_group(group), cause);
         let at = self.setup.groups[group].consumers_start_us.max(ready_us);
         for &node in &residents {
@@ -128,6 +131,7 @@ impl World {
         while self.members[group].len() > count
             && let Some(&number) = self.members[group].last()
         {
+            // If the group is compared with other message brokers, the consumer's counterparts there end, too.
             self.share_fault(number, crate::apps::command::ConsumerFault::Retire, cause);
             self.members[group].pop();
             self.retired.push(number);
@@ -150,6 +154,7 @@ impl World {
             return;
         };
         self.retired.remove(index);
+        // `members` does not list the consumers of retry and dead-letter topics.
         if self
             .consumer_app(number)
             .is_some_and(|app| app.role() != ConsumerRole::Main)

@@ -100,6 +100,7 @@ impl World {
 
     /// Why a fault cannot be applied to a node's process now; `None` if it can.
     pub(crate) fn why_not(&self, node: NodeId, fault: ProcessFault) -> Option<&'static str> {
+        // Pulsar has no process here, so no state can rule a fault out.
         if node == NodeId::System(crate::base::System::Pulsar) {
             return None;
         }

@@ -89,6 +89,8 @@ impl World {
     ) -> Result<(), String> {
         let next = Redeployment::from_fields(Scope::Topic, fields)?.applied_to(&self.setup, topic.0)?;
         self.replace_setup(next);
+        // Producers are built from the new setup only to get their configs. A running producer first sends its buffered
+        // records, and one that is down is replaced at once.
         for (number, (next, _)) in self.setup.producers_of(topic).zip(producers_of(&self.setup, topic)) {
             let is_alive = self.is_alive(NodeId::Producer(number));
             self.visit(NodeId::Producer(number), cause, |node, _, ctx| {
@@ -135,6 +137,7 @@ impl World {
             group,
             changes,
             desired: Arc::new(desired),
+            // `stop_old_consumers` fills this in.
             consumers: Vec::new(),
             deadline_us,
             cause,
@@ -196,6 +199,7 @@ impl World {
             }
             for number in self.with_role(&pending.consumers, ConsumerRole::Main) {
                 self.replace_application(group, ConsumerRole::Main, number);
+                // A consumer that was closed because its group was made smaller stays down.
                 if self.is_wanted(number) {
                     self.fault(NodeId::Consumer(number), ProcessFault::Start, cause);
                 }
@@ -303,6 +307,8 @@ impl World {
 
     /// Starts the consumers of the group's retry topics and its DLQ. They reuse the numbers of the `stopped` ones.
     fn start_side_consumers(&mut self, group: GroupIndex, stopped: &[u8], cause: EventId) {
+        // Retire the old consumers of the retry topics and the DLQ, which are not among the group's `members`. Those
+        // that are still needed start again below.
         for number in stopped {
             if self.is_wanted(*number) && !self.members[group].contains(number) {
                 self.retired.push(*number);

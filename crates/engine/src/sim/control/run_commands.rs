@@ -12,6 +12,7 @@ use crate::sim::{Command, World};
 impl World {
     /// Carries out a command that has no scope in the table of commands, and that needs no controller.
     pub(super) fn execute_for_run(&mut self, command: &Command, cause: EventId) {
+        // `action` is the command without the name of a topic or a group in front.
         let (_, action) = command.split();
         match action {
             Command::For { .. } => self.had_no_effect(command, "an action has at most one name in front"),
@@ -37,6 +38,7 @@ impl World {
                 consumer,
                 processing_us,
             } => self.order_consumer(*consumer, AppCommand::Slow(*processing_us), command, cause),
+            // This world is the region east. If it has no MirrorMaker, the fault is for the one in west.
             Command::Process {
                 node: NodeId::System(System::Mirror),
                 fault,

@@ -38,6 +38,7 @@ impl World {
     }
 }
 
+/// Whether the config has an effect on the run. Its resource has the form `type/entity`, such as `topics/orders`.
 fn is_simulated(entry: &ConfigEntry) -> bool {
     let is_of_log = |name: &str| LogConfig::default().text(name).is_some();
     let (entity_type, entity) = entry.resource.split_once('/').unwrap_or_default();
@@ -56,11 +57,13 @@ fn is_simulated(entry: &ConfigEntry) -> bool {
             | "remote.fetch.max.wait.ms",
         ) => true,
         ("topics", name) => is_of_log(name) && !is_internal_topic(entity),
+        // Only the default for all brokers, whose entity is empty.
         ("brokers", "min.insync.replicas") => entity.is_empty(),
         ("brokers", name) => ConfigDefinition::from_synonym(name).is_some_and(|of_topic| is_of_log(of_topic.name)),
         ("clients" | "users", name) => name.starts_with("SCRAM") || entry.client_quota().is_some(),
         ("groups", name) => ConfigDefinition::of_groups().any(|definition| {
             let value = entry.value.as_deref().unwrap_or(definition.default);
+            // `set` returns whether it simulates the setting. The config that it changes is thrown away.
             definition.name == name && ShareConfig::default().set(name, value)
         }),
         _ => false,

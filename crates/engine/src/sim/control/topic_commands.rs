@@ -10,18 +10,20 @@ use std::sync::Arc;
 impl World {
     /// Carries out a command that the table of commands marks `for Topic`, and that needs no controller.
     pub(super) fn execute_for_topic(&mut self, command: &Command, topic: TopicIndex, cause: EventId) {
-        let (name, action) = command.split();
+        // A command may name its topic, or leave it to the default.
+        let (named_topic, action) = command.split();
         match action {
             Command::Rate(1..) | Command::Send { .. } if self.setup.topics[topic].producers == 0 => {
                 self.had_no_effect(command, "the topic has no producers");
             }
             Command::Rate(per_second) => {
                 if *per_second > 0 {
-                    self.ensure_keys(topic, name);
+                    self.ensure_keys(topic, named_topic);
                 }
                 self.set_rate(topic, *per_second, cause);
             }
             Command::Distribution(_) | Command::Weights(_) => {
+                // Write the new value into the setup, from which the producers' key samplers are then rebuilt.
                 self.adopt_value_of(command);
                 self.resample(topic, cause);
             }
@@ -35,7 +37,7 @@ impl World {
                 };
             }
             Command::ResetOffsets { group, to } => {
-                let topics = self.topics_to_reset(group, name.is_some(), topic);
+                let topics = self.topics_to_reset(group, named_topic.is_some(), topic);
                 self.ask_coordinator(group, GroupOperation::Reset(topics, *to), command, cause);
             }
             Command::RedeployProducers(fields) => {
@@ -47,12 +49,12 @@ impl World {
                 let is_main = self
                     .consumer_app(*consumer)
                     .is_some_and(|app| app.role() == ConsumerRole::Main);
-                let only = if name.is_some() && is_main {
+                let only_topic = if named_topic.is_some() && is_main {
                     self.trace.statistics.id(topic)
                 } else {
                     None
                 };
-                self.order_consumer(*consumer, AppCommand::Seek(*to, only), command, cause);
+                self.order_consumer(*consumer, AppCommand::Seek(*to, only_topic), command, cause);
             }
             Command::Send { key, value, partition } => {
                 if let Err(why) = self.send_by_hand(topic, key.as_deref(), value, *partition, cause) {
@@ -79,7 +81,7 @@ impl World {
                     self.refused(command, error);
                 }
             }
-            // Within the limit, it is a request to the controller.
+            // This command gets here only if it exceeds the limit. Otherwise it is a request to the controller.
             Command::AddPartitions(_) => self.had_no_effect(command, "all topics together can have 128 partitions"),
             _ => unreachable!("{action:?} is a command for a topic, and needs an arm here"),
         }

@@ -70,6 +70,7 @@ impl World {
     /// Stops the process of a broker or a controller if it runs, and then starts it with that version.
     pub(crate) fn restart_with(&mut self, node: NodeId, version: KafkaVersion, cause: EventId) {
         let Some(process) = self.processes.of(node) else { return };
+        // The event calls this function again and again, until the process has ended.
         if process.is_up() {
             self.fault(node, ProcessFault::Stop, cause);
             return self.queue.push(

@@ -61,6 +61,9 @@ impl World {
             self.shrink_logs();
         }
         self.touched = NodeSet::default();
+        // Only a message can open a connection. Any other input is void once the process that it was meant for has
+        // died, and waits while that process is paused.
+        let connects = false;
         match due {
             QueuedEvent::Message(parcel) => self.arrive(parcel),
             QueuedEvent::Timer {
@@ -68,7 +71,7 @@ impl World {
                 timer,
                 cause,
                 incarnation,
-            } => match self.processes.reach(node, incarnation, false) {
+            } => match self.processes.reach(node, incarnation, connects) {
                 Reachability::Handled => self.tell(node, Input::Timer(timer), cause),
                 Reachability::Waits => self.wait(node, Input::Timer(timer), cause),
                 Reachability::Void | Reachability::Refused(_) => {}
@@ -78,17 +81,18 @@ impl World {
                 local_call,
                 cause,
                 incarnation,
-            } => match self.processes.reach(to, incarnation, false) {
+            } => match self.processes.reach(to, incarnation, connects) {
                 Reachability::Handled => self.tell(to, Input::LocalCall(*local_call), cause),
                 Reachability::Waits => self.wait(to, Input::LocalCall(*local_call), cause),
                 Reachability::Void | Reachability::Refused(_) => {}
             },
-            // A process killed or stopped before its start time never starts.
-            QueuedEvent::Start { node, cause } => match self.processes.reach(node, 0, false) {
+            // A process killed or stopped before its start time is no longer in incarnation 0, and never starts.
+            QueuedEvent::Start { node, cause } => match self.processes.reach(node, 0, connects) {
                 Reachability::Handled => self.tell(node, Input::Start, cause),
                 Reachability::Waits => self.wait(node, Input::Start, cause),
                 Reachability::Void | Reachability::Refused(_) => {}
             },
+            // The rest of the scenario's script has been cancelled.
             QueuedEvent::Command(_) if self.script_held_us.is_some() => {}
             QueuedEvent::Command(command) | QueuedEvent::RepeatedCommand(command) => self.execute(&command),
             QueuedEvent::Rate(topic) => self.follow_rate(topic),
@@ -139,6 +143,7 @@ impl World {
         while inputs > 0 {
             if self.queue.next_at().is_none_or(|at| at > moment) {
                 self.now = self.now.max(moment);
+                // The ledger reads the new records now, so that later queries need not.
                 self.audit();
                 return true;
             }
@@ -168,6 +173,7 @@ impl World {
     /// Hands an input to a node, and carries out the effects that the node requests.
     pub(in crate::sim) fn tell(&mut self, to: NodeId, input: Input, cause: EventId) {
         if let (NodeId::Consumer(consumer), Input::Start) = (to, &input) {
+            // If the group is compared with other message brokers, the consumer's counterparts there start, too.
             self.share_fault(consumer, ConsumerFault::Start, cause);
         }
         self.visit(to, cause, |node, outside, ctx| match node {
@@ -215,6 +221,7 @@ impl World {
             record_limit: self.setup.limits.records,
             bug: self.setup.bug,
         };
+        // A node without a topic or a group gets the state of the first one.
         let outside = Outside {
             subjects: &mut self.sources[topic.unwrap_or(TopicIndex::FIRST)].subjects,
             downstream: &mut self.downstreams[group.unwrap_or(GroupIndex::FIRST)],
@@ -266,8 +273,10 @@ impl World {
                 self.learn_topics();
                 self.account_for_metadata();
             }
+            // This is the admin client that sends the user's commands.
             NodeId::User => self.collect_refusals(),
             NodeId::System(_) => {
+                // A system beside Kafka, such as MirrorMaker, may have messages for the other region.
                 self.send_remotely();
                 self.queue_admin_requests();
             }
@@ -279,6 +288,8 @@ impl World {
     fn set_timers(&mut self, from: NodeId) {
         let incarnation = self.processes.incarnation(from);
         for &(at, timer, cause) in &self.outbox.timers {
+            // The timer for a producer's next record is on the hot path, so it stays out of the queue's heap unless
+            // shortcuts are off.
             if let (NodeId::Producer(producer), Timer::App(AppTimer::Arrival(schedule))) = (from, timer)
                 && self.shortcuts.take(Shortcut::ArrivalList)
             {
@@ -296,13 +307,17 @@ impl World {
         self.outbox.timers.clear();
     }
 
+    /// Moves the messages that `from` has sent from the outbox to the network.
     #[inline(never)]
     fn post_messages(&mut self, from: NodeId) {
         if self.has_external_clients() {
+            // Drop the messages to real clients whose connection has closed, and make the leaders reload the share
+            // states that an administrator has changed.
             self.filter_for_externals(from);
             self.forget_altered_share_states();
         }
         if self.setup.broker.is_secured {
+            // A broker can trace a denial only with names that are in the dictionary, and cannot add any itself.
             self.learn_names_in_requests();
         }
         for (to, message, bytes, cause) in self.outbox.messages.drain(..) {
@@ -312,6 +327,7 @@ impl World {
                 message,
                 cause,
                 sent: self.now,
+                // The incarnation shows on arrival whether the receiver has died or restarted since.
                 incarnation: self.processes.incarnation(to),
             };
             post(
@@ -324,10 +340,12 @@ impl World {
         }
     }
 
+    /// Queues the calls between nodes of one process, which bypass the network and arrive at once.
     #[inline(never)]
     fn queue_local_calls(&mut self) {
         for (to, mut local_call, cause) in self.outbox.local_calls.drain(..) {
-            // Add the subject here, because a node cannot change the dictionary.
+            // Each source of a topic numbers its own records, so it needs its own subjects (`ad-1 via billing`). Add
+            // the subject here, because a node cannot change the dictionary.
             if let LocalCall::Send(relayed) = &mut local_call
                 && let Some(source) = &relayed.source
                 && let Some(subject) = Dictionary::via(&mut self.dictionary, relayed.record.subject, source)

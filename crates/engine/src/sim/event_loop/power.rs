@@ -23,15 +23,16 @@ impl World {
                 if machine.contains(parcel.from) && !matches!(parcel.message, Message::Disconnect(_)))
         });
         let process = self.processes.of(node);
-        let first = process.map_or(node, |process| process.residents[0].node);
+        // A broker and a controller can share a process. The broker comes first, and the events are recorded for it.
+        let main_node = process.map_or(node, |process| process.residents[0].node);
         let is_up = process.is_some_and(Process::is_up);
-        let cause = self.trace.record(self.now, first, cause, Fact::PowerLost);
+        let cause = self.trace.record(self.now, main_node, cause, Fact::PowerLost);
         if is_up {
             self.kill(node, ProcessState::PoweredOff, cause);
         } else {
             self.enter(node, ProcessState::PoweredOff);
         }
-        let Some((Node::Broker(broker), _)) = self.nodes.get(first) else {
+        let Some((Node::Broker(broker), _)) = self.nodes.get(main_node) else {
             return;
         };
         for lost in broker.lose_page_cache(self.now) {
@@ -40,7 +41,7 @@ impl World {
                 to: lost.to,
                 records: u32::try_from(lost.records).unwrap_or(u32::MAX),
             };
-            self.trace.record(self.now, first, cause, fact);
+            self.trace.record(self.now, main_node, cause, fact);
         }
     }
 

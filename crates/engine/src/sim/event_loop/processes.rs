@@ -179,6 +179,7 @@ impl Processes {
             brokers: setup.brokers,
             controllers: setup.controllers,
             producers: setup.producer_count(),
+            // A consumer's process is added when it first starts.
             consumers: 0,
             combined: setup.combined,
         }
@@ -237,6 +238,9 @@ impl Processes {
 
     /// The index of a node's process, and the node's index in it. `None` for a node without a process.
     fn indices_of(&self, node: NodeId) -> Option<(usize, usize)> {
+        // The order of the processes is: brokers, dedicated controllers, producers, systems, share consumers,
+        // consumers. A combined controller is the second node of its broker's process, and a relay that of its
+        // consumer's.
         let index = |n: u8, max: u8| (1..=max).contains(&n).then(|| usize::from(n) - 1);
         let first_consumer = || self.all.len() - usize::from(self.consumers);
         match node {
@@ -295,6 +299,7 @@ impl Processes {
             return Reachability::Void;
         };
 
+        // An incarnation counts starts and deaths: it is even while the node runs, and odd while it is dead.
         let was_dead = !incarnation.is_multiple_of(2);
         let is_next_incarnation = connects && was_dead && resident.incarnation == incarnation + 1;
         let is_addressed = resident.incarnation == incarnation || is_next_incarnation;

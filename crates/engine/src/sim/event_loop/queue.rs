@@ -131,6 +131,8 @@ impl Queue {
         }
     }
 
+    /// Schedules a producer's next record, by an insertion sort into `arrivals`, where the earliest comes last. An
+    /// arrival is not in the heap, so its slot is a dummy.
     #[inline(always)]
     pub(in crate::sim) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
         self.sequence += 1;
@@ -140,15 +142,15 @@ impl Queue {
             schedule,
             cause,
         };
-        let mut free = self.arrivals.len();
+        let mut hole = self.arrivals.len();
         self.arrivals.push(arrival);
-        let arrivals = &mut self.arrivals[..=free];
+        let arrivals = &mut self.arrivals[..=hole];
         // The new arrival has the highest sequence, so the time alone decides.
-        while free > 0 && arrivals[free - 1].position.at() <= at {
-            arrivals[free] = arrivals[free - 1];
-            free -= 1;
+        while hole > 0 && arrivals[hole - 1].position.at() <= at {
+            arrivals[hole] = arrivals[hole - 1];
+            hole -= 1;
         }
-        arrivals[free] = arrival;
+        arrivals[hole] = arrival;
     }
 
     /// Whether the next event is the arrival of a record at a producer's application.

@@ -8,13 +8,15 @@ use crate::trace::Fact;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl World {
-    /// Calls `act` with the ledger of a partition and its authoritative log. The log comes with a high watermark only
-    /// if it is the leader's.
+    /// Calls `act` with the ledger of a partition and its authoritative log: the leader's, or else that of the most
+    /// advanced replica. The log comes with a high watermark only if it is the leader's, and is `None` if the partition
+    /// does not exist.
     pub(super) fn with_ledger<T>(
         &mut self,
         partition: PartitionId,
         act: impl FnOnce(&mut PartitionLedger, &mut RecentRecords, Option<(&Log, Option<Offset>)>) -> T,
     ) -> T {
+        // These two are moved out while `act` runs, because the log borrows `self`.
         let mut ledger = std::mem::take(self.externals.ledgers.entry(partition).or_default());
         let mut recent = std::mem::take(&mut self.externals.recent);
         let empty;
@@ -43,15 +45,16 @@ impl World {
 
     /// Brings the ledgers up to date with the events since the last call.
     pub(in crate::sim) fn account_for_externals(&mut self) {
-        let mut grown = BTreeSet::new();
-        let mut changed = BTreeMap::new();
+        // The partitions with new committed records, and those whose log may have lost some, each with the event.
+        let mut to_read = BTreeSet::new();
+        let mut may_have_lost = BTreeMap::new();
         let mut assigned = BTreeSet::new();
-        let mut committed = BTreeSet::new();
+        let mut commits = BTreeSet::new();
         for event in self.trace.since(self.externals.absorbed) {
             match event.fact {
                 Fact::GroupState { group, .. } | Fact::TargetAssignmentComputed { group, .. } => assigned.extend(group),
-                Fact::OffsetCommitted { group, partition, .. } => committed.extend(group.zip(Some(partition.topic))),
-                Fact::HighWatermarkMoved { partition, .. } => _ = grown.insert(partition),
+                Fact::OffsetCommitted { group, partition, .. } => commits.extend(group.zip(Some(partition.topic))),
+                Fact::HighWatermarkMoved { partition, .. } => _ = to_read.insert(partition),
                 Fact::BecameLeader { partition, .. }
                 | Fact::LeaderLost { partition, .. }
                 | Fact::UnflushedLost { partition, .. }
@@ -65,15 +68,16 @@ impl World {
                     partition,
                     as_leader: true,
                     ..
-                } => _ = changed.insert(partition, event.id),
-                Fact::DiskLost => changed.extend(self.externals.ledgers.keys().map(|id| (*id, event.id))),
+                } => _ = may_have_lost.insert(partition, event.id),
+                Fact::DiskLost => may_have_lost.extend(self.externals.ledgers.keys().map(|id| (*id, event.id))),
                 _ => {}
             }
         }
         self.externals.absorbed = self.trace.count();
 
+        // A group of real clients joins the setup as a reader of the topics that it subscribes to or commits for.
         assigned.into_iter().for_each(|group| self.adopt_assigned_group(group));
-        for (group, topic) in committed {
+        for (group, topic) in commits {
             self.adopt_real_group(group, topic);
         }
 
@@ -83,12 +87,13 @@ impl World {
             self.forget_deleted_topics();
         }
 
-        grown.extend(changed.keys());
-        grown.retain(|partition| self.externals.ledgers.contains_key(partition));
-        for &partition in &grown {
+        to_read.extend(may_have_lost.keys());
+        to_read.retain(|partition| self.externals.ledgers.contains_key(partition));
+        for &partition in &to_read {
             self.with_ledger(partition, |ledger, recent, log| {
                 let Some((log, high_watermark)) = log else { return };
-                if let Some(event) = changed.get(&partition) {
+                // Check again which acknowledged batches are missing, and then read the new records.
+                if let Some(event) = may_have_lost.get(&partition) {
                     ledger.compare(log, *event);
                 }
                 if let Some(high_watermark) = high_watermark {
@@ -96,7 +101,8 @@ impl World {
                 }
             });
         }
-        if !grown.is_empty() {
+        if !to_read.is_empty() {
+            // A lost record no longer counts as lost if its acknowledgement came late and its retry is now stored.
             self.withdraw_late_answers();
         }
     }

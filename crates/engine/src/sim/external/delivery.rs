@@ -68,6 +68,7 @@ impl World {
             let Response {
                 correlation, mut body, ..
             } = *response;
+            // A fault may have injected an error for this request.
             if let Some(failure) = socket.failures.pop_front_if(|own| own.correlation == correlation) {
                 failure.apply(&mut body);
             }
@@ -86,17 +87,21 @@ impl World {
             }
             ExternalOutput::Response(id, body)
         } else {
+            // The broker has closed the connection. Each partition that it has recently acknowledged counts as stalled
+            // from now on.
             let stalls = &mut self.externals.clients[usize::from(client) - 1].stalls;
             for (partition, at_us) in socket.acknowledged_us.iter() {
                 stalls.cut_off(*partition, *at_us, self.now);
             }
             ExternalOutput::Closed(id)
         };
+        // Nothing takes the output of a replay, so none is kept then.
         if let Some(kept) = &mut self.externals.output {
             kept.push(output);
         }
     }
 
+    /// Traces what a real client has fetched, and takes the end of each partition's records as its group's position.
     fn note_fetched(&mut self, client: NodeId, response: &FetchResponse, cause: EventId) {
         for fetched in &response.partitions {
             let partition = fetched.partition;
@@ -122,6 +127,7 @@ impl World {
         }
     }
 
+    /// Accounts for the Produce response that has reached the real client `number` on the socket `id`.
     fn on_produced(
         &mut self,
         (id, number): (SocketId, u8),
@@ -129,12 +135,14 @@ impl World {
         response: &ProduceResponse,
         cause: EventId,
     ) {
+        // After this long, the client may have given up on the request, and sent its records again.
         let is_late = write.sent_us + OVERDUE_US <= self.now;
         for (real, result) in write.batches.iter().zip(&response.partitions) {
             let partition = real.partition;
             let batch = &real.batch;
             let base_offset = result.base_offset;
             if result.error != ErrorCode::None {
+                // The batch may be stored despite the error, so a retry of it could be a duplicate.
                 self.externals.recent.retries.doubt(real);
                 if !result.error.is_retriable() {
                     self.externals.client(number).stalls.given_up(partition);
@@ -149,6 +157,7 @@ impl World {
                 ordinal: 0,
             };
             let event = self.trace.record(self.now, NodeId::External(number), cause, fact);
+            // `false` if the batch has been acknowledged before.
             let is_new = self.with_ledger(partition, |ledger, _, log| {
                 ledger.acknowledge(base_offset, batch, event, log.map(|(log, _)| log))
             });
@@ -171,6 +180,7 @@ impl World {
             }
         }
         if is_late {
+            // Records with a late acknowledgement do not count as lost if their retry has been stored.
             self.withdraw_late_answers();
         }
     }

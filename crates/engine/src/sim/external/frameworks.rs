@@ -16,14 +16,14 @@ impl World {
     pub(super) fn framework_of<'n>(&self, name: &'n str) -> Option<&'n str> {
         let words = || name.split(['-', '_', '.']);
         let last = words().next_back().unwrap_or_default();
-        let is_mirrors = |name: &str| {
+        let is_mm2_topic = |name: &str| {
             name.ends_with(".checkpoints.internal") || name.starts_with("mm2-") && name.ends_with(".internal")
         };
-        let has_mirror = || self.image().topics.values().any(|topic| is_mirrors(&topic.name));
-        let is_connects = ["config", "configs", "offset", "offsets", "status", "statuses"].contains(&last);
-        if is_mirrors(name) || name.rsplit('.').next() == Some("heartbeats") && has_mirror() {
+        let has_mm2_topics = || self.image().topics.values().any(|topic| is_mm2_topic(&topic.name));
+        let has_connect_suffix = ["config", "configs", "offset", "offsets", "status", "statuses"].contains(&last);
+        if is_mm2_topic(name) || name.rsplit('.').next() == Some("heartbeats") && has_mm2_topics() {
             Some("MirrorMaker")
-        } else if is_connects && words().any(|word| word == "connect") {
+        } else if has_connect_suffix && words().any(|word| word == "connect") {
             Some("Connect")
         } else if name.starts_with("_schemas") {
             Some("the registry")
@@ -32,7 +32,8 @@ impl World {
         } else if name.starts_with("changelog__") || name.starts_with("repartition__") {
             Some("Quix Streams")
         } else if STREAMS_ENDINGS.iter().any(|ending| name.ends_with(ending)) {
-            // The dictionary keeps the name of a group while its coordinator is down.
+            // The name starts with that of the application's group, so try each prefix, the longest first. The
+            // dictionary keeps the name of a group while its coordinator is down.
             let mut starts = name.rmatch_indices('-').map(|(end, _)| &name[..end]);
             starts.find(|start| self.externals.names.has_group(self.group_key(start)))
         } else {

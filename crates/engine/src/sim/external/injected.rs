@@ -33,6 +33,7 @@ impl World {
         let client = NodeId::External(socket.client);
         let error = injected.error();
         let fact = Fact::ErrorInjected { client, error };
+        // The event has no cause, for which 0 stands.
         self.trace.record(self.now, socket.broker.into(), 0, fact);
 
         let new = InjectedErrorReport {
@@ -59,7 +60,7 @@ impl World {
     pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> InjectedFailure {
         let api = body.api();
         let error = injected.error();
-        let named = body.partitions().map(|(_, all)| all).unwrap_or_default();
+        let named = body.partitions().map(|(_operation, all)| all).unwrap_or_default();
         // A response to any other request has one error for all partitions.
         let is_by_partition = matches!(
             api,
@@ -72,6 +73,7 @@ impl World {
             partition,
             error,
         }));
+        // `leave_out` removes the failing partitions, or returns `false` if the request can only fail as a whole.
         let has_rest = partitions.len() < named.len() && body.leave_out(&fails);
         // For a metadata request, the gateway puts the topic errors into the response.
         let whole = (!has_rest && api != Api::TopicMetadata).then_some((api, error));

@@ -34,6 +34,7 @@ impl World {
                 return false;
             }
             if !externals.recent.has_retry_of(&late.write) {
+                // Keep the entry as long as a retry may still come.
                 return now < late.at_us + RETRIED_WITHIN_US;
             }
             ledger.withdraw(late.base_offset, batch);

@@ -42,6 +42,7 @@ impl World {
         sort_by_key(&mut real, |(index, _, (client, ..))| {
             (*index, self.dictionary.client_id(client.number()))
         });
+        // Real members are shown as consumers, with the numbers that follow those of the simulated ones.
         let numbered = real.into_iter().zip((1..=u8::MAX).skip(self.nodes.consumers.len()));
         let shown = numbered.map(
             |((group, at_coordinator, (client, id, partitions)), number)| RealMember {
@@ -69,7 +70,7 @@ impl World {
             self.group_named(self.setup.groups[*group].name())
                 .is_some_and(|(_, own)| {
                     own.members()
-                        .any(|(node, _, all)| node == client && all.contains(&partition))
+                        .any(|(node, _, assigned)| node == client && assigned.contains(&partition))
                 })
         };
         self.trace
@@ -105,11 +106,13 @@ impl<'w> Focus<'w> {
         } else {
             writes.subjects.as_slice()
         };
+        // The counters are indexed by the key's position in the dictionary.
         let keys = subjects
             .iter()
             .enumerate()
             .filter(|(_, own)| own.sent > 0)
             .filter_map(|(index, _)| dictionary.key_at(index));
+        // These two entries of the dictionary are placeholders, and no keys that a client has sent.
         keys.filter(|key| ![Dictionary::NO_KEY, Dictionary::OTHER_KEYS].contains(&&**dictionary.key_text(*key)))
     }
 

@@ -168,8 +168,10 @@ impl World {
         !self.externals.clients.is_empty()
     }
 
+    /// Records a new connection from the real client `client_id` to a broker.
     fn open_socket(&mut self, id: SocketId, broker: BrokerId, client_id: &str) {
         let client = Dictionary::client(&mut self.dictionary, client_id);
+        // Clients are numbered from 1 in the order of their arrival, so a number beyond the list is a new client.
         if usize::from(client) > self.externals.clients.len() {
             self.externals.clients.push(Client::default());
         }
@@ -199,6 +201,8 @@ impl World {
         }
     }
 
+    /// Sends the request of a real client to its broker, over the simulated network. The part of it that an `injected`
+    /// error fails is left out, and the error is kept for the response.
     fn send_request(&mut self, id: SocketId, request: &ExternalRequest, injected: Option<&InjectedError>) {
         let Some(socket) = self.externals.sockets.get_mut(&id) else {
             return;
@@ -211,6 +215,7 @@ impl World {
         if let Some(group) = request.new_group() {
             self.externals.names.learn_group(group, &mut self.dictionary);
         }
+        // The request may reveal the groups and the output topics of the client's application.
         self.note_outputs(client, request);
 
         let before = self.trace.count();
@@ -231,6 +236,7 @@ impl World {
 
         let login = if self.setup.broker.is_secured {
             let user = user.unwrap_or_else(|| Login::ANONYMOUS.into());
+            // The gateway has already checked the credentials. The broker needs the names to record a denial.
             let proof = Proof::Checked;
             learn_names(&mut self.dictionary, &user, &body);
             Some(Arc::new(Login { user, proof }))
@@ -245,7 +251,7 @@ impl World {
             body,
         });
 
-        // A Produce request is caused by the event of its last record.
+        // A Produce request is caused by the event of its last record. Other requests have no cause, which is 0.
         let last_event = self.trace.count();
         let cause = if last_event > before { last_event } else { 0 };
         let from = NodeId::External(client);
@@ -303,7 +309,7 @@ impl World {
         let Some(socket) = externals.sockets.get_mut(&id) else {
             return;
         };
-        let number = socket.client;
+        let client = socket.client;
         if produce.acks != Acks::None {
             socket.writes.push_back(OpenWrite {
                 correlation: socket.correlation,
@@ -312,46 +318,52 @@ impl World {
                 is_overdue: false,
             });
         }
-        externals.note_overdue_writes(number, now);
+        // This write may be a retry of one that has been in flight for long.
+        externals.note_overdue_writes(client, now);
 
-        let is_first = externals.last_written.is_none() && !known.is_empty();
-        let mut has_other_acks = false;
+        let is_first_write = externals.last_written.is_none() && !known.is_empty();
+        let mut has_acks_changed = false;
         for real @ RealWrite { partition, batch, .. } in known {
             externals.recent.sent(real, produce.acks);
             externals.last_written = Some(*partition);
-            has_other_acks |= externals.acks.insert(partition.topic, produce.acks) != Some(produce.acks);
-            externals.client(number).sent += u64::from(batch.len());
+            has_acks_changed |= externals.acks.insert(partition.topic, produce.acks) != Some(produce.acks);
+            externals.client(client).sent += u64::from(batch.len());
             let ledger = externals.ledgers.entry(*partition).or_default();
             if produce.acks == Acks::None {
                 ledger.sent_unacknowledged(batch);
             } else {
-                externals.client(number).stalls.sent(*partition, now);
+                externals.client(client).stalls.sent(*partition, now);
             }
         }
 
-        if has_other_acks {
+        // Whether a partition is available for writes depends on their `acks`.
+        if has_acks_changed {
             self.account_for_availability();
         }
-        if is_first && self.setup.script_waits_for_write {
+        if is_first_write && self.setup.script_waits_for_write {
             self.schedule_script();
         }
     }
 
+    /// Forgets a connection of a real client, and tells its broker.
     fn close_socket(&mut self, id: SocketId) {
         let Some(socket) = self.externals.sockets.remove(&id) else {
             return;
         };
+        // The client gets no response to its open writes, so it cannot know whether they are stored.
         for real in socket.writes.iter().flat_map(|write| &write.batches) {
             self.externals.recent.retries.doubt(real);
         }
         let from = NodeId::External(socket.client);
         let to = socket.broker.into();
+        // `is_closed` means that the broker closed the connection first.
         let fact = if socket.is_closed {
             Fact::ConnectionLost { with: to }
         } else {
             Fact::Disconnected { from: to }
         };
-        let cause = self.trace.record(self.now, from, 0, fact);
+        let no_cause = 0;
+        let cause = self.trace.record(self.now, from, no_cause, fact);
         // The disconnect makes the broker forget the connection, even if the broker closed it first.
         self.post_external(from, to, Message::Disconnect(Channel::Socket(id)), cause);
     }

@@ -29,6 +29,7 @@ impl RecordNames {
         key: Option<&ExternalKey>,
         dictionary: &mut Arc<Dictionary>,
     ) -> RecordIdentity {
+        // This is `None` without a key, and `Some(None)` for a key that does not fit into the dictionary.
         let own = key.map(|key| self.key_id(key, dictionary));
         let subject = match own {
             Some(Some(id)) => id,

@@ -29,6 +29,7 @@ struct Transactor {
 }
 
 impl Outputs {
+    /// Returns the entry of a transactional id, and adds it if it is new. A full list drops its oldest entry.
     fn transactor(&mut self, id: &TransactionalId) -> &mut Transactor {
         let all = &mut self.transactors;
         let index = all.iter().position(|own| own.id == *id).unwrap_or_else(|| {
@@ -57,6 +58,7 @@ impl World {
             ExternalRequest::Produce(produce) => {
                 if let Some(transaction) = &produce.transaction {
                     let topics = &mut outputs.transactor(&transaction.id).topics;
+                    // Forget the topics that the setup does not list, such as the internal ones.
                     topics.retain(|topic| self.trace.statistics.topic_with(*topic).is_some());
                     for (partition, _) in &produce.batches {
                         if !topics.contains(&partition.topic) {
@@ -69,6 +71,7 @@ impl World {
                 }
             }
             _ => {
+                // The client joins this group or commits for it.
                 if let Some(group) = request.new_group() {
                     outputs.own_group = Some(group.clone());
                 }

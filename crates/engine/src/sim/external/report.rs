@@ -250,6 +250,8 @@ impl World {
         }
     }
 
+    /// Describes the record that `client` has written at an offset. `found` is its batch and its index in that batch,
+    /// if the batch is still available.
     fn record_report(
         &self,
         (partition, offset): (PartitionId, Offset),

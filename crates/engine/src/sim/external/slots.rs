@@ -38,6 +38,8 @@ impl World {
         Some(self.take_over(slot, name))
     }
 
+    /// Gives the slot `topic` to the new topic `name`, with fresh statistics. `stand_in` is the slot's placeholder
+    /// group, which exists because each topic needs a group.
     fn take_over(&mut self, (topic, stand_in): (TopicIndex, GroupIndex), name: &str) -> TopicIndex {
         let groups: Vec<GroupIndex> = self.trace.statistics.groups_reading(topic).collect();
         let old = std::mem::replace(&mut Arc::make_mut(&mut self.setup).topics[topic].name, name.to_owned());
@@ -46,6 +48,7 @@ impl World {
         for group in groups {
             let topics = &mut Arc::make_mut(&mut self.setup).groups[group].consumer.topics;
             topics.retain(|own| **own != *old);
+            // Each group needs a topic, too, so one that has no other becomes a placeholder on the new topic.
             if topics.is_empty() || group == stand_in {
                 self.put_stand_in(group, topic);
             } else {
@@ -93,6 +96,7 @@ impl World {
     /// Puts a group that reads one topic at that index, instead of the group that was there.
     pub(super) fn put_group(&mut self, group: GroupIndex, name: &str, topic: TopicIndex) {
         let setup = Arc::make_mut(&mut self.setup);
+        // An index just past the end adds a slot.
         if group.0 == setup.groups.len() {
             setup.add_group_on(name, topic);
             // The scenario's application would bring consumers of its own, for retries and dead letters.

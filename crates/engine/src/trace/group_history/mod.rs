@@ -218,6 +218,7 @@ impl GroupHistory {
     pub(super) fn add(&mut self, event: &Event) {
         let now = event.at;
         match event.fact {
+            // Without a new epoch, the group only waits for a static member, which is no rebalance.
             Fact::GroupState {
                 state: GroupStateName::Reconciling,
                 generation,
@@ -235,6 +236,7 @@ impl GroupHistory {
                 self.enter(GroupStateName::Reconciling, epoch, members, event.id, now);
             }
             Fact::MemberRemoved { consumer, .. } => {
+                // A rebalance that a member leaves does more than form the group.
                 self.end_forming();
                 self.end_all(consumer.number(), SpanEnd::Lost, now);
             }
@@ -285,6 +287,8 @@ impl GroupHistory {
                 Self::MAX_REBALANCES,
             );
             self.rebalanced += 1;
+            // A rebalance only forms the group if the group has never been stable, or if it grows towards the number of
+            // consumers that had started when it first was.
             self.is_forming = self
                 .first_consumers
                 .is_none_or(|first| members > self.most_members && (self.most_members as usize) < first);
@@ -293,6 +297,7 @@ impl GroupHistory {
             }
         }
 
+        // A further consumer has joined, so this rebalance does more than form the group.
         if self.first_consumers.is_some_and(|first| members as usize > first) {
             self.end_forming();
         }
@@ -310,6 +315,7 @@ impl GroupHistory {
             }
         }
         for index in 0..self.members.len() {
+            // During a rebalance, a member with an empty assignment is no longer idle: it waits like the others.
             self.members[index].is_spare &= is_over;
             self.update_activity(index, now);
         }
@@ -322,6 +328,8 @@ impl GroupHistory {
         }
     }
 
+    /// Opens a span in which `node` owns `partition`. If the last owner was another consumer, counts a move for the
+    /// rebalance of that generation.
     fn assigned(&mut self, node: NodeId, partition: PartitionId, generation: u32, now: Micros) {
         let consumer = node.number();
         let mut open = self.open.iter();
@@ -362,6 +370,7 @@ impl GroupHistory {
         self.change(node, now, |member| member.owned += 1);
     }
 
+    /// Closes the span in which `node` has owned `partition`, if one is open.
     fn end(&mut self, node: NodeId, partition: PartitionId, end: SpanEnd, now: Micros) {
         let consumer = node.number();
         let mut open = self.open.iter();

@@ -22,10 +22,10 @@ impl GroupHistory {
         let until = rebalance.until_us.unwrap_or(now);
         let mut stops = Stops::default();
         self.for_each_activity(now, |span, stopped| {
-            let begins = span.from_us >= rebalance.from_us && span.from_us <= until;
-            let had_work = span.activity == MemberActivity::Working && span.from_us < rebalance.from_us;
-            stops.had_work += u32::from(had_work && span.until_us >= rebalance.from_us);
-            if stopped && begins {
+            let begins_in_rebalance = span.from_us >= rebalance.from_us && span.from_us <= until;
+            let worked_before = span.activity == MemberActivity::Working && span.from_us < rebalance.from_us;
+            stops.had_work += u32::from(worked_before && span.until_us >= rebalance.from_us);
+            if stopped && begins_in_rebalance {
                 stops.stopped += 1;
                 stops.longest_us = stops.longest_us.max(span.until_us - span.from_us);
             }

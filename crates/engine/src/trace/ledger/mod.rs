@@ -182,6 +182,7 @@ impl Ledger {
                 self.add_sent(SentLine {
                     producer: event.node,
                     partition: partition.index,
+                    // `add_sent` sets the ordinal.
                     ordinal: 0,
                     key,
                     subject,
@@ -203,6 +204,7 @@ impl Ledger {
                 records,
                 base_offset,
             ),
+            // Only an acknowledgement has a base offset, so the next two pass 0.
             Fact::RecordsFailed {
                 partition,
                 records,
@@ -241,6 +243,8 @@ impl Ledger {
         }
     }
 
+    /// Records the result of a batch of `records` records, from `ordinal` on, in the lane of its producer and
+    /// partition. Its details are kept too if it covers a new record and the list has room.
     fn add_result(
         &mut self,
         column: LedgerColumn,

@@ -94,6 +94,8 @@ impl Merge {
         }
     }
 
+    /// Follows each record from its producer to the merge step. A failure names its records only by their ordinals, so
+    /// the records in flight are kept in a lane for each producer and partition until they are settled.
     pub(super) fn add(&mut self, event: &Event) {
         self.advance(event.at);
         match event.fact {
@@ -156,8 +158,11 @@ impl Merge {
 
     /// Handles a record that a consumer has processed: releases it, holds it, or drops it as a duplicate.
     fn comes(&mut self, subject: KeyId, sequence: u32, now: Micros) {
+        // All of the subject's records up to `done` are released or given up. `above` has the later ones, each with the
+        // time since when it is held, or `None` if it is not expected to arrive.
         let line = grown(&mut self.lines, subject.index());
         if sequence <= line.done {
+            // A record that was given up has come after all.
             if line.given_up.remove(&sequence) {
                 self.metrics.out_of_order += 1;
                 self.metrics.released += 1;
@@ -199,6 +204,7 @@ impl Merge {
         {
             let (sequence, since) = next.remove_entry();
             line.done = sequence;
+            // `since` is when the record was first held, or `None` if it will never arrive.
             match since {
                 Some(since) => self.metrics.release(now.saturating_sub(since)),
                 None => {

@@ -106,15 +106,15 @@ impl<'a> Permissions<'a> {
         if self.allows(operation, resource_type, "hardcode") {
             return true;
         }
-        let own = |is_deny: bool| {
+        let matching_acls = |is_deny: bool| {
             self.authorizer.acls.iter().filter(move |acl| {
                 (acl.resource_type, acl.is_deny) == (resource_type, is_deny)
                     && matches_operation(acl, operation)
                     && self.matches_principal_and_host(acl)
             })
         };
-        let denies = || own(true);
-        let mut allows = own(false);
+        let denies = || matching_acls(true);
+        let mut allows = matching_acls(false);
 
         let is_wildcard = |acl: &Acl| !acl.is_prefixed && *acl.name == *"*";
         // A literal Deny does not cancel a prefixed Allow: the other names with that prefix stay allowed.

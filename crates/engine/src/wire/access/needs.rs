@@ -70,6 +70,8 @@ impl RequestBody {
         self.first_need().into_iter().chain(second).chain(topics)
     }
 
+    /// The first permission that the request needs as a whole, or `None` if it needs none. The helpers name the
+    /// resource: `transaction` asks for Write on a transactional id.
     fn first_need(&self) -> Option<RequiredPermission<'_>> {
         match self {
             Self::Produce(request) => transaction(&request.transaction.as_ref()?.id),
@@ -169,6 +171,8 @@ impl RequestBody {
 }
 
 impl ForwardedRequest {
+    /// The permission that the forwarded admin request needs. The empty name goes with an operation on the cluster,
+    /// which ignores it.
     fn need(&self) -> RequiredPermission<'_> {
         match self {
             Self::CreateTopic(new) => AdminApi::CreateTopics.need(&new.name),

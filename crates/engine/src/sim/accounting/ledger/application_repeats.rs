@@ -29,20 +29,24 @@ impl ApplicationDuplicates {
 
     /// Reads the new records of a partition, up to the first open transaction.
     pub(super) fn read(&mut self, partition: u16, log: &Log) {
-        let (read_to, twice) = grown(&mut self.partitions, partition.into());
+        // `grown` extends the list up to this partition.
+        let (read_to, duplicates) = grown(&mut self.partitions, partition.into());
         let end = log.last_stable(log.end());
         for entry in log.scan_between(*read_to, end) {
-            // A redriven dead letter has headers, and is stored again on purpose.
+            // The ledger audits the topic's own producers. A redriven dead letter has headers, and is stored again on
+            // purpose.
             let is_other = matches!(entry.batch.producer, NodeId::Producer(_)) || !entry.batch.headers().is_empty();
             if is_other || log.is_aborted(&entry) {
                 continue;
             }
             for record in entry.batch.records() {
+                // Both sinks serve only as sets, so their `dedup` flag does not matter. A record counts once, however
+                // often it recurs.
                 if !self.stored.has(record.subject, record.sequence) {
                     self.stored.apply(record.subject, record.sequence, true);
                 } else if !self.twice.has(record.subject, record.sequence) {
                     self.twice.apply(record.subject, record.sequence, true);
-                    *twice += 1;
+                    *duplicates += 1;
                 }
             }
         }

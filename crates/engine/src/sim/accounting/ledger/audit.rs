@@ -57,6 +57,7 @@ impl Audit {
             if let Some((authoritative_replica, log)) = focus.authoritative_replica(id, state)
                 && self.partitions[index].read(authoritative_replica, log)
             {
+                // The log was read again from its start, so the search for duplicates starts over too.
                 self.repeats = ApplicationDuplicates::default();
             }
         }
@@ -87,6 +88,7 @@ impl Audit {
                 .map(|partition_audit| &partition_audit.relayed);
             let missing = acknowledged.without(own.unwrap_or(&identities.expired));
             let stored = self.partitions.iter().map(|partition_audit| &partition_audit.relayed);
+            // A record is not lost if it has expired or is in any partition, and it counts for one partition only.
             let known = std::iter::once(&identities.expired).chain(stored).chain(&counted);
             let lost = known.fold(missing, |missing, known| missing.without(known));
             counted.push(lost);
@@ -151,17 +153,19 @@ impl PartitionAudit {
             .scan_from(self.read_to)
             .filter(|entry| entry.batch.payload().is_none())
         {
+            // The records of applications and systems are identified by their subject and sequence number.
             let NodeId::Producer(number) = entry.batch.producer else {
                 for (_, record) in entry.records().filter(|(offset, _)| *offset >= self.start) {
                     self.relayed.insert(record.subject, record.sequence);
                 }
                 continue;
             };
-            let lane = usize::from(number.saturating_sub(1));
-            if lane >= self.lanes.len() {
-                self.lanes.resize_with(lane + 1, StoredOrdinals::default);
+            // A producer's records are identified by their ordinal: how many it has sent to this partition before.
+            let producer_index = usize::from(number.saturating_sub(1));
+            if producer_index >= self.lanes.len() {
+                self.lanes.resize_with(producer_index + 1, StoredOrdinals::default);
             }
-            let found = &mut self.lanes[lane];
+            let found = &mut self.lanes[producer_index];
             let first = entry.batch.ordinal;
             let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
             for offsets in entry.offset_ranges() {

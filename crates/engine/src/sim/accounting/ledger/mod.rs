@@ -54,6 +54,7 @@ impl Focus<'_> {
     pub(crate) fn absent_records(&self) -> AbsentRecords {
         let audit = self.audited();
         let writes = self.writes();
+        // The records of applications and systems are all included, whether they are absent or not.
         let mut absent = AbsentRecords::default();
         absent
             .named
@@ -67,6 +68,7 @@ impl Focus<'_> {
                 } else if let Some(line) = writes.ledger.line(producer, partition, ordinal) {
                     absent.named.insert(line.subject, line.sequence);
                 } else {
+                    // The ledger keeps the identity of only the first records of a run.
                     absent.unnamed += 1;
                 }
             }
@@ -105,6 +107,7 @@ impl Focus<'_> {
             partitions[index] = [partitions[index], metrics].into_iter().sum();
         }
 
+        // Add the duplicates of applications and systems, which may write the same record again.
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
             grown(&mut partitions, index).outcomes.stored_twice += twice;
         }
@@ -112,6 +115,7 @@ impl Focus<'_> {
             self.add_real_metrics(&mut partitions);
         }
 
+        // Count the records that were acknowledged to applications and systems, and that no partition has any more.
         let lost_relayed = if self.is_deleted() {
             Vec::new()
         } else {
@@ -200,6 +204,7 @@ impl Focus<'_> {
                 sequence: sent.sequence,
                 sent_us: sent.sent_us,
                 offset: offsets.get(&id).copied(),
+                // 0 stands for an event that the trace does not have.
                 event: self.trace.get(event).map_or(0, |event| event.id),
             })
         });
@@ -299,6 +304,7 @@ impl Focus<'_> {
     /// Returns the event that explains a lost record: the election of the leader whose log has another record, or none,
     /// at its offset. With acks=0, where the record was never stored, returns its acknowledgement.
     fn lost_by(&self, id: RecordId) -> Option<EventId> {
+        // `index` is the partition, and `ordinal` counts the records that the producer has sent to it.
         let (index, producer, ordinal) = id;
         let ledger = &self.writes().ledger;
         let sent_us = ledger.line(producer, index, ordinal)?.sent_us;
@@ -333,6 +339,7 @@ impl Focus<'_> {
                 );
                 for ((_, _, ordinal), offset) in offsets.range_mut(from..to) {
                     let there = entry.base_offset + u64::from(ordinal - first);
+                    // An earlier copy wins, and compaction may have removed the record from this batch.
                     *offset = offset.or(entry.record_at(there).map(|_| there));
                 }
             }

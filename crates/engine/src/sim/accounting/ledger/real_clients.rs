@@ -90,6 +90,7 @@ impl PartitionLedger {
         event: EventId,
         log: Option<&Log>,
     ) -> bool {
+        // Two leaders can acknowledge the same offset, so the digest tells their batches apart.
         let key = (offset, digest_of(batch).unwrap_or(0));
         if self.acknowledged.contains_key(&key) {
             return false;
@@ -137,7 +138,8 @@ impl PartitionLedger {
         self.metrics.outcomes.lost = self.lost().map(|(_, own)| u64::from(own.batch.len())).sum();
     }
 
-    /// Reads the leader's log up to its last stable offset.
+    /// Reads the leader's log up to its last stable offset, and notes which records of real clients are stored and
+    /// which are duplicates. `recent` remembers the earlier records, to recognise the duplicates.
     pub(in crate::sim) fn read(
         &mut self,
         partition: PartitionId,
@@ -145,13 +147,13 @@ impl PartitionLedger {
         recent: &mut RecentRecords,
     ) {
         // After a leader change, what was read is valid only as far as its last epoch reaches in this log.
-        let (from, epoch) = self.read_to;
-        let shared = epoch.and_then(|epoch| log.end_offset_for(epoch));
-        let shared = shared.map_or(log.end(), |end| end.end_offset.max(log.start()).min(log.end()));
-        if shared < from {
-            let last_shared = log.entries_between(shared.saturating_sub(1), shared).last();
-            self.truncate(shared, last_shared.map(|last| last.leader_epoch));
-            recent.truncate(partition, shared);
+        let (read_to, epoch) = self.read_to;
+        let epoch_end = epoch.and_then(|epoch| log.end_offset_for(epoch));
+        let valid_to = epoch_end.map_or(log.end(), |end| end.end_offset.max(log.start()).min(log.end()));
+        if valid_to < read_to {
+            let last_valid = log.entries_between(valid_to.saturating_sub(1), valid_to).last();
+            self.truncate(valid_to, last_valid.map(|last| last.leader_epoch));
+            recent.truncate(partition, valid_to);
         }
 
         for entry in log.entries_between(self.read_to.0, log.last_stable(high_watermark)) {

@@ -76,10 +76,13 @@ impl RecentRecords {
         let retried = self.retries.commit(partition, entry);
         retried.iter().for_each(|offset| found(*offset, DuplicateKind::Retry));
         let id = write_id(partition, &entry.batch);
+        // Only the batches of real clients have fingerprints, which are hashes of their records' content.
         let Some(fingerprints) = self.uncommitted.iter_mut().find_map(|map| map.remove(&id)) else {
             return;
         };
 
+        // Equal records within one write are intended. A write is a transaction, or else a batch. The `!` keeps a
+        // batch's hash apart from that of a producer id and an epoch.
         let write = match entry.batch.sequence() {
             Some(own) if entry.batch.transaction().is_some() => hash(own.producer_id, own.epoch.into()),
             _ => hash(entry.base_offset, !u64::from(partition.index)),

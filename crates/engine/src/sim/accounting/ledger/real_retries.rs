@@ -37,6 +37,7 @@ impl RetryTracker {
     /// retry.
     pub(super) fn sent(&mut self, real: &RealWrite) {
         let id = real.id();
+        // A known write was resent unchanged, so its records no longer await a retry.
         if let Some(write) = self.open.get_mut(&id) {
             if std::mem::take(&mut write.is_in_doubt) {
                 self.end_doubt(real);
@@ -47,6 +48,7 @@ impl RetryTracker {
 
         let topic = real.partition.topic;
         let client = real.batch.producer;
+        // The keys of `in_doubt` are `((topic, client, fingerprint), record number)`. Stop if this client has none.
         let of_client = ((topic, client, 0), 0)..=((topic, client, u64::MAX), u64::MAX);
         if self.in_doubt.range(of_client).next().is_none() {
             return;
@@ -76,6 +78,7 @@ impl RetryTracker {
         write.is_in_doubt = true;
         let committed_at = write.committed_at;
         for (index, content) in real.contents() {
+            // All attempts to send one record share a number. A record gets it when it is first in doubt.
             let number = self.attempts.get(&(id, index)).copied().unwrap_or_else(|| {
                 self.last_number += 1;
                 self.attempts.insert((id, index), self.last_number);

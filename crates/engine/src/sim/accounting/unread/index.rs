@@ -110,6 +110,7 @@ impl UnreadIndex {
             }
         }
 
+        // A forwarded record that is not finished is missing if no unread range has it.
         for id in changed {
             if is_open(id) && self.locations(id).next().is_none() {
                 self.missing.insert(id);
@@ -121,6 +122,8 @@ impl UnreadIndex {
 
     /// Updates one partition, and adds the records that have left its range to `changed`.
     fn refresh_range(&mut self, indexed: IndexedRange, range: &UnreadRange, changed: &mut Vec<RecordId>) {
+        // Indexed records are stale if they were read, or if the log may have changed at their offsets. They are
+        // dropped from both ends, and the rest of the range is indexed anew.
         let valid = range.start..indexed.valid_end(range);
         let mut records = indexed.records;
         let is_stale = |(offset, _): &mut (Offset, RecordId)| !valid.contains(offset);

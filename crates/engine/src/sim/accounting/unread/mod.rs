@@ -92,16 +92,20 @@ impl<'w> Focus<'w> {
             .dead_letter_ranges(|name| name.starts_with(DEAD_LETTER_PREFIX), Some(filter))
     }
 
+    /// Returns the part of a partition's log that `group`, which reads it in that `role`, has yet to read. Returns
+    /// `None` if no replica has the log.
     fn unread_range(self, group: &str, role: ConsumerRole, partition: PartitionId) -> Option<UnreadRange<'w>> {
         let world = self.world();
         let (replica, log) = world.authoritative_replica(partition, world.image().partitions.get(&partition)?)?;
         let commit = world.last_commit(group, partition);
+        // This is the committed offset, unless the log has lost the records before it.
         let resumes_at = commit.as_ref().map(|commit| resume_offset(commit, log));
 
         let mut redriven = RedrivenOffsets::default();
         let mut position = None;
         let start = if role == ConsumerRole::DeadLetter {
-            // After a truncation, the listed offsets belong to other records.
+            // A commit's metadata lists the later dead letters that were already sent back. After a truncation, those
+            // offsets belong to other records.
             if let Some(commit) = commit.filter(|commit| Some(commit.offset) == resumes_at) {
                 redriven.add_listed(&commit);
             }
@@ -186,6 +190,7 @@ impl World {
         if let Some((_, group)) = self.group_named(name) {
             return group.offset_and_metadata(id);
         }
+        // A live coordinator that does not know the group has no commit of it.
         if self
             .brokers()
             .any(|broker| self.is_alive(broker.id().into()) && broker.coordinates(name))
@@ -195,6 +200,7 @@ impl World {
 
         let offsets = partition_of(name, OFFSETS_TOPIC, self.image())?;
         let (_, log) = self.authoritative_replica(offsets, self.image().partitions.get(&offsets)?)?;
+        // The newest record for this group and partition decides.
         let entries = log.entries_backwards().filter(|entry| !log.is_aborted(entry));
         for record in entries.flat_map(|entry| entry.batch.coordinator_records().iter().rev()) {
             match record {

@@ -49,6 +49,8 @@ struct Basis {
 }
 
 impl PassedRange<'_> {
+    /// Returns the cursor after the whole range has been read. Its `basis` has all that must stay the same for the
+    /// records read so far to remain valid.
     fn cursor_at_end(&self) -> Cursor {
         // Records from the last stable offset on may still be aborted.
         let readable_end = if self.skips_aborted {
@@ -81,6 +83,8 @@ impl PassedRange<'_> {
 impl PassedIndex {
     /// Brings the index up to date. Once `is_handled` is true for a record, it must stay so.
     pub(crate) fn refresh(&mut self, ranges: &[PassedRange], is_handled: impl Fn(RecordId) -> bool) {
+        // A cursor tells how far a partition has been read. If the part before one has changed, as after a truncation,
+        // start again from nothing.
         let is_valid = |(partition, cursor): (&PartitionId, &Cursor)| {
             let range = ranges.iter().find(|range| range.partition == *partition);
             range.is_some_and(|range| range.continues(cursor))
@@ -101,6 +105,7 @@ impl PassedIndex {
                 .flat_map(LogEntry::records)
                 .filter(|(offset, record)| offsets.contains(offset) && !is_handled(record.id()));
             for (offset, record) in records {
+                // `began` is the offset at which the group started to read.
                 let set = if offset < range.began {
                     &mut self.before_beginning
                 } else {

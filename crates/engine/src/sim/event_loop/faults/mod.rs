@@ -33,6 +33,7 @@ impl World {
         let state = process.state;
         let is_up = process.is_up();
         let is_closing_consumer = process.is_closing_consumer();
+        // `touched` lists the nodes that this step changes. The residents are the nodes in the process.
         let residents = process.residents.iter().map(|resident| resident.node);
         self.touched = self.touched.union(residents.collect());
         if fault == ProcessFault::Stop {
@@ -43,18 +44,21 @@ impl World {
             ProcessFault::Crash if is_up => self.kill(node, ProcessState::Crashed, cause),
             ProcessFault::LoseDisk if state != ProcessState::DiskLost => self.lose_disk(node, cause),
             ProcessFault::PowerCut if state != ProcessState::PoweredOff => self.cut_power(node, cause),
+            // A paused process stops once it resumes.
             ProcessFault::Stop if state == ProcessState::Paused => {
                 self.change(node, |process| process.pending_stop = Some(cause));
             }
             ProcessFault::Stop if state == ProcessState::Running => self.stop(node, cause),
             ProcessFault::Pause if is_up && state != ProcessState::Paused => self.pause(node, cause),
             ProcessFault::Resume if state == ProcessState::Paused => self.resume(node, cause),
+            // A consumer that is closing starts again once it has exited.
             ProcessFault::Start if is_closing_consumer => {
                 self.change(node, |process| process.pending_start = Some(cause));
             }
             ProcessFault::Start if !is_up => self.start_again(node, cause),
             _ => {}
         }
+        // The removal of a broker or a redeployment may have waited for this process to end.
         self.finish_removals();
         self.finish_redeployments();
         self.account_for_availability();
@@ -143,11 +147,14 @@ impl World {
         let stopped = self.trace.record(self.now, node, cause, Fact::ProcessStopped);
         self.mark_dead(node, stopped);
         self.close_sockets(node);
+        // The node drops the state in its memory, as after a clean shutdown.
         self.tell_killed(node, true);
         if self.residents(node).is_empty() {
             self.enter(node, ProcessState::Stopped);
             let pending_start = self.processes.of_mut(node).and_then(|it| it.pending_start.take());
             if let Some(cause) = pending_start {
+                // Only a consumer has a pending start, but the last node to exit may be its relay, which has its
+                // number.
                 self.start_again(NodeId::Consumer(node.number()), cause);
             }
         } else {
@@ -183,6 +190,7 @@ impl World {
         let mut waiting = Vec::from(std::mem::take(&mut process.waiting));
         let pending_stop = process.pending_stop.take();
         self.enter(node, state);
+        // A consumer's counterparts at other message brokers, such as RabbitMQ, resume with it.
         self.share_freeze(node, false, cause);
         for resident in self.residents(node) {
             self.trace.record(self.now, resident, cause, Fact::ProcessResumed);
@@ -203,6 +211,7 @@ impl World {
             cause,
         } in waiting
         {
+            // An earlier input may have ended the node. This one has already arrived, so it opens no new connection.
             if self.processes.reach(node, incarnation, false) == Reachability::Handled {
                 match input {
                     Delivery::ToNode(input) => self.hand_over(node, input, cause),
@@ -226,6 +235,7 @@ impl World {
     fn start_again(&mut self, node: NodeId, cause: EventId) {
         self.enter(node, ProcessState::Running);
         self.restore_power(node);
+        // A consumer that was closed to make its group smaller counts as a member again.
         self.back_in_group(node);
         let Some(process) = self.processes.of_mut(node) else {
             return;
@@ -270,9 +280,11 @@ impl World {
     /// Makes a node that has ended drop the state in its memory. `clean` is true if it has shut down in order.
     fn tell_killed(&mut self, node: NodeId, clean: bool) {
         if let NodeId::Controller(number) = node {
+            // The world keeps the latest metadata, which would otherwise die with the controller.
             self.remember_image(number);
         }
         if let NodeId::Relay(number) = node {
+            // A relay is the producer in a consumer's process. A new one without state replaces it.
             return self.forget_relay(number);
         }
         if let NodeId::Producer(_) = node {
@@ -297,6 +309,7 @@ impl World {
             _ => {}
         }
         if let NodeId::Consumer(number) = node {
+            // Other consumers must not wait behind its calls for the lock of the sink.
             self.release_sink_lock(number);
         }
     }
@@ -363,12 +376,14 @@ impl World {
         let connects = matches!(message, Message::Request(_) | Message::Disconnect(_));
         match (self.processes.reach(to, incarnation, connects), message) {
             (Reachability::Handled, message) => self.hand_over(to, Input::Message { from, message }, cause),
+            // The process is paused, but its operating system still accepts connections.
             (Reachability::Waits, message) => {
                 if let Message::Request(request) = &message {
                     self.accept_connection(to, from, request.channel, cause);
                 }
                 self.wait(to, Input::Message { from, message }, cause);
             }
+            // `Void`: the message is for an earlier incarnation. `Refused`: the node is down, since the event `died`.
             (Reachability::Void | Reachability::Refused(_), Message::Disconnect(channel)) => {
                 self.network.never_heard(from, to, channel);
             }
@@ -376,6 +391,7 @@ impl World {
                 if let Channel::Socket(socket) = request.channel {
                     self.close_external_sockets(to, Some(socket), died);
                 } else if self.network.refuse(from, to, request.channel) {
+                    // Only the first refused request of a connection leads to a disconnect.
                     self.close_connection(to, from, request.channel, died);
                 }
             }
@@ -433,6 +449,7 @@ impl World {
         }
         if let Input::Message { from, message } = &input {
             match (message, to) {
+                // Nothing gets through a real client's connection once the broker has closed it.
                 (Message::Request(_), _) if message.socket().is_some_and(|id| self.is_socket_closed(id)) => return,
                 (Message::Disconnect(channel), _) => self.network.heard(*from, to, *channel),
                 (Message::Request(request), NodeId::Controller(controller)) => {
@@ -452,6 +469,7 @@ impl World {
 
     /// Cuts the network. Messages that are already in flight across the cut are held, too.
     pub(in crate::sim) fn cut(&mut self, from: NodeSet, to: NodeSet) {
+        // A cut affects whole machines, so it includes the nodes that share a process with these.
         let whole_from = self.processes.with_colocated(from);
         let whole_to = self.processes.with_colocated(to);
         self.network.cut(CutView { from, to }, whole_from, whole_to);

@@ -172,6 +172,7 @@ impl Network {
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if crosses(machine, *from, *to) && !faults.is_cut(*from, *to) {
                 released.extend(link.heal(now));
+                // Healing has also removed the link's impairments, so restore those that still apply.
                 faults.apply_to(*from, *to, link);
             }
         }

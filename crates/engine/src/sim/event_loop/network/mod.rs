@@ -72,12 +72,14 @@ impl Network {
         bytes: u32,
         message: &Message,
     ) -> SendOutcome {
+        // The peer may still respond on the closed connection. Its link must drop those responses.
         if let Message::Disconnect(channel) = message {
             self.link(to, from).closed(*channel);
         }
         let link = self.link(from, to);
         match message {
             Message::Request(request) => {
+                // The receiver has closed this connection, and the sender does not know yet.
                 if link.stale.contains(request.channel) {
                     return SendOutcome::Dropped;
                 }

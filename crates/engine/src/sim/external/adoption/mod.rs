@@ -35,12 +35,14 @@ impl World {
 
         let topic = match self.setup.find_topic(name) {
             _ if self.awaits_first_topic() => self.replace_placeholder(name),
+            // A client has created the topic again, so its counts start afresh.
             Some(topic) if self.setup.topics[topic].is_created_by_client => {
                 self.trace.statistics.restart_topic(topic);
                 self.audits[topic] = Audit::default();
                 topic
             }
             None if self.has_capacity_to_draw(name, partitions) && !self.is_of_scenario(name) => {
+                // Use the slot of a deleted topic, or else a new one, or else that of a framework's internal topic.
                 let slot = self.take_over_deleted_topic(name).or_else(|| self.add_topic(name));
                 match slot.or_else(|| self.take_over_framework_topic(name)) {
                     Some(topic) => topic,
@@ -77,6 +79,7 @@ impl World {
         self.topics_wanted().iter().any(|topic| *topic.name == *name)
     }
 
+    /// Renames the setup's only topic, a placeholder, after the first real topic, and gives it a placeholder group.
     fn replace_placeholder(&mut self, name: &str) -> TopicIndex {
         let setup = Arc::make_mut(&mut self.setup);
         name.clone_into(&mut setup.topics[0].name);
@@ -93,12 +96,15 @@ impl World {
         TopicIndex::FIRST
     }
 
+    /// Adds a real client's topic to the setup, without simulated clients. Returns `None` if a limit is reached.
     fn add_topic(&mut self, name: &str) -> Option<TopicIndex> {
         let topic = TopicIndex(self.setup.topics.len());
         if topic.0 >= Limits::MAX_TOPICS {
             return None;
         }
-        let group = self.slot_for_group(true)?;
+        // Each topic needs a group, so it gets a placeholder. That may replace a group without members.
+        let may_replace = true;
+        let group = self.slot_for_group(may_replace)?;
 
         let setup = Arc::make_mut(&mut self.setup);
         let own = setup.topics.add(name);
@@ -108,6 +114,7 @@ impl World {
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         self.sources.push(source);
         self.audits.push(Audit::default());
+        // The topic has no simulated producers to count.
         self.trace.statistics.add_topic(0);
         self.put_stand_in(group, topic);
         self.externals.adopted.groups.retain(|own| *own != group);
@@ -138,9 +145,11 @@ impl World {
         };
         let name = self.dictionary.key_text(key).clone();
         match self.setup.find_group(&name) {
+            // The group reads the topic already, but perhaps only as its placeholder.
             Some(group) if self.trace.statistics.reads(topic, group).is_some() => {
                 self.promote_placeholder_group(group);
             }
+            // The group is known from other topics, and has no simulated consumers.
             Some(group) if self.consumers_of(&name).next().is_none() => {
                 let setup = Arc::make_mut(&mut self.setup);
                 let topics = setup.topics_of(group).into_iter().chain([topic]);
@@ -148,6 +157,8 @@ impl World {
                     topics.map(|own| setup.topics[own].name.as_str().into()).collect();
                 self.trace.statistics.subscribe_later(topic, group);
             }
+            // The group is new, and no share group has its name. In a full setup, it replaces a group without members,
+            // but only if it has members itself.
             None if !self.setup.has_group_called(&name) => {
                 if let Some(group) = self.slot_for_group(self.has_members(&name)) {
                     self.put_group(group, &name, topic);
