@@ -97,6 +97,7 @@ impl<'a> CheckContext<'a> {
     pub(super) fn has_always(&self, node: NodeId, test: impl FnMut(&ProducerConfig) -> bool) -> bool {
         let world = self.world;
         let setup = self.world.setup();
+        // A system writes with the producer config of the service's topic.
         let topic = world
             .topic_of(node)
             .or_else(|| match node {

@@ -103,6 +103,7 @@ impl Script {
 
         // Retry topics, dead-letter topics and internal changelogs inherit `unclean.leader.election.enable` from their
         // group's topic.
+        // A redeployment can add retry topics or a DLQ, so look at the setup after each one, too.
         let setups = setup.deployments().setups;
         for index in setup.group_indexes() {
             if let Some(name) = setup.internal_changelog(index) {
@@ -131,6 +132,7 @@ impl Script {
         };
         let mut coming = setup.commands.clone();
         coming.sort_by_key(|(at, _)| *at);
+        // The next action comes last, so that it can be popped.
         coming.reverse();
         Self {
             coming,
@@ -203,11 +205,13 @@ impl Script {
         }
     }
 
-    /// Records an action that ends or holds up clients.
+    /// Records an action that ends or holds up clients: as `stopped` if they end cleanly, and as `cut_short` if a
+    /// consumer cannot finish its poll. The result only serves `?`, which ignores an action with an unknown target.
     fn note_stop(&mut self, command: &Command, world: &World) -> Option<()> {
         let setup = world.setup();
         let (name, action) = command.split();
-        let ids_of = |node| Some(setup.groups[world.application_of(node)?].ids());
+        // An application's group ids are its own, and those of the groups that read its retry topics and its DLQ.
+        let group_ids_of = |node| Some(setup.groups[world.application_of(node)?].ids());
         let addressed_ids = || Some(setup.groups[setup.addressee(Scope::Group, name)?].ids());
         match action {
             Command::RedeployProducers(_) => {
@@ -219,12 +223,12 @@ impl Script {
                 self.interrupted.extend(addressed_ids()?);
             }
             Command::Process { node, fault } => match fault {
-                ProcessFault::Stop => self.stopped.extend(ids_of(*node)?),
-                ProcessFault::Crash | ProcessFault::Pause => self.cut_short.extend(ids_of(*node)?),
+                ProcessFault::Stop => self.stopped.extend(group_ids_of(*node)?),
+                ProcessFault::Crash | ProcessFault::Pause => self.cut_short.extend(group_ids_of(*node)?),
                 _ => {}
             },
             Command::Stall { consumer, .. } | Command::CrashAfter { consumer, .. } => {
-                self.cut_short.extend(ids_of(NodeId::Consumer(*consumer))?);
+                self.cut_short.extend(group_ids_of(NodeId::Consumer(*consumer))?);
             }
             Command::Poison(rules) if rules.iter().any(|rule| rule.crash) => self.cut_short.extend(addressed_ids()?),
             _ => {}
@@ -233,11 +237,13 @@ impl Script {
     }
 
     /// Records an admin call that lets a topic remove records. Only these calls can name a retry topic or a DLQ.
+    /// `resource` is `topics/orders` for a config, and `orders-0` for a deletion. The result only serves `?`.
     fn note_removal(&mut self, at: Micros, call: AdminCall, resource: &str, fields: &Fields) -> Option<()> {
         match call {
             AdminCall::AlterConfigs => {
                 let retention = &mut self.topics.get_mut(resource.strip_prefix("topics/")?)?.log.retention.0;
                 let asked_us = fields.number(Setting::RETENTION_MS)? * 1_000;
+                // Keep the shortest retention that the topic has ever had.
                 *retention = Some(retention.map_or(asked_us, |before| before.min(asked_us)));
             }
             AdminCall::DeleteRecords => {
@@ -250,9 +256,11 @@ impl Script {
         Some(())
     }
 
-    /// Records which guarantees an action weakens from now on.
+    /// Records which guarantees an action weakens from now on. No later action restores one, because its request may be
+    /// lost: a topic keeps its shortest retention, and every cleanup policy that it has had.
     fn note(&mut self, at: Micros, command: &Command, world: &World) {
         let setup = world.setup();
+        // Find the name of the topic that the action is for, if any.
         let (name, command) = command.split();
         let name = match command {
             Command::Admin { call, resource, value } => {

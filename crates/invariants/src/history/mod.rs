@@ -78,6 +78,7 @@ impl History {
             image_version: (0, 0),
             image_changed: false,
             has_resumed: false,
+            // ELR counts only if the feature is never off (level 0) during the storm.
             eligible_leaders: !levels_of(Feature::EligibleLeaders, setup).contains(&0),
             min_isr: setup.controller.min_insync_replicas.max(1),
         }
@@ -202,6 +203,7 @@ impl History {
     /// Updates the history after a step. `touched` has the nodes that handled an input, and `seen` is the last event
     /// before the step.
     pub(super) fn update(&mut self, world: &World, touched: NodeSet, seen: EventId) {
+        // Forget what holds for one step only, such as that committed records were cut off.
         for change in self.changes.drain(..) {
             if let Some(partition) = self.partitions.get_mut(&change.partition) {
                 partition.cut = false;
@@ -245,8 +247,9 @@ impl History {
 
     /// Passes the events after `seen` to the trackers, and commits the records that a high watermark has passed.
     fn note_events(&mut self, world: &World, seen: EventId) {
-        // A process that was paused may have started or stopped leading within the step.
-        let mut led_in: BTreeMap<(BrokerId, PartitionId), Option<LeaderEpoch>> = BTreeMap::new();
+        // The roles that brokers have taken in this step: a leader's epoch, or `None` for any other role. A process
+        // that was paused may have started or stopped leading within the step.
+        let mut new_roles: BTreeMap<(BrokerId, PartitionId), Option<LeaderEpoch>> = BTreeMap::new();
         for event in world.trace().since(seen) {
             self.numbering.note_event(event, world, &self.partitions);
             self.transactions.note_event(event);
@@ -258,15 +261,16 @@ impl History {
                 Fact::ProcessResumed => self.has_resumed = true,
                 Fact::Sent(sent) if sent.response && sent.api == Api::Fetch => {
                     if let NodeId::Consumer(consumer) = sent.to {
-                        self.note_fetch(world, (broker, consumer), |id| led_in.contains_key(&(broker, id)));
+                        // A stale leader may have served a consumer that restores its state.
+                        self.note_fetch(world, (broker, consumer), |id| new_roles.contains_key(&(broker, id)));
                     }
                 }
-                Fact::BecameLeader { partition, epoch } => _ = led_in.insert((broker, partition), Some(epoch)),
+                Fact::BecameLeader { partition, epoch } => _ = new_roles.insert((broker, partition), Some(epoch)),
                 Fact::BecameFollower { partition, .. } | Fact::BecameLeaderless { partition, .. } => {
-                    led_in.insert((broker, partition), None);
+                    new_roles.insert((broker, partition), None);
                 }
                 Fact::HighWatermarkMoved { partition, to } => {
-                    let leader_epoch = match led_in.get(&(broker, partition)) {
+                    let leader_epoch = match new_roles.get(&(broker, partition)) {
                         Some(epoch) => *epoch,
                         // The broker still has the role that it had before this step.
                         None => {
@@ -279,7 +283,7 @@ impl History {
                     }
                 }
                 Fact::ProcessCrashed | Fact::ProcessStopped | Fact::DiskLost | Fact::BrokerStarted => {
-                    // A process that was paused can delete records and end in one step.
+                    // Note the log start offsets now: a process that was paused can delete records and end in one step.
                     for (id, replica) in world.broker_of(broker).into_iter().flat_map(Broker::replicas) {
                         if let Some(history) = self.partitions.get_mut(&id) {
                             history.note_start(replica, world.now());
@@ -287,7 +291,7 @@ impl History {
                     }
                     // Snapshots of the previous process do not apply to the next one.
                     self.replicas.retain(|(host, _), _| *host != broker);
-                    led_in.retain(|(host, _), _| *host != broker);
+                    new_roles.retain(|(host, _), _| *host != broker);
                 }
                 _ => {}
             }
@@ -299,6 +303,8 @@ impl History {
     fn note_exemption(&mut self, event: &Event, world: &World) {
         match (event.fact, event.node) {
             (Fact::Commanded(_), _) => {
+                // The script tracks what the storm's actions have done so far, and each partition copies its topic's
+                // part.
                 self.script.advance(event.at, world);
                 for (id, partition) in &mut self.partitions {
                     partition.follow(self.script.topic(&partition.topic), id.index, event.at);
@@ -312,6 +318,7 @@ impl History {
                 },
                 _,
             ) => {
+                // The consumer may never read the records before its new position.
                 self.reset_past_start.insert(partition);
             }
             (
@@ -322,6 +329,8 @@ impl History {
                 NodeId::Consumer(number),
             ) => self.note_rebalance_at_heartbeat(world, number),
             (Fact::TopicConfigured { topic }, _) => {
+                // An action has changed `min.insync.replicas`. The durability guarantee is suspended until all replicas
+                // are caught up, and know the metadata up to this offset.
                 let known_at = world.authoritative_image().offset;
                 for (id, partition) in &mut self.partitions {
                     if id.topic == topic && partition.script.sets_minimum {
@@ -340,6 +349,7 @@ impl History {
                 if let Some(history) = self.partitions.get_mut(&partition)
                     && (history.script.enables_unclean || history.script.asks_unclean)
                 {
+                    // The durability guarantee ends for good.
                     history.promise.break_off(Waiver::UncleanElection);
                     self.read_committed(partition, world);
                 }
@@ -406,6 +416,7 @@ impl History {
         if epoch >= history.epoch {
             history.commit(replica, to, self.has_resumed);
         } else {
+            // A stale leader does not know of its successor yet, which must have these records too.
             history.commit_late(replica, to, successor(world, id, history.epoch), self.has_resumed);
         }
         self.read_committed(id, world);
@@ -425,6 +436,7 @@ impl History {
         for entry in history.take_unread() {
             self.numbering.note(id, &entry);
             if history.loss().is_none() {
+                // If the batch is a marker, this is the part of the transaction that it ends.
                 let ended = self.transactions.note(id, &entry);
                 history.removal.note(&entry, ended, world.now());
                 self.offsets.note(&entry, ended);
@@ -442,7 +454,7 @@ impl History {
                 let before = self.replicas.get(&key).copied();
                 // A leader that was paused can propose an ISR change and drop it in one step, which leaves its snapshot
                 // unchanged.
-                if before != Some(now) || self.has_resumed && now.leads {
+                if before != Some(now) || (self.has_resumed && now.leads) {
                     self.replicas.insert(key, now);
                     self.changes.push(ChangedReplica {
                         broker: broker.id(),
@@ -475,9 +487,12 @@ impl History {
                 DurabilityGuarantee::new(self.eligible_leaders, self.min_isr),
             )
         });
+        // Account for the records that the replica has deleted from the start of its log.
         partition.note_start(replica, world.now());
 
         if now.leads {
+            // Two races in Kafka suspend the durability guarantee: a leader drops replicas from an ISR proposal that
+            // the controller may have accepted, or it leads again without knowing that another broker led in between.
             let withdrawn = races::withdrawn(change, world.trace().since(seen));
             let known_at = || world.authoritative_image().offset;
             if !withdrawn.is_empty() {
@@ -492,6 +507,7 @@ impl History {
             if now.epoch >= partition.epoch {
                 partition.epoch = now.epoch;
                 if change.became_leader() {
+                    // If a waiver allows a loss, the history drops the committed records that the new leader lacks.
                     partition.forget_lost(replica);
                 }
             }
@@ -501,7 +517,9 @@ impl History {
         let Some(partition) = self.partitions.get_mut(&id) else {
             return;
         };
+        // Once more, because the deleted records may include those that were just committed.
         partition.note_start(replica, world.now());
+        // Compaction can hide a divergent batch or a transaction marker from a follower. Both are noted as waivers.
         if !now.leads
             && partition.script.log.cleanup.compact
             && let Some(leader) = successor(world, id, now.epoch)
@@ -541,7 +559,9 @@ impl History {
                 .map_or(usize::MAX, |first| first.replicas.len());
             let replicas = replicas_of_first.min(state.replicas.len());
             let effective_min_isr = min_isr.min(u8::try_from(replicas).unwrap_or(u8::MAX));
+            // The guarantee rests on the smallest minimum since all replicas were last caught up.
             partition.promise.lower(effective_min_isr);
+            // There is nothing to restore.
             if partition.promise.is_as_new(effective_min_isr) {
                 continue;
             }
@@ -556,6 +576,7 @@ impl History {
             let is_caught_up = |broker_id: &BrokerId| {
                 let broker = world.broker_of(*broker_id).filter(|broker| is_known(broker));
                 let replica = broker.and_then(|broker| broker.replica(*id));
+                // A replica is `emptied` from the loss of its log until it is complete again.
                 !self.emptied.contains(&(*broker_id, *id))
                     && world.is_running((*broker_id).into())
                     && replica.is_some_and(|replica| partition.is_complete(replica))

@@ -97,6 +97,7 @@ impl SequenceTracker {
         self.note_retries(event);
         let broker = BrokerId(event.node.number());
         match event.fact {
+            // A replica loads a producer snapshot at each start and after each truncation.
             Fact::BrokerStarted => {
                 let replicas = world.broker_of(broker).into_iter().flat_map(Broker::replicas);
                 let ends = replicas.map(|(partition, replica)| ((broker, partition), replica.log.end()));
@@ -115,6 +116,7 @@ impl SequenceTracker {
                 ordinal,
                 ..
             } => {
+                // The retry's cause is the response, which tells which broker has refused the batch.
                 let response = world.trace().get(event.cause);
                 let refuser = response.map(|response| BrokerId(response.node.number()));
                 let batch = (event.node, ordinal);
@@ -131,6 +133,7 @@ impl SequenceTracker {
                 ordinal,
                 ..
             } => {
+                // If the failed batch is stored after all, it was its retry that was refused as too old.
                 let is_failed_batch =
                     |entry: &LogEntry| (entry.batch.producer, entry.batch.ordinal) == (event.node, ordinal);
                 let mut replicas = world.brokers().filter_map(|broker| broker.replica(partition));
@@ -185,7 +188,8 @@ impl SequenceTracker {
         let later = &batches[index + 1..];
 
         let offset_in = |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(0);
-        // A snapshot keeps only the last batch of a producer, and compaction can remove an earlier one.
+        // A snapshot keeps only the last batch of a producer, so this batch is gone if the next one was in the log when
+        // the replica last loaded a snapshot. Compaction can remove an earlier batch too.
         let is_replaced = |next: &&LogEntry| {
             next.base_offset < offset_in(&self.loaded_at)
                 || history.script.log.cleanup.compact && history.may_have_removed(offset, world.now())
@@ -214,23 +218,27 @@ impl SequenceTracker {
             return Follows::Directly;
         };
         let known = self.producers.entry((partition, entry.batch.producer)).or_default();
+        // A leader that has restarted with an empty log knows no producer from before that offset. `numbers` are the id
+        // and epoch of the producer's last batch.
         let knows_from = self.knows_from.get(&(partition, entry.leader_epoch));
-        let is_unknown = known.numbers.is_some() && knows_from.is_some_and(|from| known.last_offset < *from);
+        let leader_has_forgotten = known.numbers.is_some() && knows_from.is_some_and(|from| known.last_offset < *from);
         known.last_offset = entry.base_offset;
 
         let numbers = Some((sequence.producer_id, sequence.epoch));
         let mut may_repeat = false;
         if known.numbers == numbers {
-            known.unchecked |= is_unknown;
+            known.unchecked |= leader_has_forgotten;
         } else {
             // The batch begins a new producer epoch, which uses up the rejections before it.
             let refused_later = known.refused.split_off(&entry.base_offset);
+            // In each of these cases the producer can have sent stored records again, with new sequence numbers.
             may_repeat = known.unchecked
                 || !known.refused.is_empty()
                 || known.was_too_old
                 || known.renumbered.contains(&entry.batch.ordinal);
-            known.unchecked =
-                sequence.base != 0 && (is_unknown || known.numbers.is_none_or(|(id, _)| id != sequence.producer_id));
+            // A leader accepts any first sequence number from a producer id that it does not know.
+            known.unchecked = sequence.base != 0
+                && (leader_has_forgotten || known.numbers.is_none_or(|(id, _)| id != sequence.producer_id));
             known.numbers = numbers;
             known.refused = refused_later;
         }

@@ -237,6 +237,7 @@ impl PartitionHistory {
         let new = leader.log.entries_from(end);
         for entry in new.take_while(|entry| entry.end_offset() <= high_watermark) {
             let batch = &entry.batch;
+            // Compaction may have removed whole batches, which leaves a gap, or some records of a batch.
             let is_whole = batch.marker().is_some() || batch.len() == batch.offsets();
             if entry.base_offset > end || !is_whole {
                 unseen.get_or_insert(end);
@@ -252,6 +253,7 @@ impl PartitionHistory {
             self.unseen.get_or_insert(offset);
             let log = &self.script.log;
             if was_paused && (log.cleanup.compact || log.retention.0.is_some() || log.retention_bytes.0.is_some()) {
+                // The history can no longer tell a removed record from a lost one, so losses are waived from now on.
                 self.promise.break_off(Waiver::Paused);
             }
         }
@@ -280,6 +282,7 @@ impl PartitionHistory {
     /// unless a waiver allows the loss.
     pub(super) fn forget_lost(&mut self, leader: &Replica) {
         let Some(why) = self.promise.waiver() else { return };
+        // The number of committed batches, from the first, that the leader has or may have removed.
         let agreed = self.agreed_with(leader);
         // The leader may also have divergent records at offsets that its predecessor had deleted. If its cleaner has
         // removed them, its leader epochs still show this: in its log, the epoch of our batch ends before that offset.
@@ -321,6 +324,7 @@ impl PartitionHistory {
 
         // `delete-records` needs no other reason. After that offset, retention must allow each batch in turn.
         let mut allowed = self.deleted_before.max(self.asked_before.min(start));
+        // `retention.bytes` allows a deletion if enough bytes remain after the batch, so first compute the log's size.
         let size = |entry: &LogEntry| u64::from(entry.batch.size_bytes());
         let uncommitted = replica.log.entries_from(self.committed_end());
         let bytes_in_history: u64 = self

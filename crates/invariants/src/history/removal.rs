@@ -26,13 +26,15 @@ enum Key {
     Text(KeyId),
     Offset(GroupId, PartitionId),
     /// The key of a whole group, transactional id or member. A record with this key also replaces the records of all
-    /// its `TransactionPart` keys.
+    /// its `Part` keys.
     Whole(GroupId, Option<MemberId>),
     /// The key of one kind of record of a consumer group, or of one of its members.
     Part(GroupId, Option<MemberId>, &'static str),
 }
 
 impl Key {
+    /// Returns the compaction key of the record at `index` in the batch, or `None` if it has no key. In the internal
+    /// topics, a `Whole` is a group, a member or a transactional id, and a `Part` is one kind of record about it.
     fn from_record(entry: &LogEntry, index: usize) -> Option<Self> {
         use CoordinatorRecord::{Consumer, GroupTombstone, Metadata, Offset, OffsetTombstone, Transaction};
         let Some(record) = entry.batch.coordinator_records().get(index) else {
@@ -64,9 +66,11 @@ impl Removal {
     /// that it ends.
     pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&TransactionPart>, now: Micros) {
         let batch = &entry.batch;
+        // Markers and tombstones expire, and the cleaner cannot have seen them before they were committed.
         if batch.is_control() || batch.records().iter().any(Record::is_tombstone) {
             self.committed_us.insert(entry.base_offset, now);
         }
+        // The keys of a transaction replace earlier records only once it commits.
         if batch.transaction().is_none() {
             self.note_keys(entry);
         }
@@ -109,14 +113,15 @@ impl Removal {
         if !log.cleanup.compact || is_young {
             return false;
         }
-        let is_later = |key: &Key| self.latest.get(key).is_some_and(|at| *at > entry.offset_at(index));
+        let has_later_record = |key: &Key| self.latest.get(key).is_some_and(|at| *at > entry.offset_at(index));
+        // A later record about a whole group or member, such as its tombstone, also replaces all its parts.
         let is_replaced = |key: Key| match &key {
             Key::Part(id, member, _) => {
                 let wholes = [None, member.clone()].map(|member| Key::Whole(id.clone(), member));
-                is_later(&key) || wholes.iter().any(is_later)
+                has_later_record(&key) || wholes.iter().any(has_later_record)
             }
-            Key::Whole(id, Some(_)) => is_later(&key) || is_later(&Key::Whole(id.clone(), None)),
-            _ => is_later(&key),
+            Key::Whole(id, Some(_)) => has_later_record(&key) || has_later_record(&Key::Whole(id.clone(), None)),
+            _ => has_later_record(&key),
         };
         self.is_aborted(entry)
             || Key::from_record(entry, index).is_none_or(is_replaced)

@@ -17,7 +17,8 @@ impl History {
     }
 
     /// Marks the consumer's group if a stale leader that lacks committed records has served its fetch during a state
-    /// restore. `has_learned` tells whether the broker has got a new role for a partition earlier in this step.
+    /// restore. `has_learned` tells whether the broker has got a new role for a partition earlier in this step, so that
+    /// the replica's recorded state is out of date.
     pub(super) fn note_fetch(
         &mut self,
         world: &World,
@@ -29,6 +30,7 @@ impl History {
             return;
         };
         let config = app.consumer().config();
+        // Without a changelog, the state is restored from the input topic.
         let source = app.config().changelog.as_ref().or(config.topics.first());
         let is_short = self.topic(source.map_or("", |topic| topic)).any(|(id, history)| {
             let is_awaited = |store: &StateStore| store.partition.index == id.index && !store.is_restored;

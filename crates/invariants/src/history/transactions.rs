@@ -87,6 +87,7 @@ impl Transactions {
             }
             Fact::CallReturned { .. } => _ = self.awaited.remove(&event.node),
             Fact::Disconnected { from } if self.awaited.get(&event.node) == Some(&from) => {
+                // The client's request may now end up in a later transaction.
                 self.late.insert(event.node);
             }
             _ => {}
@@ -124,7 +125,7 @@ impl Transactions {
 
         let part = self.open.remove(&(partition, producer_id))?;
         // A coordinator resends a marker if it gets no response. The duplicate can arrive after the next transaction
-        // has begun.
+        // has begun. It then differs from the decision in progress, and the producer's clients are noted as `late`.
         let decision = self.coordinated.get(&producer_id).and_then(|(_, decision)| *decision);
         if !self.bumps_epochs && decision != Some(marker.commit) {
             let clients = self.producer_ids.iter().filter(|(_, id)| *id == producer_id);

@@ -23,6 +23,7 @@ struct Acknowledged {
 }
 
 impl Invariant for Rule {
+    /// Checks that each acknowledged batch is committed, and that each new leader has all of them.
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             self.note(event, moment)?;
@@ -32,7 +33,8 @@ impl Invariant for Rule {
             let Some(history) = moment.history.partition(change.partition) else {
                 continue;
             };
-            // A leader of an older epoch need not have records that were committed later.
+            // A leader of an older epoch need not have records that were committed later. Nor need any leader, once the
+            // partition's durability guarantee (its promise) is waived.
             if change.now.epoch < history.epoch() || !moment.applies(history.promise().waiver()) {
                 continue;
             }

@@ -28,9 +28,11 @@ fn check_group(group: &Group, moment: &CheckContext) -> Result<(), InvariantErro
     let image = moment.world.authoritative_image();
     let mut seen: Vec<PartitionId> = Vec::new();
     for (node, _, assigned) in group.members() {
-        let is_unknown = node == NodeId::User;
-        let lost_member = || {
-            if is_unknown {
+        // A replayed member has this placeholder as its node until its own record is replayed. If `__consumer_offsets`
+        // may have lost that record, its subscription cannot be checked.
+        let is_node_unknown = node == NodeId::User;
+        let loss_waiver = || {
+            if is_node_unknown {
                 moment.history.group_loss(group.id(), moment.world)
             } else {
                 None
@@ -44,14 +46,14 @@ fn check_group(group: &Group, moment: &CheckContext) -> Result<(), InvariantErro
             }
             let name = || moment.name_of(*partition);
             // A new active controller may have older metadata than the brokers.
-            let is_known = || {
+            let is_on_a_broker = || {
                 moment
                     .world
                     .brokers()
                     .any(|broker| broker.replica(*partition).is_some())
             };
-            let exists = image.partitions.contains_key(partition) || is_known();
-            let is_subscribed = || moment.world.subscribes(node, partition.topic) || !moment.applies(lost_member());
+            let exists = image.partitions.contains_key(partition) || is_on_a_broker();
+            let is_subscribed = || moment.world.subscribes(node, partition.topic) || !moment.applies(loss_waiver());
             if !exists || !is_subscribed() {
                 let message = format!("{node} has {} in {}, which is not to be had", name(), group.id());
                 return Err(InvariantError::new(message));

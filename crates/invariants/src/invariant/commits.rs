@@ -73,6 +73,7 @@ impl Commits {
                     NodeId::Broker(number),
                 ) => {
                     let name = moment.world.dictionary().key_text(name);
+                    // A stale coordinator is late: it reports commits that its successor has loaded long ago.
                     for (broker, group) in coordinated(moment, number).filter(|(_, group)| group.id() == name) {
                         if group.committed(partition) == Some(offset) && !self.is_late(moment, broker, group.id()) {
                             commits.extend(self.take(moment, group.id(), (partition, offset), event.id));
@@ -82,6 +83,7 @@ impl Commits {
                 (Fact::CoordinatorLoaded { .. }, NodeId::Broker(number)) => {
                     for (broker, group) in coordinated(moment, number) {
                         if !self.is_late(moment, broker, group.id()) {
+                            // A loaded offset below the known one comes from a commit that was never reported.
                             commits.extend(self.loaded_rewinds(moment, group, event.id));
                         }
                     }
@@ -114,6 +116,7 @@ impl Commits {
             partition,
             offset,
             before,
+            // The offset may go back if this commit was requested before the last one, from another broker.
             overtaken: last.is_some_and(|(before, last)| offset < before && overtaken(moment.world, event, last)),
             was_reset: self.may_be_reset(group, partition),
             event,
@@ -233,6 +236,7 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
         }
     }
 
+    // Otherwise the request is among the causes of the commit itself.
     if requests.is_empty() {
         let chain = std::iter::successors(Some(committed), |event| trace.get(event.cause));
         requests.extend(chain.take(STEPS).find_map(as_commit_request).map(|(asked, _)| asked));

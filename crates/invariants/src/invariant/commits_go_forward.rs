@@ -23,7 +23,7 @@ pub(super) struct Rule {
     commits: Commits,
     /// The position that an application was set to, if it differs from the committed offset. The entry is removed when
     /// a commit reaches the position, or when a member starts from the committed offset.
-    from: BTreeMap<(GroupId, PartitionId), Offset>,
+    position: BTreeMap<(GroupId, PartitionId), Offset>,
     /// The partitions whose log was truncated under a consumer. The consumer still commits its old position, and then
     /// goes back.
     truncated: BTreeSet<(GroupId, PartitionId)>,
@@ -34,7 +34,7 @@ pub(super) struct Rule {
     set_to: BTreeMap<(GroupId, PartitionId), (Offset, EventId)>,
     /// The position that an application was set to before the last one, if it was higher. A commit of that position may
     /// still be in flight.
-    left: BTreeMap<(GroupId, PartitionId), Offset>,
+    earlier_position: BTreeMap<(GroupId, PartitionId), Offset>,
     /// The offset from which an application continues after it may have put back the rest of a committed poll.
     put_back: BTreeMap<(GroupId, PartitionId), Offset>,
 }
@@ -54,12 +54,14 @@ impl Rule {
 
         // The new position, or `None` if it is the committed offset.
         let (partition, offset) = match event.fact {
+            // After a truncation, the application first finishes the records that it has polled. It has gone back once
+            // the processed offsets stop rising.
             Fact::RecordProcessed { partition, offset, .. } if !self.processed_since.is_empty() => {
                 let key = (group.clone(), partition);
                 let last = self.processed_since.get_mut(&key).and_then(|last| last.replace(offset));
                 if last.is_some_and(|last| offset <= last) {
                     self.processed_since.remove(&key);
-                    self.from.insert(key, offset);
+                    self.position.insert(key, offset);
                 }
                 return;
             }
@@ -71,6 +73,7 @@ impl Rule {
             Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {
                 (partition, Some(offset))
             }
+            // An application that commits ahead of its work continues from its first unprocessed record.
             Fact::PartitionPaused { partition, .. } | Fact::SoughtBack { partition, .. } => {
                 let processed = processed(group, event.node, moment);
                 match processed.into_iter().find(|(owned, _)| *owned == partition) {
@@ -88,10 +91,10 @@ impl Rule {
         }
         match offset {
             None => {
-                self.from.remove(&key);
+                self.position.remove(&key);
             }
             Some(offset) => {
-                let from = self.from.entry(key.clone()).or_insert(offset);
+                let from = self.position.entry(key.clone()).or_insert(offset);
                 if offset < *from {
                     // The application may already have committed its previous position, such as an offset
                     // beyond the log end.
@@ -100,7 +103,7 @@ impl Rule {
                 }
                 let before = self.set_to.insert(key.clone(), (offset, event.id));
                 if let Some((before, _)) = before.filter(|(before, _)| offset < *before) {
-                    self.left.insert(key, before);
+                    self.earlier_position.insert(key, before);
                 }
             }
         }
@@ -109,11 +112,12 @@ impl Rule {
     /// Whether the commit is allowed: it goes forward, or back at most to a position that the application was set to.
     fn is_right(&mut self, commit: &Commit) -> bool {
         let key = (commit.group.clone(), commit.partition);
-        let from = self.from.get(&key).copied().filter(|from| *from <= commit.offset);
+        // The position that the application was set to, unless the commit goes back even further.
+        let from = self.position.get(&key).copied().filter(|from| *from <= commit.offset);
         let goes_back = commit.before.is_some_and(|before| commit.offset < before);
-        if !goes_back && self.left.get(&key) == Some(&commit.offset) {
-            // This commit is unrelated to the application's current position.
-            self.left.remove(&key);
+        if !goes_back && self.earlier_position.get(&key) == Some(&commit.offset) {
+            // This commit was still in flight when the application was set back, and is unrelated to its new position.
+            self.earlier_position.remove(&key);
             return true;
         }
 
@@ -125,6 +129,7 @@ impl Rule {
             self.truncated.remove(&key);
         }
 
+        // An application that commits ahead of its work may have gone back to its first unprocessed record.
         let was_put_back = self
             .put_back
             .get(&key)
@@ -135,8 +140,9 @@ impl Rule {
 
         // After one commit from the new position, that position allows no further step back.
         if !is_before_seek && from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from)) {
-            self.from.remove(&key);
+            self.position.remove(&key);
         }
+        // An overtaken commit was sent before the previous one, but to another broker.
         !goes_back || was_truncated || was_put_back || commit.overtaken || from.is_some()
     }
 }
@@ -177,11 +183,13 @@ impl Invariant for Rule {
             self.note(event, moment);
         }
         for commit in self.commits.of_step(moment) {
+            // The invariant is waived if the coordinator has lost records. `applies` also counts every check.
             let applies = moment.applies(moment.history.commit_waiver(&commit.group, moment.world));
             if self.is_right(&commit) {
                 continue;
             }
             if commit.was_reset {
+                // An administrator's reset allows one step back, which this commit uses up.
                 self.commits.excuse(&commit);
             } else if applies {
                 let name = moment.name_of(commit.partition);

@@ -18,6 +18,7 @@ pub(super) struct Rule {
 impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
+            // An action can move a group beyond the end of the log. A commit up to that position is waived below.
             if let Fact::PositionSet {
                 partition,
                 offset,
@@ -37,6 +38,7 @@ impl Invariant for Rule {
                 .partition(partition)
                 .map_or(0, PartitionHistory::committed_end);
             let was_set = offset > end && self.set_to.get(&partition).is_some_and(|set_to| offset <= *set_to);
+            // The check is also waived if the partition was allowed to lose committed records.
             let waiver = moment.history.loss(partition).or(was_set.then_some(Waiver::Moved));
             if moment.applies(waiver) && offset > end {
                 let name = moment.name_of(partition);

@@ -110,6 +110,7 @@ impl Invariant for Rule {
                     ..
                 } => {
                     let reading = self.readings.entry((event.node, partition)).or_default();
+                    // Records that were polled before the consumer noticed a truncation are still processed.
                     if offset < reading.continued_at {
                         continue;
                     }
@@ -120,11 +121,15 @@ impl Invariant for Rule {
                         epoch: reading.epoch,
                     };
                     let before = reading.last.replace(now);
+                    // The log must still have the previous record, unless both were fetched from a log that is now
+                    // replaced.
                     if let Some(before) = before.filter(|before| before.offset + 1 == offset) {
                         compare(event, partition, now, moment, |history| {
                             has(history, before) == Some(false) && !reading.is_of_former_log(history)
                         })?;
                     }
+                    // After a start from a committed offset, the record before it must not be of a later epoch than the
+                    // commit.
                     if let Some((_, epoch)) = reading.resumed.take().filter(|(at, _)| *at == offset && offset > 0) {
                         compare(event, partition, now, moment, |history| {
                             history

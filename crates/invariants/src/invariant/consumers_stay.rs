@@ -16,6 +16,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     if !moment.events().any(|event| is_about_an_end(event.fact)) {
         return Ok(());
     }
+    // Count the check for the coverage report.
     moment.count();
     for errors in moment.world.fatal_errors() {
         let NodeId::Consumer(number) = errors.node else {
@@ -48,6 +49,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             }
             _ => continue,
         };
+        // Without a waiver, nothing explains the error.
         if moment.applies(waiver) {
             return Err(InvariantError::new(format!(
                 "{} has ended: {:?}",

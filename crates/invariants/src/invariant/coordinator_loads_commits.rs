@@ -20,7 +20,8 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             continue;
         };
 
-        // The offsets that the coordinator may have loaded although they are not committed yet.
+        // The offsets that the coordinator may have loaded although they are not committed yet: those in uncommitted
+        // batches, and those of transactions that an uncommitted marker ends.
         let uncommitted: Vec<_> = replica.log.entries_from(history.committed_end()).collect();
         let has_uncommitted_marker =
             |id| (uncommitted.iter()).any(|entry| entry.batch.marker().is_some_and(|own| own.producer_id == id));
@@ -32,6 +33,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             .collect();
 
         for (group, partition, committed) in moment.history.offsets().all() {
+            // Skip the groups of other coordinators, and waive the check if this log may have lost records.
             if partition_of(group, OFFSETS_TOPIC, broker.image()) != Some(log) || !moment.applies(history.loss()) {
                 continue;
             }

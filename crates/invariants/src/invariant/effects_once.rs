@@ -26,6 +26,7 @@ impl GroupInvariant for Rule {
             }
         }
         let Some(event) = last else { return Ok(()) };
+        // Count the check for the coverage report.
         moment.count();
         let SinkMetrics { applied, repeated, .. } = focus.sink();
         let records = self.processed.len() as u64;

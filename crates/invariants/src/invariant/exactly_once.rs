@@ -35,6 +35,8 @@ pub(crate) fn results_of<'a>(
     focus: Focus<'a>,
 ) -> impl Iterator<Item = RecordId> {
     let is_own = focus.application_of(entry.batch.producer) == Some(focus.group);
+    // If `output` also has records from elsewhere, the subject of a result is that of its input, tagged with a `source`
+    // name. Keep only the results with this tag, and remove it.
     let source = focus.setup().source_name(focus.group, focus.topic, output);
     let records = entry.batch.records().iter();
     let texts = focus.world().dictionary();

@@ -12,6 +12,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     let image = moment.world.authoritative_image();
     let last_may_stay = !moment.history.has_eligible_leaders();
     for (id, state) in image.partitions.iter() {
+        // Count the check for the coverage report.
         moment.count();
         let fenced = |broker| image.brokers.get(broker).is_none_or(|state| state.fenced);
         let may_stay = last_may_stay && state.isr.len() == 1;

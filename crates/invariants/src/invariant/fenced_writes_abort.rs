@@ -9,8 +9,8 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     let transactions = moment.history.transactions();
     let bump = u16::from(transactions.may_bump_epochs());
     let committed = transactions.ended.iter().filter(|(_, marker)| marker.commit);
-    let mut promised = committed.filter(|(part, _)| moment.applies(transactions.coordinator_loss(part.producer_id)));
-    match promised.find(|(part, marker)| part.epoch() + bump < marker.epoch) {
+    let mut not_waived = committed.filter(|(part, _)| moment.applies(transactions.coordinator_loss(part.producer_id)));
+    match not_waived.find(|(part, marker)| part.epoch() + bump < marker.epoch) {
         Some((part, marker)) => Err(InvariantError::new(format!(
             "a batch of pid {} with the epoch {}, at or after {}@{}, is committed by a marker with the epoch {}",
             part.producer_id,

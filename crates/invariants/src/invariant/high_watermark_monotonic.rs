@@ -8,6 +8,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for change in moment.changes() {
         let Some(before) = change.before else { continue };
         let same_leader = before.leads && change.now.leads && before.epoch == change.now.epoch;
+        // There is no waiver, so `applies` is always true. It only counts the check for the coverage report.
         if same_leader && moment.applies(None) && change.now.high_watermark < before.high_watermark {
             return Err(InvariantError::new(format!(
                 "the high watermark of {} at its leader {} has gone back from {} to {}",

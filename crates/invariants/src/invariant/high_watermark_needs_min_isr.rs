@@ -55,11 +55,12 @@ impl Invariant for Rule {
                 continue;
             };
             let topic = image.topics.get(&change.partition.topic);
-            let wanted = topic
+            // The topic's value overrides the cluster's dynamic default, which overrides the brokers' static one.
+            let configured = topic
                 .and_then(|topic| topic.min_insync_replicas)
                 .or(image.configs.min_insync_replicas())
                 .unwrap_or(self.min_isr);
-            let effective = usize::from(wanted).min(state.replicas.len());
+            let effective = usize::from(configured).min(state.replicas.len());
             moment.count();
             if (change.now.isr.len() as usize) < effective {
                 return Err(InvariantError::new(format!(

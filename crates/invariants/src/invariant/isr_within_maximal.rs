@@ -23,20 +23,23 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         .try_for_each(|(id, state)| compare(id, state, moment))
 }
 
+/// Checks that the controller's ISR is within the leader's maximal ISR: its own, plus the replicas that it has
+/// proposed.
 fn compare(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Result<(), InvariantError> {
     let Some(leader) = state.leader else { return Ok(()) };
     let Some(replica) = moment.replica(leader, id) else {
         return Ok(());
     };
     // A standby controller may have older metadata than the leader.
-    let is_past = state.partition_epoch < replica.partition_epoch();
-    if !replica.is_leader() || replica.leader_epoch != state.leader_epoch || is_past {
+    let is_controller_behind = state.partition_epoch < replica.partition_epoch();
+    if !replica.is_leader() || replica.leader_epoch != state.leader_epoch || is_controller_behind {
         return Ok(());
     }
     let maximal = replica.maximal_isr().unwrap_or_default();
     let beyond: BrokerSet = (state.isr.iter().copied())
         .filter(|broker| !maximal.contains(*broker))
         .collect();
+    // Kafka has a race in which a leader drops replicas from a proposal that the controller has already accepted.
     let history = moment.history.partition(id);
     let withdrawn = history
         .map(|history| history.withdrawn_by(leader, replica))

@@ -38,6 +38,7 @@ impl Invariant for Rule {
                     }),
                     _,
                 ) => {
+                    // A key that was sent to an explicit partition is exempt from then on.
                     self.given.insert(key);
                     continue;
                 }
@@ -61,6 +62,7 @@ impl Invariant for Rule {
             let current_count = partition_ids.filter(|id| id.topic == partition.topic).count();
             let current_count = u32::try_from(current_count).unwrap_or(u32::MAX).max(initial_count);
 
+            // The producer may not know of added partitions yet, so it can have hashed with any count so far.
             let mut candidates = (initial_count..=current_count)
                 .filter_map(|count| partition_for_key(ignores_keys, &class, text, count))
                 .peekable();

@@ -72,12 +72,15 @@ impl GroupInvariant for Rule {
                     _,
                 ) => self.disturb(partition, moment),
                 (Fact::PositionSet { partition, .. }, node) => {
+                    // A second position in a partition may lead the group to read records again. `disturb` exempts the
+                    // partition from the check.
                     let group = moment.world.group_of(node).cloned();
                     if group.is_some_and(|group| !self.read.insert((group, partition))) {
                         self.disturb(partition, moment);
                     }
                 }
                 (Fact::RecordProcessed { partition, offset, .. }, _) => {
+                    // A retry record is ordered by its place in the original topic.
                     let Some((key, index, original_offset)) = origin(moment, partition, offset) else {
                         continue;
                     };

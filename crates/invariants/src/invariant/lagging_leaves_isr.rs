@@ -31,6 +31,7 @@ impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         let now = moment.world.now();
         for event in moment.events() {
+            // A leader could not shrink its ISRs while it was paused or down, so its clocks start again.
             if matches!(event.fact, Fact::ProcessResumed | Fact::BrokerStarted) {
                 self.behind
                     .retain(|(leader, _), _| partitura_engine::base::NodeId::from(*leader) != event.node);
@@ -50,7 +51,10 @@ impl Invariant for Rule {
                     continue;
                 }
 
+                // Count this as a case that the invariant has checked.
                 moment.count();
+                // The leader checks its ISRs every half of `replica.lag.time.max.ms`, so it may take that long to
+                // notice. It gets one more millisecond as a margin.
                 let (known_lagging, since) = *self.behind.entry((leader, id)).or_insert((lagging, now));
                 if known_lagging != lagging {
                     self.behind.insert((leader, id), (lagging, now));

@@ -28,6 +28,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         .try_for_each(|(id, state)| candidates_have_all(id, state, moment))
 }
 
+/// Checks that a new leader has all committed batches, unless a later epoch has already replaced it.
 fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &CheckContext) -> Result<(), InvariantError> {
     let (Some(history), Some(replica)) = (moment.history.partition(id), moment.replica(leader, id)) else {
         return Ok(());
@@ -35,8 +36,8 @@ fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &CheckContext) -> R
     if replica.leader_epoch < history.epoch() || !moment.applies(history.promise().waiver()) {
         return Ok(());
     }
-    let agreed = history.agreed_with(replica);
-    match history.committed().get(agreed) {
+    let agreed_batches = history.agreed_with(replica);
+    match history.committed().get(agreed_batches) {
         Some(missing) => Err(InvariantError::new(format!(
             "{leader} leads {} in epoch {} without {}..{}, which was committed in epoch {}",
             moment.name_of(id),
@@ -49,6 +50,8 @@ fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &CheckContext) -> R
     }
 }
 
+/// Checks that each replica in the ISR or the ELR has all committed records. One that has lost records with its disk or
+/// in a power cut (`is_emptied`) is excused until it has caught up.
 fn candidates_have_all(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Result<(), InvariantError> {
     let Some(history) = moment.history.partition(id) else {
         return Ok(());

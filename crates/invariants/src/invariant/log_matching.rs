@@ -26,6 +26,8 @@ impl Invariant for Rule {
             let Some(history) = moment.history.partition(id) else {
                 continue;
             };
+            // Committed records were just lost, in a way that Kafka allows. `None` exempts each replica until it has
+            // matched again.
             if history.was_cut() {
                 let of_partition = self.matched.iter_mut().filter(|((_, partition), _)| *partition == id);
                 of_partition.for_each(|(_, matched)| *matched = None);
@@ -39,11 +41,14 @@ impl Invariant for Rule {
                 .matched
                 .entry((broker, id))
                 .or_insert((!may_have_lost).then_some(0));
+            // After a loss, a replica that changes its epoch or is in an old one may have records of a deposed leader.
             let is_new_epoch = change.before.is_none_or(|before| before.epoch != change.now.epoch);
             if may_have_lost && (is_new_epoch || change.now.epoch < history.epoch()) {
                 *matched = None;
             }
             let waiver = if matched.is_none() { history.loss() } else { None };
+            // This only counts the check as applied or waived. An exempt replica is still compared, to see when it
+            // matches.
             moment.applies(waiver);
 
             // Checks only new records, and those that replaced truncated ones.
@@ -75,11 +80,13 @@ fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Opti
         if entry.end_offset() > below {
             break;
         }
-        // A replica may become leader before a fetch response has told it the old leader's log start offset. Batches of
-        // the same epoch must still match.
+        // A divergent batch is also tolerated where another replica has deleted the records, because a replica may
+        // become leader before a fetch response has told it the old leader's log start offset. Batches of the same
+        // epoch must still match.
         let is_left_over = |committed: &LogEntry| {
             entry.base_offset < history.deleted_before() && entry.leader_epoch != committed.leader_epoch
         };
+        // A batch that the history lacks is accepted only if the checker has missed some committed records.
         let same = history
             .committed_at(entry.base_offset)
             .map_or(history.unseen().is_some(), |committed| {

@@ -45,7 +45,8 @@ impl GroupInvariant for Rule {
             }
         }
 
-        // Nothing is released early.
+        // Nothing is released early: each sequence number up to the released one has either reached the merge step, or
+        // been given up.
         for event in moment.events() {
             let Fact::RecordProcessed { subject, .. } = event.fact else {
                 continue;
@@ -57,12 +58,12 @@ impl GroupInvariant for Rule {
                 continue;
             };
             let sequences = 1..released_to.saturating_add(1);
-            let came = self
+            let came_ranges = self
                 .came
                 .get(&subject)
                 .into_iter()
                 .flat_map(|came| came.common(&sequences));
-            let came: u64 = came.map(|stretch| u64::from(stretch.end - stretch.start)).sum();
+            let came: u64 = came_ranges.map(|range| u64::from(range.end - range.start)).sum();
             if came + given_up != u64::from(released_to) {
                 let name = moment.world.dictionary().key_text(subject);
                 let message = format!(

@@ -63,6 +63,7 @@ impl Rule {
 
         let is_new_leader = controller.role() == QuorumRole::Leader && controller.epoch() != last_led_epoch;
         if is_new_leader {
+            // A new leader must have all committed records. `agreed` is the index of the first one that it lacks.
             let agreed = self
                 .committed
                 .iter()

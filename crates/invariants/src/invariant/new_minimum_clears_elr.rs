@@ -21,13 +21,15 @@ impl Invariant for Rule {
         for controller in moment.world.controllers().filter(has_acted) {
             let image = controller.image();
             for (id, topic) in image.topics.iter() {
-                let now = topic.min_insync_replicas;
-                let before = self.minimums.insert((controller.epoch(), *id), now);
+                let minimum = topic.min_insync_replicas;
+                // Only a change within one controller epoch is checked.
+                let before = self.minimums.insert((controller.epoch(), *id), minimum);
                 // A controller that was paused handles many inputs in one step, and may fence a broker after the change.
                 let is_resumed = || moment.events().any(|event| event.fact == Fact::ProcessResumed);
-                if before.is_none_or(|before| before == now) || is_resumed() {
+                if before.is_none_or(|before| before == minimum) || is_resumed() {
                     continue;
                 }
+                // This counts the check as applied, for the coverage of the storms.
                 moment.count();
                 if let Some((partition, state)) = image.partitions_of(*id).find(|(_, state)| !state.elr.is_empty()) {
                     let name = moment.name_of(partition);

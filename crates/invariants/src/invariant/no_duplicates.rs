@@ -12,6 +12,8 @@ pub(super) struct Rule(Sequences<Intervals>);
 
 impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
+        // This runs for each newly committed batch. Ordinals number the records of one producer in one partition, and
+        // `stored` has those committed so far. `add` returns how many are new.
         self.0.check(moment, |stored, partition, entry| {
             let first = entry.batch.ordinal;
             let records = entry.batch.len();

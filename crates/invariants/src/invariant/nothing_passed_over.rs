@@ -27,13 +27,13 @@ pub(super) struct Rule {
     done: BTreeMap<(GroupId, PartitionId), Intervals>,
     /// The original partition and offset of each record that a consumer has forwarded to another topic, until the
     /// record is stored there.
-    from: BTreeMap<(NodeId, KeyId, u32), Vec<(PartitionId, Offset)>>,
+    forwarded_from: BTreeMap<(NodeId, KeyId, u32), Vec<(PartitionId, Offset)>>,
     /// The records that each exactly-once application has processed or forwarded in its open transaction.
     in_transaction: BTreeMap<u8, Vec<(PartitionId, Offset)>>,
 }
 
 impl Rule {
-    fn mark(&mut self, group: &GroupId, partition: PartitionId, from: Offset, to: Offset) {
+    fn mark_handled(&mut self, group: &GroupId, partition: PartitionId, from: Offset, to: Offset) {
         let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
         let done = self.done.entry((group.clone(), partition)).or_default();
         done.add(narrow(from)..narrow(to));
@@ -53,7 +53,7 @@ impl Rule {
             let work = self.in_transaction.entry(node.number()).or_default();
             work.push((partition, offset));
         } else {
-            self.mark(group, partition, offset, offset + 1);
+            self.mark_handled(group, partition, offset, offset + 1);
         }
     }
 
@@ -62,7 +62,7 @@ impl Rule {
         let work = self.in_transaction.remove(&consumer).unwrap_or_default();
         if commits && let Some(group) = moment.world.group_of(NodeId::Consumer(consumer)) {
             for (partition, offset) in work {
-                self.mark(group, partition, offset, offset + 1);
+                self.mark_handled(group, partition, offset, offset + 1);
             }
         }
     }
@@ -99,6 +99,7 @@ impl Invariant for Rule {
                 (Fact::TransactionEnding { commit }, NodeId::Relay(number)) => {
                     self.end_transaction(number, commit, moment);
                 }
+                // A restart aborts the open transaction.
                 (Fact::ConsumerStarted, NodeId::Consumer(number)) => self.end_transaction(number, false, moment),
                 _ => {}
             }
@@ -109,8 +110,11 @@ impl Invariant for Rule {
                 Fact::RecordProcessed { partition, offset, .. } => {
                     self.finish((event.node, group), partition, offset, moment);
                 }
-                Fact::RecordSkipped { partition, offset, .. } => self.mark(group, partition, offset, offset + 1),
-                Fact::OffsetsSkipped { partition, from, to } => self.mark(group, partition, from, to),
+                Fact::RecordSkipped { partition, offset, .. } => {
+                    self.mark_handled(group, partition, offset, offset + 1);
+                }
+                Fact::OffsetsSkipped { partition, from, to } => self.mark_handled(group, partition, from, to),
+                // A record that is forwarded to another topic is handled only once it is stored there.
                 Fact::RecordSentOn {
                     partition,
                     offset,
@@ -118,11 +122,11 @@ impl Invariant for Rule {
                     sequence,
                     ..
                 } => {
-                    let from = self.from.entry((event.node, subject, sequence)).or_default();
+                    let from = self.forwarded_from.entry((event.node, subject, sequence)).or_default();
                     from.push((partition, offset));
                 }
                 Fact::RecordStoredOn { subject, sequence, .. } => {
-                    let from = self.from.get_mut(&(event.node, subject, sequence));
+                    let from = self.forwarded_from.get_mut(&(event.node, subject, sequence));
                     if let Some(from) = from
                         && !from.is_empty()
                     {
@@ -138,16 +142,17 @@ impl Invariant for Rule {
                     is_resent: false,
                     ..
                 } => {
-                    let from = self.from.entry((event.node, subject, sequence)).or_default();
+                    let from = self.forwarded_from.entry((event.node, subject, sequence)).or_default();
                     from.retain(|origin| *origin != (partition, offset));
                 }
                 // Unfinished records are lost with the process.
-                Fact::ConsumerStarted => self.from.retain(|(node, ..), _| *node != event.node),
+                Fact::ConsumerStarted => self.forwarded_from.retain(|(node, ..), _| *node != event.node),
+                // A reset or a seek excuses the offsets below it, but only as far as the group may legitimately skip.
                 Fact::PositionSet {
                     partition,
                     offset,
                     why: PositionWhy::Reset | PositionWhy::Seek,
-                } => self.mark(group, partition, 0, offset.min(may_skip_to(group, partition, moment))),
+                } => self.mark_handled(group, partition, 0, offset.min(may_skip_to(group, partition, moment))),
                 _ => {}
             }
         }
@@ -167,8 +172,9 @@ impl Invariant for Rule {
             if !commit.was_reset {
                 return Err(broken);
             }
+            // Take the commit for the reset that an administrator has requested. That may skip records.
             self.commits.excuse(&commit);
-            self.mark(&commit.group, commit.partition, 0, commit.offset);
+            self.mark_handled(&commit.group, commit.partition, 0, commit.offset);
         }
         Ok(())
     }

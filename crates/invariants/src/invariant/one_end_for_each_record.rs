@@ -74,6 +74,7 @@ impl Rule {
             }
         }
 
+        // The record may be from a poll before the position was last set.
         if let Some(in_hand) = self.in_hand.get_mut(&(node, partition)).filter(|next| **next == offset) {
             *in_hand += 1;
             return Ok(());
@@ -110,12 +111,16 @@ impl Rule {
     }
 
     /// Follows the position of a consumer that finishes records in order, and checks each record that it finishes.
+    /// `next` has the offset that it must finish next. When the position is set, the consumer may still finish what it
+    /// polled before, which `in_hand` follows until the next poll.
     fn note(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
         match fact {
             Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {
                 if let Some(before) = self.next.insert((node, partition), offset) {
                     self.in_hand.insert((node, partition), before);
                 }
+                // The gaps (offsets without a record) found so far belong to the records in hand. The log may have
+                // others by now.
                 let own = (node, partition, 0)..=(node, partition, Offset::MAX);
                 self.gaps_in_hand.retain(|gap, _| !own.contains(gap));
                 self.gaps_in_hand.extend(self.gaps.extract_if(own, |_, _| true));
@@ -181,6 +186,7 @@ impl Rule {
                 }
                 return Ok(());
             }
+            // The record did not reach its retry topic or the DLQ, so it must be finished once more.
             Fact::ForwardFailed {
                 partition,
                 offset,
@@ -249,6 +255,8 @@ impl Invariant for Rule {
             if matches!(event.fact, Fact::RecordProcessed { .. } | Fact::RecordSkipped { .. }) {
                 moment.count();
             }
+            // The settings are remembered for each process, because after a redeployment the world has those of its
+            // successor.
             if matches!(event.fact, Fact::ConsumerStarted) {
                 self.processes.remove(&event.node);
             }

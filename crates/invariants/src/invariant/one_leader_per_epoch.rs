@@ -19,6 +19,7 @@ impl Invariant for Rule {
             let epoch = change.now.epoch;
             let broker = change.broker;
             let first = *self.leaders.entry((id, epoch)).or_insert(broker);
+            // Count the check for the storm's coverage.
             moment.count();
             if first != broker {
                 let partition = moment.name_of(id);

@@ -34,6 +34,7 @@ impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
         for event in moment.events() {
             match event.fact {
+                // A coordinator that loads existing groups has taken them over.
                 Fact::CoordinatorLoaded { partition, groups: 1.. } => _ = self.moved.insert(partition),
                 // The group's generations start over. That also happens if a coordinator had responded from a
                 // generation that was written but never committed, as Kafka's does for a `SyncGroup` in a stable group
@@ -91,6 +92,7 @@ impl Rule {
         let earlier_owner = before
             .filter(|(given_in, owner)| *given_in == generation && *owner != event.node)
             .map(|(_, owner)| owner);
+        // The check is waived if the group's log has lost committed records, because generations can then repeat.
         if !moment.applies(moment.history.group_loss(group, moment.world)) {
             return Ok(());
         }
@@ -111,8 +113,9 @@ impl Rule {
         moment: &CheckContext,
         group: &GroupId,
         (partition, generation): (PartitionId, u32),
-        but: NodeId,
+        new_owner: NodeId,
     ) -> Option<NodeId> {
+        // A new coordinator may reuse the number of a generation, so equal numbers prove nothing after a move.
         if self.has_moved(group, moment) {
             return None;
         }
@@ -121,10 +124,11 @@ impl Rule {
                 && consumer.owned().any(|owned| owned.partition == partition)
                 && !consumer.is_giving_up(partition)
         };
+        // A consumer that is not in `members` belongs to a deleted group with the same id.
         let is_member = |node: NodeId| self.members.contains(&(group.clone(), node)) && moment.world.is_alive(node);
         let others = moment.world.consumers_of(group);
         let mut others = others.map(|(number, consumer)| (NodeId::Consumer(number), consumer));
-        let other = others.find(|(node, consumer)| *node != but && owns(consumer) && is_member(*node));
+        let other = others.find(|(node, consumer)| *node != new_owner && owns(consumer) && is_member(*node));
         other.map(|(node, _)| node)
     }
 }

@@ -30,6 +30,8 @@ impl Invariant for Rule {
         if !moment.world.setup().broker.is_secured {
             return Ok(());
         }
+        // Keep each list of ACLs that a broker has had, with the time until which it applied. The current one has no
+        // end.
         for broker in moment.touched_brokers() {
             let lists = self.applied.entry(broker.id()).or_default();
             let acls = &broker.image().acls;
@@ -48,6 +50,7 @@ impl Invariant for Rule {
             {
                 moment.count();
                 let lists = self.applied.get(&access.broker).into_iter().flatten();
+                // Any list that has applied since the request can have been sent may have allowed it.
                 let mut lists = lists.filter(|(_, until_us)| *until_us >= access.since_us);
                 let operation = access.operation;
                 let topic = history.topic();
@@ -106,7 +109,9 @@ impl Rule {
             Fact::Sent(sent) if matches!(sent.api, Api::Fetch | Api::ShareFetch) => match (event.node, sent.to) {
                 (NodeId::Broker(_), NodeId::Broker(_)) => None,
                 (NodeId::Broker(broker), client) => {
-                    let answer = (
+                    // A response belongs to the oldest pending fetch. Keep its broker and the time at which it was
+                    // sent.
+                    let request = (
                         BrokerId(broker),
                         self.pending_fetches.get_mut(&(client, BrokerId(broker)))?.pop_front()?,
                     );
@@ -114,8 +119,8 @@ impl Rule {
                         return None;
                     }
                     let partition = sent.partition?;
-                    self.responses.insert(event.id, answer);
-                    (sent.error == ErrorCode::None).then(|| read(answer, client, partition))
+                    self.responses.insert(event.id, request);
+                    (sent.error == ErrorCode::None).then(|| read(request, client, partition))
                 }
                 (client, broker) => {
                     let asked = self.pending_fetches.entry((client, BrokerId(broker.number())));
@@ -123,7 +128,7 @@ impl Rule {
                     None
                 }
             },
-            // The event of a response names only its first partition.
+            // The event of a response names only its first partition. The consumer's own events cover the others.
             Fact::RecordsFetched { partition, .. } => {
                 Some(read(*self.responses.get(&event.cause)?, event.node, partition))
             }

@@ -17,7 +17,8 @@ impl GroupInvariant for Rule {
                 continue;
             };
             let processed = focus.reads().about(subject).processed;
-            let (total, _) = focus.reads().total_about(subject);
+            // The application keeps a partial count for each consumer and key. `total` is their sum.
+            let (total, _partial_counts) = focus.reads().total_about(subject);
             moment.count();
             if total != processed {
                 let name = moment.world.dictionary().key_text(subject);

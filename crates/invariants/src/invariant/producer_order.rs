@@ -12,6 +12,8 @@ pub(super) struct Rule(Sequences<u32>);
 
 impl Invariant for Rule {
     fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
+        // The closure gets each newly committed batch. A batch's ordinal counts the records that its producer sent to
+        // the partition before it, and `next` is the lowest ordinal that may still follow.
         self.0.check(moment, |next, partition, entry| {
             let first = entry.batch.ordinal;
             if first < *next {

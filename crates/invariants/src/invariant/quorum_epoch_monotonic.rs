@@ -28,6 +28,8 @@ impl Invariant for Rule {
 }
 
 impl Rule {
+    /// Records that controller `number` has taken `role` in `epoch`. Fails if its epoch goes back, if it follows in an
+    /// epoch that it has led, or if the epoch already has another leader.
     fn note(&mut self, number: u8, epoch: QuorumEpoch, role: QuorumRole) -> Result<(), InvariantError> {
         if let Some(before) = self.epochs.insert(number, epoch).filter(|before| *before > epoch) {
             return Err(InvariantError::new(format!(

@@ -35,6 +35,7 @@ impl GroupInvariant for Rule {
         for event in moment.events() {
             match event.fact {
                 Fact::Commanded(CommandFact::Redrive(_)) if !self.was_redriving => {
+                    // Notes where each partition of the DLQ starts as the redrive begins.
                     self.begin(focus);
                     self.was_redriving = true;
                 }

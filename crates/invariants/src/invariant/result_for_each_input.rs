@@ -75,10 +75,10 @@ impl Rule {
     /// Records which inputs need no result: those that the policy, a reset or a `seek()` has skipped.
     fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
         let group = focus.group();
-        let skips = group.application.policy != FailurePolicy::Stop && !group.application.has_dead_letters();
+        let policy_skips = group.application.policy != FailurePolicy::Stop && !group.application.has_dead_letters();
         for event in moment.events() {
             match event.fact {
-                Fact::RecordSkipped { subject, sequence, .. } if skips && focus.is_of_group(event) => {
+                Fact::RecordSkipped { subject, sequence, .. } if policy_skips && focus.is_of_group(event) => {
                     self.skipped.insert((subject, sequence));
                 }
                 Fact::PositionSet { partition, offset, why } if focus.is_of_group(event) => {
@@ -89,6 +89,8 @@ impl Rule {
                     let starts_at_latest =
                         consumer.is_some_and(|own| own.config().auto_offset_reset == Some(OffsetSpec::Latest));
                     let may_skip = starts_at_latest && matches!(why, PositionWhy::Reset | PositionWhy::Seek);
+                    // The records before the new position are never checked if the consumer starts at the end of the
+                    // log, or if an action has moved the group.
                     if may_skip || moment.history.script().has_moved(group.name()) {
                         let next = self.next.entry(partition).or_default();
                         *next = offset.max(*next);
@@ -124,6 +126,7 @@ impl GroupInvariant for Rule {
             return Ok(());
         }
 
+        // Collect the committed results, and then the inputs that are owed one because a commit has passed them.
         for (part, _) in transactions.ended.iter().filter(|(_, marker)| marker.commit) {
             self.committed.extend(written_in(part, moment, focus));
         }
@@ -137,6 +140,8 @@ impl GroupInvariant for Rule {
         }
 
         for (partition, offset, record) in std::mem::take(&mut self.owed) {
+            // The stage is the index in the retry chain. A record is finished once it has a result in each output, or
+            // was forwarded to a later stage.
             let stage = stage(partition, moment, focus).map_or(0, |(stage, _)| stage);
             let is_committed = |written| self.committed.contains(&(written, record));
             let is_open = |written| {
@@ -151,6 +156,7 @@ impl GroupInvariant for Rule {
                 continue;
             }
             let is_removed = !has_result && moment.may_have_removed(partition, offset);
+            // `applies` counts the check, and is false if there is a waiver.
             if moment.applies(waiver.or(is_removed.then_some(Waiver::Removed))) && !has_result {
                 let partition = moment.name_of(partition);
                 let message = format!("{name} has committed {partition}@{offset}, and no result for it");

@@ -37,6 +37,8 @@ impl Rule {
     fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
         for event in moment.events() {
             match event.fact {
+                // Retention has deleted a consumer's position. The reset that follows can go back, because a new
+                // leader's log can start earlier than the old one's.
                 Fact::PositionDeleted { partition, offset, .. }
                     if focus.is_of_group(event) && moment.may_have_removed(partition, offset) =>
                 {
@@ -49,6 +51,7 @@ impl Rule {
                 } if focus.is_of_group(event) && self.deleted.get(&partition).is_some_and(|was| offset < *was) => {
                     self.gone_back.insert(partition);
                 }
+                // A dead letter was redriven to the retry topic. That has no transaction, so it can be repeated.
                 Fact::RecordSentOn {
                     partition,
                     offset,
@@ -86,6 +89,7 @@ impl Rule {
         focus: Focus,
     ) -> Result<(), InvariantError> {
         let occurrences = self.inputs.get(&record).map_or(&[][..], Vec::as_slice);
+        // An occurrence in the input counts if it is committed, unless it is aborted and the group skips it.
         let is_read = |(id, offset): &&(PartitionId, Offset)| {
             let history = moment.history.partition(*id);
             history.is_some_and(|own| {
@@ -95,6 +99,7 @@ impl Rule {
         };
         let inputs = occurrences.iter().filter(is_read).count() + self.redriven_again.get(&record).unwrap_or(&0);
 
+        // The check is waived if a log that it depends on has lost records, or if a reset has moved the consumer back.
         let waiver_of_occurrence = |(id, _): &(PartitionId, Offset)| {
             waiver(*id, moment.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
         };

@@ -11,6 +11,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             continue;
         };
         let name = || moment.name_of(change.partition);
+        // The checker sees each record when it is committed, so one that it has never seen was removed before that.
         if let Some(offset) = history.unseen()
             && history.loss().is_none()
         {

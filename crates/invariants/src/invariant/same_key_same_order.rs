@@ -72,10 +72,13 @@ impl GroupInvariant for Rule {
             if is_redriven {
                 continue;
             }
+            // Only the first time that the group handles a record counts.
             let Some((producer, key, sent)) = self.sent.remove(&record) else {
                 continue;
             };
 
+            // `sent` is the event id of the `send()`, so it gives the order of sending. `last` is the latest `send()`
+            // of this key whose record the group has handled.
             let last = self.last.entry((partition, producer, key)).or_insert((sent, offset));
             let (last_sent, last_offset) = *last;
             let is_late = sent < last_sent;
@@ -92,6 +95,7 @@ impl GroupInvariant for Rule {
                     .any(|stored_offset| moment.may_have_removed(partition, stored_offset))
             };
             let waiver = waiver(moment, focus, partition, producer);
+            // `applies` counts the check for the coverage report, and returns whether no waiver excuses it.
             if moment.applies(waiver.or_else(|| (is_late && is_removed()).then_some(Waiver::Removed))) && is_late {
                 let group = focus.group().name();
                 let name = moment.name_of(partition);
@@ -108,6 +112,7 @@ impl GroupInvariant for Rule {
     }
 }
 
+/// Returns why the order of this producer's records in the partition is not guaranteed, or `None` if it is.
 fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
     let group = focus.group();
     let history = moment.history;
@@ -122,7 +127,9 @@ fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer:
     let is_unordered = history.numbering().may_be_unordered(partition, producer);
     (!is_promised)
         .then_some(Waiver::Settings)
+        // An action has moved the group's offsets.
         .or(history.script().has_moved(group.name()).then_some(Waiver::Moved))
+        // The partition has lost records, or has missed a transaction marker.
         .or(history.transaction_waiver(partition))
         .or(is_unordered.then_some(Waiver::ForgottenBatch))
 }

@@ -23,10 +23,13 @@ impl<T: Default> Sequences<T> {
         for (id, entry, follows) in &moment.history.numbering().committed {
             let producer = entry.batch.producer;
             let remembered = self.0.entry((*id, producer)).or_default();
+            // The first known exception that applies: idempotence was off at some time, the partition has lost records,
+            // or the batch need not continue the earlier ones, as in a new epoch.
             let waiver = (!moment.has_always(producer, ProducerConfig::is_idempotent))
                 .then_some(Waiver::Settings)
                 .or(moment.history.loss(*id))
                 .or((*follows != Follows::Directly).then_some(Waiver::ForgottenBatch));
+            // This is true without a waiver, and counts the check as applied or waived.
             if moment.applies(waiver) {
                 check(remembered, *id, entry).map_err(InvariantError::new)?;
             } else {

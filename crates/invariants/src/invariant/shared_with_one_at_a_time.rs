@@ -42,6 +42,7 @@ impl Rule {
         let NodeId::ShareConsumer(number) = fact.member else {
             return Ok(()); // The record was acquired under an earlier leader.
         };
+        // Members are numbered from 1.
         let index = usize::from(number).saturating_sub(1);
         let Some(group) = self.group_of.get(index).copied() else {
             return Ok(());
@@ -51,10 +52,12 @@ impl Rule {
             let key = (event.node, group, fact.partition, offset);
             match fact.step {
                 ShareStep::Acquired => {
+                    // An entry of `None` is a record that was delivered before, and that no member holds now.
                     if let Some(Some(other)) = self.held.insert(key, Some(fact.member)) {
                         return Err(format!("offset {offset} goes to {}, and {other} has it", fact.member));
                     }
                     let done = self.done.get(&(group, fact.partition));
+                    // `applies` is false if the partition has a waiver for the loss of committed records.
                     let has_lost = !moment.applies(moment.history.loss(fact.partition));
                     let may_come_again = has_lost || !leads(moment, event.node, fact.partition);
                     if done.is_some_and(|done| done.contains(narrow(offset))) && !may_come_again {

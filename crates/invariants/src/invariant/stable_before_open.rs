@@ -10,12 +10,13 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for part in moment.history.transactions().open() {
         let id = part.partition;
         let first = part.first_offset();
+        // Counts the check, and returns `false` if it is waived.
         let applies = || {
             let history = moment.history.partition(id);
             let is_deleted = history.is_some_and(|history| history.deleted_before() > first);
             moment.applies((moment.history.transaction_waiver(id)).or(is_deleted.then_some(Waiver::Removed)))
         };
-        let open = || {
+        let describe_open = || {
             format!(
                 "the transaction of pid {} is open from {}@{first}",
                 part.producer_id,
@@ -32,7 +33,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             if applies() && stable > first {
                 return Err(InvariantError::new(format!(
                     "{}, and {} says that {stable} is stable",
-                    open(),
+                    describe_open(),
                     change.broker
                 )));
             }
@@ -46,7 +47,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             {
                 return Err(InvariantError::at(
                     event.id,
-                    format!("{}, and {} has processed {offset}", open(), event.node),
+                    format!("{}, and {} has processed {offset}", describe_open(), event.node),
                 ));
             }
         }

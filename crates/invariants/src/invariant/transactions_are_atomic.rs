@@ -14,6 +14,7 @@ use partitura_engine::log::TransactionState::{CompleteAbort, CompleteCommit};
 pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     let transactions = moment.history.transactions();
     let waiver = |part: &TransactionPart| moment.history.marker_waiver(part);
+    // A part is a transaction's records in one partition. `applies` counts a check, and is false if it is waived.
     for (part, marker) in &transactions.ended {
         if moment.applies(waiver(part)) && !transactions.is_decided(part.partition, *marker) {
             let name = moment.name_of(part.partition);
@@ -30,6 +31,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
     for state in completed {
         // With `transaction.version` 2, the coordinator has already bumped the epoch when it completes a transaction.
         let last_epoch = state.epoch.saturating_sub(transactions.may_bump_epochs().into());
+        // Look for records of the completed transaction, or of an earlier one, that still have no marker.
         let mut open = transactions.open();
         let open = open.find(|part| part.producer_id == state.producer_id && part.epoch() <= last_epoch);
         if moment.applies(open.map_or(transactions.coordinator_loss(state.producer_id), waiver))

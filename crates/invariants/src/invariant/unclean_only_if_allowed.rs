@@ -25,6 +25,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             continue;
         };
         let script = moment.history.script().topic(&topic.name);
+        // The setting must have been on at some time in the run, and the topic must not override it with `false` now.
         let is_enabled = script.enables_unclean && topic.unclean != Some(false);
         if !(is_enabled || script.asks_unclean && is_commanded(event, moment)) {
             let name = moment.name_of(partition);

@@ -55,6 +55,7 @@ impl Applications {
         Some(applications)
     }
 
+    /// Sometimes switches the storm's main group to `group.protocol=consumer`, with random settings.
     fn protocol(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         if !draw.percent(40) {
@@ -74,6 +75,7 @@ impl Applications {
         groups.consumer_assignment_interval_us = draw.one_of(&[0, 100_000, 1_000_000]);
     }
 
+    /// Draws how the storm's main group commits, whether its sink ignores duplicates, and its `auto.offset.reset`.
     fn commits(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         let is_slow = setup.network.client.latency_us + setup.network.client.jitter_us > 3_000;
@@ -97,6 +99,7 @@ impl Applications {
         }
     }
 
+    /// Draws how the storm's main group handles records that fail.
     fn failures(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         let application = &mut setup.stormy_group_mut().application;
@@ -164,6 +167,7 @@ impl Applications {
                 (Command::FailurePercent(percent), Command::FailurePercent(0))
             }
             2 => {
+                // `None` redrives all dead letters.
                 let redrive = Command::Redrive(None);
                 (redrive.clone(), redrive)
             }
@@ -173,7 +177,8 @@ impl Applications {
         if self.draw.percent(70) {
             faults.push((until, ends));
         }
-        // It comes on top of the failure, so that attempts fail while they wait for the lock.
+        // A lock or a delay in the sink comes on top of the failure, so that attempts fail while they wait. The random
+        // `at` decides whether there is one, and how long it is.
         if at.is_multiple_of(3) {
             faults.push((at, Command::SinkLock(1_000 + at % 100_000)));
         }
@@ -182,6 +187,7 @@ impl Applications {
         }
     }
 
+    /// Draws the rules that make records fail: those of one key, and sometimes the one at an offset.
     fn poison(&mut self) -> Vec<Poison> {
         let mut rules = vec![Poison {
             what: PoisonTarget::Key(format!("key-{}", self.draw.small(1, 8))),
@@ -229,7 +235,7 @@ impl Applications {
         };
         faults.push((at, resize(0)));
         let reset = match to {
-            // One reset in eight deletes the group.
+            // One reset in eight deletes the group: a quarter go to an offset, and half of the offsets are odd.
             ResetTo::Offset { offset, .. } if offset % 2 == 1 => Command::DeleteGroup { group: group.clone() },
             to => Command::ResetOffsets {
                 group: group.clone(),
@@ -281,7 +287,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
     let mut relief = Vec::new();
     let mut may_end_consumers = false;
     for (_, command) in faults {
-        let (name, command) = command.split();
+        let (addressee, command) = command.split();
         let ends = match command {
             Command::Downstream { down: true } => Command::Downstream { down: false },
             Command::SinkLock(1..) => Command::SinkLock(0),
@@ -292,11 +298,12 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
                 Command::Poison(Vec::new())
             }
             _ => {
+                // This asks whether the fault revokes a permission or a password.
                 may_end_consumers |= super::permissions::ending(command).is_some();
                 continue;
             }
         };
-        let ends = name.map_or(ends.clone(), |name| ends.given_to(name));
+        let ends = addressee.map_or(ends.clone(), |addressee| ends.given_to(addressee));
         if !relief.contains(&ends) {
             relief.push(ends);
         }

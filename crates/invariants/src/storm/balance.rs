@@ -48,15 +48,17 @@ pub(super) fn may_reset_after_abort(focus: Focus, checker: &Checker) -> bool {
 /// Returns the waiver, if any, under which a record may be lost in a retry topic, in the DLQ, or after its redrive.
 pub(super) fn may_lose_retries(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let has_all_acks = focus.setup().retry_producer(focus.group).acks == Acks::All;
+    // `group_so_far` yields all settings that the group has had during the run.
     let commits_before_ack = focus.group_so_far().any(|group| group.application.commits_before_ack);
     if commits_before_ack || !has_all_acks || may_reset_after_abort(focus, checker) {
         return Some(Waiver::Settings);
     }
-    let side = focus
+    // The group's retry topics and its DLQ.
+    let side_topics = focus
         .group_so_far()
         .flat_map(GroupSetup::side_roles)
         .map(|role| focus.topic_for(role));
-    let topics: Vec<String> = side.chain([focus.topic().name.clone()]).collect();
+    let topics: Vec<String> = side_topics.chain([focus.topic().name.clone()]).collect();
     let history = checker.history();
     let has_removed = |topic: &String| {
         history

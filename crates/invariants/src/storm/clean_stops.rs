@@ -22,7 +22,9 @@ pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String>
         return None;
     }
     let balance = focus.balance()?;
+    // A commit before processing can skip records without any fault of the stop, so that many are tolerated.
     let max_unread = max_skipped_by_failed_commits(focus) + checker.history().max_dropped_at_heartbeats(group);
+    // `applies` is false if there is a waiver, and counts the check either way.
     let is_wrong = checker.applies("clean-stops-lose-nothing", waiver(focus, checker))
         && (balance.lost > 0 || balance.never_read > max_unread);
     is_wrong.then(|| format!("{group} has lost records, or left them unread: {balance:?}"))
@@ -51,6 +53,7 @@ fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
             && !group.application.retries_start_at_latest
             && group.consumer.auto_offset_reset == Some(OffsetSpec::Earliest)
     };
+    // `_so_far` gives every version of the settings that the run has had.
     let has_all_acks = focus.producer_so_far().all(|producer| producer.acks == Acks::All);
     if !has_all_acks || !focus.group_so_far().all(is_careful) {
         return Some(Waiver::Settings);
@@ -68,6 +71,7 @@ fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
         return Some(Waiver::Settings);
     }
 
+    // An action that has moved a group's positions or offsets may have skipped records.
     let mut names = focus.group_so_far().flat_map(GroupSetup::ids);
     let moved = names.any(|name| script.has_moved(&name)).then_some(Waiver::Moved);
     moved

@@ -31,6 +31,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if draw.percent(15) {
         busy_brokers_and_other_libraries(setup, &mut draw);
     }
+    // Each feature's actions keep their order, at random times from 3 s after the start to 3 s before the faults end.
     for in_order in actions {
         let mut at = 3_000_000;
         for action in in_order {
@@ -101,6 +102,7 @@ fn one_transactional_id(setup: &Setup) -> Vec<String> {
     }
     let id = &setup.topics[first_topic].producer.transactional_id;
     vec![
+        // The producers of a topic number their ids from 1, so `<id>-1` is that of the first.
         format!("transactional-id:p{last_producer}:{id}-1"),
         format!("transactional-id:p{last_producer}:{id}-own"),
     ]

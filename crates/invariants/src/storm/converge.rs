@@ -26,6 +26,7 @@ use std::collections::BTreeMap;
 /// readable as far as Kafka guarantees it, and every group stable and caught up.
 pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     checker.begin_recovery();
+    // `applies` counts a check for the coverage report, and returns whether it must be made: without a waiver it must.
     checker.applies("all-is-well-again", None);
     let image = world.authoritative_image();
     if let Some(broker) = world
@@ -48,6 +49,9 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
         })
         .find_map(|(id, state)| unreplicated(*id, state, world));
 
+    // The checks of a topic, in order: the producers have sent everything, the groups have drained their input and
+    // their retry topics, the share groups are done, nothing acknowledged is lost, and the accounts of all groups add
+    // up.
     let topic_problem = |topic: Focus| {
         if is_deleted(topic, checker) {
             return undeleted(topic, checker);
@@ -61,6 +65,8 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
                     let backlog = unread(focus, &view, by_position)
                         // The last offset of a transaction is its marker.
                         .or_else(|| unretried(focus, by_position || focus.group().application.has_transactions()));
+                    // A group that was loaded from a damaged `__consumer_offsets` may keep its backlog. `unmerged`
+                    // looks for records that a merge step still holds.
                     if backlog.is_some() && !is_incomplete(focus, checker) {
                         backlog
                     } else {
@@ -79,6 +85,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     replication_problem
         .or_else(|| world.topics().find_map(topic_problem))
         .or_else(|| open_transaction(world, checker))
+        // The guarantees of the systems around Kafka.
         .or_else(|| unsettled(world, checker))
 }
 
@@ -91,6 +98,7 @@ fn is_deleted(topic: Focus, checker: &Checker) -> bool {
 /// Describes the problem if a broker still has a replica of the deleted topic.
 fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
     let name = &topic.topic().name;
+    // This only counts the check for the coverage report. It has no waiver.
     checker.applies("deleted-topics-go", None);
     let has = |broker: &&Broker| {
         checker
@@ -113,7 +121,7 @@ pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver>
     // it learned that the retry record was rejected. Later records of the key must follow it to the retry topic, and
     // may not fit there.
     let application = &focus.group().application;
-    let follows_in_vain = application.keep_order
+    let is_key_stuck_in_retry = application.keep_order
         && application.copies != RetryRecordConfig::default()
         && focus
             .own_apps()
@@ -121,7 +129,7 @@ pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver>
     hanging_transaction(focus, checker)
         .or_else(|| input_ends_in_a_gap(focus, checker))
         .or_else(|| {
-            if !follows_in_vain {
+            if !is_key_stuck_in_retry {
                 return None;
             }
             let history = checker.history();
@@ -190,7 +198,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
         .map(|role| focus.topic_for(role))
         .collect();
     let changelog = focus.setup().changelog_of(focus.group);
-    let waits_for = |id: PartitionId, partition: &PartitionHistory| {
+    let can_block = |id: PartitionId, partition: &PartitionHistory| {
         partition.topic() == focus.topic().name && (group.reads_committed() || application.stream.is_stateful())
             || application.has_output() && offsets_logs.contains(&id)
             || side_topics.iter().any(|topic| topic == partition.topic())
@@ -198,7 +206,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     };
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
-        let partition = history.partition(id).filter(|partition| waits_for(id, partition))?;
+        let partition = history.partition(id).filter(|partition| can_block(id, partition))?;
         let has_open_transaction = replica.log.last_stable(replica.high_watermark) < replica.high_watermark;
         if !has_open_transaction {
             return None;
@@ -211,6 +219,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
 
 /// Describes a transaction that is still open, or returns `None` if all have ended.
 fn open_transaction(world: &World, checker: &Checker) -> Option<String> {
+    // A transaction has a decision while its markers are being written.
     let is_open = |state: &TransactionMetadata| state.state == TransactionState::Ongoing || state.decision().is_some();
     if let Some((id, state)) = world.transactions().find(|(_, state)| is_open(state)) {
         return Some(format!("the transaction of {id} is {}", state.state.name()));
@@ -221,6 +230,7 @@ fn open_transaction(world: &World, checker: &Checker) -> Option<String> {
     }
     let history = checker.history();
     let mut open = history.transactions().open();
+    // The coordinators have ended all transactions. Each partition must have the marker too, unless a waiver applies.
     let part = open.find(|part| checker.applies("transactions-end", history.marker_waiver(part)))?;
     let name = world.names().partition(part.partition);
     Some(format!(
@@ -392,6 +402,7 @@ fn judges_by_position(focus: Focus, checker: &Checker) -> bool {
         || focus.topic().workload.clocks.contains(&ProducerClock::Seconds)
         || logs_of(focus).any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
         || has_lost_retries(focus, checker)
+        // A seek or an offset reset moves the position without a commit.
         || skips(focus)
         || focus.reads().commits_timed_out > 0
         || was_overtaken(focus)
@@ -431,8 +442,8 @@ fn has_lost_retries(focus: Focus, checker: &Checker) -> bool {
 fn was_overtaken(focus: Focus) -> bool {
     let world = focus.world();
     let ids = focus.group().ids();
-    let keys: Vec<_> = ids.iter().map(|id| world.dictionary().find_key(id)).collect();
-    let mut last: BTreeMap<_, (Offset, EventId)> = BTreeMap::new();
+    let groups: Vec<_> = ids.iter().map(|id| world.dictionary().find_key(id)).collect();
+    let mut last_commits: BTreeMap<_, (Offset, EventId)> = BTreeMap::new();
     world.trace().since(0).any(|event| {
         let Fact::OffsetCommitted {
             group,
@@ -442,8 +453,9 @@ fn was_overtaken(focus: Focus) -> bool {
         else {
             return false;
         };
-        let before = last.insert((group, partition), (offset, event.id));
-        keys.contains(&group) && before.is_some_and(|(before, id)| offset < before && overtaken(world, event.id, id))
+        let before = last_commits.insert((group, partition), (offset, event.id));
+        // The offset has gone back, and this commit was requested before the previous one, from another broker.
+        groups.contains(&group) && before.is_some_and(|(before, id)| offset < before && overtaken(world, event.id, id))
     })
 }
 
@@ -454,6 +466,7 @@ fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
     let lost: Vec<PartitionId> = logs_of(focus)
         .filter(|log| checker.history().loss(*log).is_some())
         .collect();
+    // The offset up to which each replica is compacted, by broker and partition.
     let mut cleaned_to = BTreeMap::new();
     !lost.is_empty()
         && focus.trace().since(0).any(|event| match event.fact {
@@ -463,6 +476,7 @@ fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
             }
             Fact::Truncated { partition, to, .. } => {
                 let cleaned = cleaned_to.get(&(event.node, partition));
+                // A truncation to 0 leaves no compacted part.
                 to > 0 && cleaned.is_some_and(|cleaned| to < *cleaned)
             }
             _ => false,
@@ -491,13 +505,15 @@ fn lost_acknowledged(focus: Focus, checker: &Checker) -> Option<String> {
     let history = checker.history();
     let topic = focus.topic_id()?;
     let mut producers = focus.setup().producers_of(focus.topic).map(NodeId::Producer);
-    let of_producers = (focus.producer_so_far().any(|producer| producer.acks != Acks::All))
+    // Records may be lost if the producers have ever run without `acks=all`, or if their transaction coordinator has
+    // lost its log.
+    let producer_waiver = (focus.producer_so_far().any(|producer| producer.acks != Acks::All))
         .then_some(Waiver::Settings)
         .or_else(|| producers.find_map(|producer| history.transactions().coordinator_loss_of(producer)));
     (0..).zip(focus.ledger_by_partition()).find_map(|(index, metrics)| {
         let id = topic.partition_at(index);
         let lost = metrics.lost_of_producers();
-        let is_wrong = checker.applies("acknowledged-are-kept", of_producers.or(history.loss(id))) && lost > 0;
+        let is_wrong = checker.applies("acknowledged-are-kept", producer_waiver.or(history.loss(id))) && lost > 0;
         is_wrong.then(|| {
             format!(
                 "{} acknowledged records of {} are lost",

@@ -123,8 +123,10 @@ pub(super) fn storm(seed: u64, always_fails: bool) -> Storm {
     let groups = Groups::draw(seed, &mut setup);
     let applications = Applications::draw(seed, always_fails, &mut setup);
     let sharing = Sharing::draw(seed, &mut setup);
+    // Keep only what a scenario file can hold, so that the storm can be opened in the app.
     let mut setup = expressible(&setup);
 
+    // The faults last until `calm_us`. After that, the cluster has `patience_us` to recover.
     let calm_us = draw.millis(14_000, 26_000);
     let mut faults = faults::draw(&setup, theme, calm_us, &mut draw);
     if let Some(keys) = keys {
@@ -262,6 +264,7 @@ fn timing(setup: &mut Setup, draw: &mut StormRng) {
     }
 }
 
+/// Draws the number of the main topic's producers, and their settings.
 fn producers(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     setup.stormy_topic_mut().producers = draw.small(1, 3);
     setup.stormy_topic_mut().producers_start_us = draw.millis(1_000, 2_500);
@@ -285,6 +288,7 @@ fn producers(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     producer.max_block_us = draw.millis(500, 10_000);
 }
 
+/// Draws the number of the main group's consumers, and their settings.
 fn consumers(setup: &mut Setup, draw: &mut StormRng) {
     setup.stormy_group_mut().consumers = draw.small(0, 3);
     setup.stormy_group_mut().consumers_start_us = draw.millis(500, 3_000);
@@ -300,6 +304,7 @@ fn consumers(setup: &mut Setup, draw: &mut StormRng) {
     consumer.session_timeout_us = consumer.heartbeat_interval_us * draw.between(3, 8);
     consumer.max_poll_interval_us = draw.millis(3_000, 6_000);
     consumer.max_poll_records = draw.one_of(&[5, 20, 500]);
+    // The setting is in whole milliseconds, so the limit is rounded down.
     consumer.fetch_max_wait_us = draw.millis(50, 500).min(longest_wait_us / 1000 * 1000);
     consumer.request_timeout_us = draw.millis(1_000, 5_000);
     consumer.default_api_timeout_us = 4 * consumer.request_timeout_us;

@@ -70,7 +70,7 @@ struct Faults<'a> {
 pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let weights = weights(theme);
     let total_weight: u32 = weights.iter().map(|(_, weight)| weight).sum();
-    let pace_ms = draw.one_of(&[400, 1_000, 2_500]);
+    let mean_gap_ms = draw.one_of(&[400, 1_000, 2_500]);
     let mut at = draw.millis(2_000, 5_000);
     let mut faults = Faults {
         setup,
@@ -87,10 +87,11 @@ pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut Stor
             found
         });
         faults.add(at, kind.map_or(Kind::Crash, |(kind, _)| *kind));
-        at += faults.draw.millis(50, 2 * pace_ms);
+        at += faults.draw.millis(50, 2 * mean_gap_ms);
     }
     let mut list = faults.list;
     list.sort_by_key(|(at, _)| *at);
+    // This can drop the command that ends a fault, but the storm ends all faults at `calm_us` anyway.
     list.retain(|(at, _)| *at < calm_us);
     list
 }
@@ -121,6 +122,8 @@ impl Faults<'_> {
         }
     }
 
+    /// Adds a fault of this kind at the time `at`, with the command that ends it after a random duration, if it needs
+    /// one.
     fn add(&mut self, at: Micros, kind: Kind) {
         match kind {
             Kind::Crash => {
@@ -151,7 +154,8 @@ impl Faults<'_> {
                     self.draw.small(1, self.setup.stormy_topic().producers.max(1)),
                 ));
                 let broker = NodeSet::only(self.broker());
-                // The response is lost: the retry is a duplicate.
+                // A cut only from the broker to the producer loses the response, so the retry is a duplicate. Otherwise
+                // the cut goes both ways.
                 if self.draw.percent(60) {
                     self.cut(at, broker, clients, false);
                 } else {
@@ -242,6 +246,7 @@ impl Faults<'_> {
         let mut down_at = at;
         let first = self.draw.small(1, self.setup.brokers);
         let rounds = self.draw.small(2, 4);
+        // A crash is listed twice, which makes it twice as likely as a pause.
         let (down, up) = self.draw.one_of(&[
             (ProcessFault::Crash, ProcessFault::Start),
             (ProcessFault::Crash, ProcessFault::Start),
@@ -252,16 +257,19 @@ impl Faults<'_> {
             self.process(down_at, node, down);
             let down_for_us = self.duration_us();
             self.process(down_at + down_for_us, node, up);
+            // The next broker goes down up to 300 ms before or after this one is back.
             let overlap = self.draw.millis(0, 300);
             down_at += (down_for_us + self.draw.millis(0, 300)).saturating_sub(overlap);
         }
     }
 
+    /// Adds an administrator's command or a change of the load. Unlike a fault, it is never undone.
     fn administrator(&mut self, at: Micros, kind: Kind) {
         let command = match kind {
             Kind::Elect => Command::ElectLeaders {
                 unclean: self.setup.controller.unclean_leader_election && self.draw.percent(50),
             },
+            // The topic grows to at most five partitions, and then gets a reassignment instead.
             Kind::AddPartitions if self.partitions < 5 => {
                 self.partitions += 1;
                 Command::AddPartitions(self.partitions)

@@ -30,6 +30,7 @@ impl Groups {
                 let group = setup.groups.add(name, draw.small(1, 2));
                 if draw.percent(50) {
                     group.application.processing_us = 500;
+                    // Marks the setting as set for this group, so that it is not inherited.
                     group.overrides.push("processing.ms");
                 }
             }

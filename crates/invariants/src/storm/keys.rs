@@ -79,6 +79,7 @@ impl Keys {
             // A full batch must reach the disks of the leader and its followers before its request times out. Otherwise
             // the producer retries it again and again, and each retry takes capacity.
             let producer = &setup.stormy_topic().producer;
+            // This capacity writes four full batches within one request timeout.
             let min_bytes_per_s = 4 * u64::from(producer.batch_size) * 1_000_000 / producer.request_timeout_us.max(1);
             setup.broker.bytes_per_s = setup.broker.bytes_per_s.max(min_bytes_per_s);
         }
@@ -160,6 +161,7 @@ impl Keys {
         faults.sort_by_key(|(at, _)| *at);
     }
 
+    /// Draws an action that changes the keys, a quota or the send limits, or that sends one record by hand.
     fn change(&mut self) -> Command {
         match self.draw.below(8) {
             0 | 1 => Command::Key(self.rule()),
@@ -215,31 +217,31 @@ mod sweep {
         let mut seen = [0; NAMES.len()];
         for seed in 0..120 {
             let mut world = World::new(&Storm::from_seed(seed).setup());
-            let mut last = 0;
-            let mut here = [false; NAMES.len()];
+            let mut last_event = 0;
+            let mut in_this_storm = [false; NAMES.len()];
             while world.now() < 20_000_000 && world.step() {
-                for event in world.trace().since(last) {
+                for event in world.trace().since(last_event) {
                     match event.fact {
                         Fact::Throttled {
                             client: NodeId::Producer(_),
                             ..
-                        } => here[0] = true,
+                        } => in_this_storm[0] = true,
                         Fact::Throttled {
                             client: NodeId::Consumer(_),
                             ..
-                        } => here[1] = true,
-                        Fact::SourceQueued { .. } => here[2] = true,
+                        } => in_this_storm[1] = true,
+                        Fact::SourceQueued { .. } => in_this_storm[2] = true,
                         _ => {}
                     }
                 }
-                last = world.trace().count();
+                last_event = world.trace().count();
             }
             let merged = world.first().reads().merge_metrics(world.now()).unwrap_or_default();
-            here[3] = merged.max_held > 0;
-            here[4] = merged.given_up > 0;
-            here[5] = world.first().reads().max_partials() > 1;
-            for (seen, here) in seen.iter_mut().zip(here) {
-                *seen += u32::from(here);
+            in_this_storm[3] = merged.max_held > 0;
+            in_this_storm[4] = merged.given_up > 0;
+            in_this_storm[5] = world.first().reads().max_partials() > 1;
+            for (seen, in_this_storm) in seen.iter_mut().zip(in_this_storm) {
+                *seen += u32::from(in_this_storm);
             }
         }
         for (seen, name) in seen.iter().zip(NAMES) {

@@ -28,6 +28,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     }
     brokers(setup, &mut draw);
 
+    // The number of the first consumer that is added below. It belongs to the group that processes `INPUT`.
     let first_consumer = consumers(setup) + 1;
     let policies = draw.one_of(&[
         ["delete", "compact"],
@@ -38,10 +39,12 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         add_topic(topic, setup, &mut draw);
         log(topic, policy, setup, &mut draw);
     }
+    // Only that group writes to `OUTPUT`.
     set(setup, OUTPUT, "rate", &0);
     transactions(INPUT, setup, &mut draw);
     add_groups(setup, &mut draw);
     if draw.percent(25) {
+        // The storm's main topic sometimes gets a short retention too, and sometimes transactions.
         log(target::TOPIC, "delete", setup, &mut draw);
     }
     if draw.percent(25) && setup.stormy_topic().producer.is_idempotent() {
@@ -52,6 +55,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         let at = draw.between(3_000_000, calm_us - 3_000_000);
         let consumer = draw.small(first_consumer, consumers(setup));
         let actions = draw_fault((first_consumer, consumer), setup, &mut draw);
+        // `actions` has two, separated by a space: one starts the fault, and the other ends it a little later.
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
         }
@@ -73,6 +77,7 @@ pub(super) fn brokers(setup: &mut Setup, draw: &mut StormRng) {
     transactions.min_insync_replicas = broker.min_insync_replicas;
 }
 
+/// Adds a small topic with idempotent producers, which send keyed records at a low rate.
 pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     setup.topics.add(topic);
     let replication_factor = setup.stormy_topic().replication_factor;
@@ -145,6 +150,7 @@ fn add_groups(setup: &mut Setup, draw: &mut StormRng) {
         "restart.transactional.id",
         &draw.one_of(&["same", "same", "new"]),
     );
+    // The stream operation has a random stream of its own, so that it does not change the other draws.
     let mut draw = StormRng::named(setup.seed, "storm repartitions");
     if guarantee != "outbox" && draw.percent(30) {
         let operation = draw.one_of(&["repartition", "repartition", "map"]);

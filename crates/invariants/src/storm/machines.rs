@@ -57,10 +57,13 @@ fn flushes(setup: &mut Setup, draw: &mut StormRng) {
 }
 
 /// Returns timed actions for random power cuts of a machine, a rack or all brokers, and for the restarts after them.
+/// `calm_us` is the time at which the faults of the storm end.
 fn power_cuts(setup: &Setup, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, String)> {
     let mut actions = Vec::new();
     for _ in 0..draw.small(1, 3) {
         let at = draw.between(3_000_000, calm_us - 1_000_000);
+        // With racks, six cuts in ten hit a rack. Without them, two hit all brokers and one hits a controller. The
+        // others hit one broker.
         let machines = match draw.below(10) {
             0..6 if !setup.racks.is_empty() => {
                 let rack = draw.one_of(&setup.racks);

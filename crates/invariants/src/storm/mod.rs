@@ -102,14 +102,18 @@ impl Storm {
         if seed.is_multiple_of(10) {
             let setup = &mut storm.calm_setup;
             let topic = setup.stormy_topic().name.clone();
+            // Many small batches make a log long enough to be packed, which is its compact form in memory.
             topics::set(setup, &topic, "rate", &Self::BUSY_PER_S);
             topics::set(setup, &topic, "linger.ms", &0);
+            // Every second long storm tests the engine's shortcut for instant processing.
             if seed.is_multiple_of(20) {
                 setup.stormy_group_mut().application.processing_us = 0;
             }
+            // In half of the long storms, chosen independently of that, the commits fill `__consumer_offsets`.
             if (seed / 20).is_multiple_of(2) {
                 pacing::commit_each_record(setup);
             }
+            // Everything else moves behind the busy period.
             let times = storm.faults.iter_mut().map(|(at, _)| at);
             for at in times.chain([&mut storm.calm_us, &mut storm.until_us]) {
                 *at += Self::BUSY_US;
@@ -141,6 +145,7 @@ impl Storm {
     pub fn setup(&self) -> Setup {
         let mut setup = self.calm_setup.clone();
         setup.commands = self.faults.clone();
+        // A `relief` is a list of commands that end faults. The calm period begins with them.
         setup
             .commands
             .extend(self.relief().into_iter().map(|command| (self.calm_us, command)));
@@ -178,6 +183,7 @@ impl Storm {
                     .push((self.calm_us + Self::FORCED_ELECTION_AFTER_US, elect));
             }
         }
+        // The same holds after eligible leader replicas were switched on or off.
         let election = upgrades::election(&setup).map(|elect| (self.calm_us + Self::FORCED_ELECTION_AFTER_US, elect));
         setup.commands.extend(election);
         setup.commands.sort_by_key(|(at, _)| *at);
@@ -214,14 +220,15 @@ impl Storm {
                 lifted.push(setup.addressed(Command::SendLimits(Vec::new()), index));
             }
         }
-        let from_start = [
+        let initial_quotas = [
             (QuotaType::Produce, setup.broker.producer_byte_rate),
             (QuotaType::Fetch, setup.broker.consumer_byte_rate),
         ];
-        for (quota, rate) in from_start {
+        for (quota, rate) in initial_quotas {
             let sets_quota =
                 |(_, command): &(Micros, Command)| matches!(command, Command::ClientQuota(of, _) if *of == quota);
             if rate > 0 || self.faults.iter().any(sets_quota) {
+                // A rate of 0 means no quota.
                 lifted.push(Command::ClientQuota(quota, 0));
             }
         }

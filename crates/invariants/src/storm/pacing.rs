@@ -26,6 +26,8 @@ pub(super) fn add(setup: &mut Setup) {
                 processing_us: 10 * group.application.processing_us,
             });
         }
+        // A scenario file keeps only the values that are marked as the group's own. A change that makes the setup
+        // invalid is dropped.
         mark_overrides(&mut changed, index);
         if validate(&changed).is_ok() {
             *setup = changed;

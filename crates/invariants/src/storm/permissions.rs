@@ -28,13 +28,13 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         let at = draw.between(500_000, calm_us - 1_000_000);
         let fault = fault(&draw.one_of(&permissions), &mut draw);
         let until = at + draw.millis(50, 8_000);
-        let end = ending(&fault);
+        let undo = ending(&fault);
         faults.push((at, fault));
         // A permission that is still revoked at `calm_us` is restored by `relief`.
         if until < calm_us
-            && let Some(end) = end
+            && let Some(undo) = undo
         {
-            faults.push((until, end));
+            faults.push((until, undo));
         }
     }
     faults.sort_by_key(|(at, _)| *at);
@@ -48,9 +48,11 @@ fn fault(permission: &Acl, draw: &mut StormRng) -> Command {
         ..permission.clone()
     };
     match draw.below(12) {
+        // Delete the ACL, change the password, or delete the password.
         0..4 => return Command::for_acl(permission, false),
         4 => return password(permission.user(), "=changed"),
         5 => return password(permission.user(), ""),
+        // Add a deny ACL, which may cover more operations, users or resources than `permission`.
         6 => deny.operation = draw.one_of(&[AclOperation::All, AclOperation::Describe]),
         7 => deny.principal = "User:*".into(),
         8 => (deny.name, deny.is_prefixed) = draw.one_of(&[(permission.name[..1].into(), true), ("*".into(), false)]),

@@ -28,13 +28,16 @@ const MERGER: &str = "merger";
 /// Adds up to four topics with their applications to some storms, and their faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = StormRng::named(setup.seed, "storm pipeline");
-    // One more topic with two producers may be drawn later.
+    // Leave room for the topics and producers that are added here, and for one more topic with two producers that may
+    // be drawn later.
     let has_capacity =
         setup.topics.len() + 5 <= Limits::MAX_TOPICS && setup.producer_count() + 8 <= Limits::MAX_ALL_PRODUCERS;
     if !draw.percent(PERCENT) || !has_capacity {
         return;
     }
+    // Set up the brokers for transactions, and for frequent log cleaning.
     logs::brokers(setup, &mut draw);
+    // Consumers are numbered across all groups, so the new applications get the numbers from here on.
     let first_consumer = consumers(setup) + 1;
     let application_faults = if draw.percent(60) {
         writers(setup, &mut draw)
@@ -48,6 +51,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         } else {
             draw_fault(draw.small(first_consumer, consumers(setup)), setup, &mut draw)
         };
+        // A fault is one action, or two that are separated by a space. The second follows within 3 s, and so before
+        // `calm_us`.
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
         }
@@ -76,10 +81,12 @@ fn draw_fault(consumer: u8, setup: &Setup, draw: &mut StormRng) -> String {
 pub(super) fn fit_transactions(setup: &mut Setup) {
     const MIN_MS: u64 = 15_000;
     const BACKLOG_RECORDS: u64 = 2_000;
+    // A rate of 0 means that the brokers have no limit.
     if setup.broker.records_per_s == 0 && setup.broker.bytes_per_s == 0 {
         return;
     }
     for group in setup.group_indexes() {
+        // An application's producer has the settings of the producers of its first input topic.
         let input = &setup.topics[setup.topics_of(group)[0]];
         if !setup.groups[group].application.has_transactions() {
             continue;
@@ -134,6 +141,7 @@ fn add_group(group: &str, (inputs, outputs): (&str, &str), setup: &mut Setup, dr
 /// Adds an application with one or two output topics, and with either retries or a second input topic. Other clients
 /// may write to its first output, too. Returns the faults that the application can have.
 fn writers(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
+    // The flag says whether a topic has producers. So `QUOTES`, an output, sometimes has other writers.
     add_topic(CARTS, true, setup, draw);
     add_topic(WISHES, true, setup, draw);
     add_topic(QUOTES, draw.percent(30), setup, draw);
@@ -169,8 +177,10 @@ fn writers(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     if draw.percent(50) {
         add_group("discounts", (draw.one_of(&[CARTS, WISHES]), QUOTES), setup, draw);
     }
+    // This group reads both outputs, and writes no topic.
     add_group("checkout", (&both, ""), setup, draw);
     set(setup, "checkout", "sink.dedup", &"on");
+    // Each fault is the action that begins it and the action that follows it up, separated by a space.
     [
         ("failure.percent:30", "failure.percent:0"),
         ("failure.percent:60", "redrive:all"),
@@ -184,6 +194,7 @@ fn writers(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
 /// Adds one or two applications that count records with salted or compound keys, and one that merges their partial
 /// counts. Returns the faults that they can have.
 fn salted_count(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
+    // Only the first topic has producers. The two stages write the others.
     add_topic(VIEWS, true, setup, draw);
     add_topic(COUNTS, false, setup, draw);
     add_topic(TOTALS, false, setup, draw);
@@ -201,6 +212,7 @@ fn salted_count(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     let mut possible_faults = vec![format!("{MERGER}/consumers:3"), format!("{COUNTER}/consumers:3")];
     if draw.percent(30) {
         add_topic(CHANGELOG, false, setup, draw);
+        // A changelog needs as many partitions as the input, so no fault may add any to the input.
         let partitions = setup
             .find_topic(VIEWS)
             .map_or(1, |topic| setup.topics[topic].partitions);

@@ -90,8 +90,9 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
     let mut work_done = 0;
     let mut last_progress_at = storm.calm_us;
     let mut redrives = 0;
-    let mut seen = 0;
-    let mut throttled_until = 0;
+    let mut seen_events = 0;
+    // Until this time, a throttled client or a slow disk explains a lack of progress.
+    let mut may_idle_until = 0;
     // `send()` handles one record after the other, and may block for `max.block.ms` with each.
     let send_blocks_us = storm
         .calm_setup
@@ -100,28 +101,31 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
         .map(|topic| topic.producer.max_block_us + LOOK_EVERY_US);
     let max_idle_us = send_blocks_us.fold(AT_WORK_FOR_US, Micros::max);
 
+    // Run until the planned end, and beyond it while the cluster still makes progress.
     while world
         .next_event_at()
-        .is_some_and(|at| at <= storm.until_us.max(last_progress_at.max(throttled_until) + max_idle_us))
+        .is_some_and(|at| at <= storm.until_us.max(last_progress_at.max(may_idle_until) + max_idle_us))
     {
         if world.next_event_at().is_some_and(|at| at > check_at) {
             if converge::unconverged(world, checker).is_none() {
                 return Ok(());
             }
 
+            // After the storm's last scheduled restart, start the applications that a late `crash-after` has killed.
             if check_at > storm.calm_us + Storm::STARTED_AGAIN_US[2] {
-                for command in logs::restarts(world, seen) {
+                for command in logs::restarts(world, seen_events) {
                     world.schedule(check_at, command);
                 }
             }
-            throttled_until = clients::throttled_until(world, seen, storm).max(throttled_until);
+            may_idle_until = clients::throttled_until(world, seen_events, storm).max(may_idle_until);
             // A slow disk shows no progress until it has written a whole fetch.
             let queues = world.first().view().brokers.into_iter().map(|broker| broker.queue_us);
             if let Some(queue_us @ 1..) = queues.max() {
-                throttled_until = throttled_until.max(check_at + queue_us);
+                may_idle_until = may_idle_until.max(check_at + queue_us);
             }
-            seen = world.trace().count();
+            seen_events = world.trace().count();
 
+            // The first rebalance, below, can itself leave a partition without an owner.
             if check_at == storm.calm_us + SECOND_REBALANCE_AFTER_US {
                 for (at, command) in unowned_partitions::second_rebalance_commands(world, check_at) {
                     world.schedule(at, command);
@@ -145,6 +149,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
             check_at += LOOK_EVERY_US;
         }
 
+        // Once, make the groups rebalance that Kafka may have left with a partition without an owner.
         if let Some(now) =
             rebalance_at.filter(|rebalance_at| world.next_event_at().is_some_and(|at| at > *rebalance_at))
         {

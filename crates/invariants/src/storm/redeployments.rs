@@ -63,6 +63,7 @@ pub(super) fn add(storm: &mut Storm) {
 
     let mut times: Vec<Micros> = (0..draw.small(1, 5)).map(|_| moment(storm, &mut draw)).collect();
     times.sort_unstable();
+    // The settings after the redeployments so far, which the next change must fit.
     let mut deployed = storm.calm_setup.clone();
     for at in times {
         let kind = draw.below(8);
@@ -75,6 +76,7 @@ pub(super) fn add(storm: &mut Storm) {
         };
         let affects_consumers = kind < 5;
         if affects_consumers {
+            // Slow consumers still hold polled records when they are stopped.
             storm.faults.extend(slow_down(&deployed, group, at, &mut draw));
         }
         storm.faults.extend(faults);
@@ -94,6 +96,7 @@ pub(super) fn kill_producers(storm: &mut Storm) {
         let process = |fault| Command::Process { node, fault };
         let at = moment(storm, &mut draw);
         storm.faults.push((at, process(ProcessFault::Crash)));
+        // `moment` leaves 3 s before the calm, so the producer runs again by then.
         storm
             .faults
             .push((at + draw.millis(0, 2_900), process(ProcessFault::Start)));
@@ -154,6 +157,7 @@ fn consumers_of(setup: &Setup, group: GroupIndex) -> std::ops::Range<u8> {
 fn slow_down(setup: &Setup, group: GroupIndex, until: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let slow_us = draw.millis(20, 150);
     let slow = |consumer| {
+        // `None` restores the normal processing time.
         let changes = [(until - SLOW_FOR_US, Some(slow_us)), (until + 500_000, None)];
         changes.map(|(at, processing_us)| {
             (

@@ -25,6 +25,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         for _ in 0..draw.small(1, 3) {
             let at = moment(&mut draw);
             let broker = draw.small(1, setup.brokers);
+            // The disk is freed before the calm. A full disk halts its broker, which must then be started again.
             let freed_at = at + draw.millis(100, 2_900);
             faults.push((at, action(&format!("full-disk:b{broker}"))));
             faults.push((freed_at, action(&format!("slow-disk:b{broker}:off"))));

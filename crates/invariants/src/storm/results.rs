@@ -33,25 +33,26 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     let application = &focus.group().application;
     let history = checker.history();
     let setup = focus.setup();
-    let mut applications = focus.group_so_far().map(|group| &group.application);
-    let skips = applications.any(|it| it.policy != FailurePolicy::Stop && !it.has_dead_letters());
+    let mut past_and_present = focus.group_so_far().map(|group| &group.application);
+    let has_ever_skipped = past_and_present.any(|it| it.policy != FailurePolicy::Stop && !it.has_dead_letters());
     let has_read_committed = focus.group_so_far().any(GroupSetup::reads_committed);
-    if !application.has_output() || application.stream.is_stateful() || skips || !is_at_work(focus) {
+    if !application.has_output() || application.stream.is_stateful() || has_ever_skipped || !is_at_work(focus) {
         return None;
     }
 
     let inputs = || history.topic(&focus.topic().name);
-    let why = inputs().find_map(|(id, _)| waiver(id, history, focus));
+    let first_waiver = inputs().find_map(|(id, _)| waiver(id, history, focus));
     // A retry group that starts at `latest` skips the records that came before its first position.
     let has_skipped_retries = application.retries_start_at_latest && focus.effects().skipped_by_reset > 0;
-    let why = why
+    let first_waiver = first_waiver
         .or((has_skipped_retries || may_reset_after_abort(focus, checker)).then_some(Waiver::Settings))
         .or_else(|| catch_up_waiver(focus, checker))
         .or_else(|| removal(focus, history));
-    if !checker.applies("results-are-complete", why) {
+    if !checker.applies("results-are-complete", first_waiver) {
         return None;
     }
 
+    // A record needs no result if it was deleted from a retry topic or the DLQ, or if it is too large to be redriven.
     let mut exempt = deleted_after_failure(focus, history);
     if refuses_redrives(focus) {
         let dlq = focus.topic_for(ConsumerRole::DeadLetter);
@@ -139,10 +140,11 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     let application = &merge.group().application;
     let history = checker.history();
     let setup = merge.setup();
-    let counter_of = |group| merge.world().on(setup.topics_of(group)[0], group);
-    let counters = || setup.writers_of(merge.topic).map(counter_of);
+    // The groups that write the merge's input produce the partial counts.
+    let counting_app = |group| merge.world().on(setup.topics_of(group)[0], group);
+    let counting_apps = || setup.writers_of(merge.topic).map(counting_app);
     let is_merge = application.stream.operation == StreamOperation::Merge;
-    if !is_merge || !counters().chain([merge]).all(|step| has_consumer(Some(step))) {
+    if !is_merge || !counting_apps().chain([merge]).all(|step| has_consumer(Some(step))) {
         return None;
     }
 
@@ -157,11 +159,11 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
             .or_else(|| removal(step, history))
     };
     let is_promised =
-        merge.group().reads_committed() && counters().all(|own| own.group().application.has_transactions());
+        merge.group().reads_committed() && counting_apps().all(|own| own.group().application.has_transactions());
     let why = (!is_promised).then_some(Waiver::Settings);
     if !checker.applies(
         "totals-are-exact",
-        why.or_else(|| counters().chain([merge]).find_map(waiver_of_step)),
+        why.or_else(|| counting_apps().chain([merge]).find_map(waiver_of_step)),
     ) {
         return None;
     }
@@ -169,11 +171,12 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     let name = merge.group().name();
     let windows = Windows::new(&setup.stream_of(merge.group));
     let mut expected = Totals::new();
-    counters().for_each(|count| add_records(count, windows, history, &mut expected));
+    counting_apps().for_each(|count| add_records(count, windows, history, &mut expected));
     let running = merge
         .own_apps()
         .filter(|(number, _)| merge.is_alive(NodeId::Consumer(*number)));
     let stores = running.flat_map(|(_, app)| app.stores());
+    // The totals are keyed by window start and subject.
     let merged: Totals = stores.flat_map(|store| store.counts.clone()).collect();
     if let Some(key) = merged
         .keys()

@@ -33,7 +33,8 @@ pub(super) fn refuses_redrives(focus: Focus) -> bool {
 }
 
 /// Describes the records that the group of a retry topic has not finished, or returns `None` if there are
-/// none. Ignores consumers that are gone: a consumer whose `poll()` threw does not come back.
+/// none. Ignores consumers that are gone: a consumer whose `poll()` threw does not come back. With `by_position`, a
+/// partition only has to be processed to its end, and not committed.
 fn unread_beside(world: &World, group: &str, by_position: bool) -> Option<String> {
     let reads_side_topic = |(_, app): &(u8, &ConsumerApp)| app.role() != ConsumerRole::Main;
     let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(reads_side_topic).collect();
@@ -99,6 +100,7 @@ pub(super) fn unshared(focus: Focus) -> Option<String> {
         let is_read = |index| group.partitions.iter().any(|partition| partition.partition == index);
         let has_some = |index: &u16| end_of(world, topic.partition_at(*index)) > 0;
         let unread = (0..partitions).filter(has_some).find(|index| !is_read(*index));
+        // With another reset policy, a group may rightly have read nothing.
         if from_start && let Some(index) = unread {
             return Some(format!("the share group {} has never read partition {index}", group.id));
         }

@@ -45,9 +45,11 @@ pub(super) fn add(setup: &mut Setup) {
     for group in setup.groups.iter_mut() {
         let application = &mut group.application;
         let is_plain = !application.has_output() && application.stream.operation == StreamOperation::None;
-        let may_get_letters = application.policy == FailurePolicy::Stop && is_plain && group.consumer.topics.len() < 2;
+        // With the policy `Stop`, not retrying poison pills gives the group a dead-letter topic. That is simulated only
+        // for a group that reads one topic.
+        let may_get_dlq = application.policy == FailurePolicy::Stop && is_plain && group.consumer.topics.len() < 2;
         let has_poison = !group.downstream.poison.is_empty();
-        let may_forward_poison = application.forwards_records() || (may_get_letters && has_poison);
+        let may_forward_poison = application.forwards_records() || (may_get_dlq && has_poison);
         application.retries_poison = !(may_forward_poison && draw.percent(25));
     }
 }

@@ -25,6 +25,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         faults.extend(removal(&topic, setup, calm_us, &mut draw));
         if role == ConsumerRole::DeadLetter {
             for _ in 0..draw.small(0, 4) {
+                // One redrive in three sends all dead letters back (`None`), and the others only the one at this
+                // partition and offset.
                 let letter = (draw.small(0, 1).into(), draw.between(0, 8));
                 let redrive = Command::Redrive(draw.one_of(&[None, Some(letter), Some(letter)]));
                 faults.push((

@@ -61,6 +61,7 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
     let waiver = loss(&[&source.topic().name, remote_topic, CONNECT_OFFSETS_TOPIC], checker)
         .or_else(|| history.group_loss(source.group().name(), world));
     [Region::East, Region::West].into_iter().find_map(|region| {
+        // Records cannot arrive if the target's timestamp limits refuse them.
         let waiver = waiver.or_else(|| {
             let source = world.region(region)?;
             let target = world.region(region.other())?;
@@ -69,6 +70,7 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
         if !checker.applies("mirror-copies-all", waiver) {
             return None;
         }
+        // A group that commits records before it has finished them may skip some in a failover.
         let must_process_all = has_consumer(world.mirrored()) && !commits_polled_records(source.group());
         let not_mirrored = world.mirrored_from(region)?.not_mirrored;
         let unprocessed = if must_process_all {
@@ -130,6 +132,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     if application.stream.operation != StreamOperation::Count || !has_consumer(Some(focus)) {
         return None;
     }
+    // Sum up the state stores of the live consumers, over all subjects.
     let counted: u64 = focus.counts(None).sum();
     // Kafka Streams drops a record without a key (see the recording `count-without-key`).
     let is_dropped = |(_, record): &(_, &Record)| application.stream.is_kafka_streams() && record.key.is_none();
@@ -137,12 +140,14 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
         let dropped = log.entries_from(0).flat_map(LogEntry::records).filter(is_dropped);
         log.end() - dropped.count() as u64
     };
+    // One log stands for each partition: the leader's, or else the longest.
     let records: u64 = focus.longest_logs().map(|replica| to_count(replica.log())).sum();
 
     let changelog = focus.world().setup().changelog_of(focus.group);
     let is_promised = changelog.is_none() || application.guarantee == Guarantee::ExactlyOnce;
     let history = checker.history();
     let mut changelog = history.topic(changelog.as_deref().unwrap_or_default());
+    // The check is also waived if Kafka may have lost input records, changelog updates or commits.
     let waiver = (!is_promised)
         .then_some(Waiver::Settings)
         .or_else(|| history.topic_loss(&focus.topic().name))

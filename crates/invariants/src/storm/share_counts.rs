@@ -43,6 +43,7 @@ fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Check
         .merged(group.members.iter().map(|member| member.node));
     let dlq = &focus.setup().broker.sharing.dead_letter_topic;
     let mut counted = history.processed.clone();
+    // Counts the records of a class that no earlier class has counted.
     let mut count_new = |records: &[LoggedRecord], is_in_class: &dyn Fn(&LoggedRecord) -> bool| {
         let in_class = records.iter().filter(|own| is_in_class(own));
         in_class
@@ -69,6 +70,7 @@ fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Check
 
     let records = read(focus.world(), &topic.name);
     let is_in = |offsets: &BTreeSet<_>, own: &LoggedRecord| offsets.contains(&(own.partition, own.offset));
+    // With a DLQ, a record that was given up and not counted above has lost its dead letter.
     let lost = count_new(&records, &|own| !dlq.is_empty() && is_in(&history.given_up, own));
     expect("lost", shown.lost, lost + focus.ledger().outcomes.lost as usize)?;
     if topic.share_groups.len() == 1 {
@@ -78,6 +80,7 @@ fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Check
             lost,
         )?;
     }
+    // In implicit mode a failed record is acknowledged like any other, so it counts as skipped.
     let is_implicit = topic.acknowledgement_mode == AcknowledgementMode::Implicit;
     let is_skipped = |own: &LoggedRecord| is_in(&history.given_up, own) || is_implicit && is_in(&history.failed, own);
     expect("skipped", shown.skipped, count_new(&records, &is_skipped))?;

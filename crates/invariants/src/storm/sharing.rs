@@ -32,6 +32,7 @@ impl Sharing {
     pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let sharers = setup.share_consumer_count();
         for _ in 0..self.draw.small(0, 6) {
+            // A fault lasts less than three seconds, so it is over by `calm_us`.
             let at = self.draw.between(2_000_000, calm_us - 3_000_000);
             let until = at + self.draw.millis(0, 2_900);
             let node = NodeId::ShareConsumer(self.draw.small(1, sharers));
@@ -47,6 +48,7 @@ impl Sharing {
     }
 }
 
+/// Gives the storm's topic one or two share groups, and draws their settings.
 fn share_groups(setup: &mut Setup, draw: &mut StormRng) {
     for name in ["workers", "helpers"] {
         if name == "workers" || draw.percent(30) {
@@ -63,6 +65,7 @@ fn share_groups(setup: &mut Setup, draw: &mut StormRng) {
     sharing.delivery_count_limit = draw.one_of(&[2, 3, 5]);
     sharing.auto_offset_reset = draw.one_of(&[OffsetSpec::Earliest, OffsetSpec::Earliest, OffsetSpec::Latest]);
 
+    // These options have another stream, so that they do not shift the draws of the faults.
     let mut draw = StormRng::named(setup.seed, "storm share options");
     if draw.percent(60) {
         sharing.dead_letter_topic = "dlq.shared".into();

@@ -84,10 +84,11 @@ impl Search<'_> {
             let mut from = 0;
             while from < self.best.faults.len() {
                 let to = (from + length).min(self.best.faults.len());
-                let left_out = self.try_with(|storm| {
+                let still_fails = self.try_with(|storm| {
                     storm.faults.drain(from..to);
                 });
-                if !left_out {
+                // If it still fails, the faults stay out, and the next ones have moved up to `from`.
+                if !still_fails {
                     from += length;
                 }
             }
@@ -96,16 +97,18 @@ impl Search<'_> {
         // Tries an earlier end of the faults.
         for calm in [4, 6, 8, 10, 14, 18].map(|seconds: u64| seconds * 1_000_000) {
             if calm < self.best.calm_us && self.best.faults.last().is_none_or(|(at, _)| *at < calm) {
-                let patience = self.best.until_us.saturating_sub(self.best.calm_us);
+                // The cluster gets as much time to recover as before.
+                let recovery_us = self.best.until_us.saturating_sub(self.best.calm_us);
                 self.try_with(|storm| {
                     storm.calm_us = calm;
-                    storm.until_us = calm + patience;
+                    storm.until_us = calm + recovery_us;
                 });
             }
         }
     }
 
-    /// Tries one simplification of the setup after the other, and keeps each with which the storm still fails.
+    /// Tries one simplification of the setup after the other, and keeps each with which the storm still fails. `setup`
+    /// tries one and returns whether it was kept. `topics` and `groups` try one on the topics or the groups.
     fn smaller_setup(&mut self) {
         let default = Setup::default();
         let plain = default.clone();

@@ -28,11 +28,13 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if !draw.percent(PERCENT) {
         return;
     }
+    // Each of these adds a system, and returns its possible faults. A repeated one is twice as likely.
     let kinds: [Kind; 7] = [service, service, stream, stream, other_brokers, regions, operator];
     let possible_faults = draw.one_of(&kinds)(setup, &mut draw);
     for _ in 0..draw.small(1, 5) {
         let at = draw.between(3_000_000, calm_us - 3_000_000);
         let actions = draw.one_of(&possible_faults);
+        // A fault is an action, optionally followed by the one that ends it: `crash:c1 start:c1`.
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
         }
@@ -67,9 +69,10 @@ pub(super) fn set_for_run(setup: &mut Setup, setting: &str, value: &impl ToStrin
     applied.expect("invariant storm-is-within-the-settings");
 }
 
-/// Adds the comma-separated `topics` and a group that reads them. Returns the possible faults of one of the group's
-/// consumers.
+/// Adds the comma-separated `topics`, which keep all their records, and a group that reads them and skips none. Returns
+/// the possible faults of one of the group's consumers, each as an action and the action that ends it.
 fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
+    // Consumers are numbered across all groups, so those of the new group come after the existing ones.
     let first = consumers(setup) + 1;
     for topic in topics.split(',') {
         add_topic(topic, setup, draw);
@@ -107,6 +110,7 @@ fn service(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
         set_for_run(setup, "schema.registry", &"on");
         possible_faults.extend(["optional-field", "required-field"].map(|new| format!("service.schema:{new}")));
     }
+    // Separate random streams, so that these choices do not shift those of `draw`.
     let mut workers = StormRng::named(setup.seed, "storm connect workers");
     if writes == "outbox" && workers.percent(50) {
         set_for_run(setup, "connect.workers", &"several");
@@ -116,6 +120,7 @@ fn service(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     if writes == "outbox" && StormRng::named(setup.seed, "storm outbox rows").percent(50) {
         set_for_run(setup, "outbox.rows", &"deleted");
     }
+    // The service crashes after the first write of its next request.
     possible_faults.push("crash-between start:service".to_owned());
     let systems = [System::Service, System::Database, System::Connect, System::Registry];
     for name in systems
@@ -133,6 +138,7 @@ fn service(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
 
 /// Adds a stream application that counts or joins records. Returns its possible faults.
 fn stream(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
+    // A separate random stream, so that these choices do not shift those of `draw`.
     let mut own_draw = StormRng::named(setup.seed, "storm stream operations");
     if own_draw.percent(20) {
         return join(setup, draw);
@@ -144,6 +150,7 @@ fn stream(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     draw_kafka_streams(setup);
     if draw.percent(70) {
         super::logs::brokers(setup, draw);
+        // The application keeps its counts in a compacted changelog.
         add_topic(CHANGELOG, setup, draw);
         same_partitions(CHANGELOG, setup);
         set(setup, CHANGELOG, "cleanup.policy", &"compact");
@@ -244,6 +251,7 @@ fn regions(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     set_for_run(setup, "sync.group.offsets.enabled", &true);
     set_for_run(setup, "sync.group.offsets.interval.seconds", &draw.between(1, 3));
     set_for_run(setup, "offset.lag.max", &draw.one_of(&[0, 10, 100]));
+    // A separate random stream, so that these choices do not shift those of `draw`.
     let mut timers = StormRng::named(setup.seed, "storm mirror timers");
     for interval in [
         "emit.checkpoints",

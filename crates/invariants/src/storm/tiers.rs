@@ -24,6 +24,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     broker.remote_task_interval_us = draw.millis(200, 3_000);
     broker.remote_read_us = draw.millis(1, 50);
     broker.follows_from_last_tiered = draw.percent(30);
+    // Retention must run early and often to delete local segments within a storm.
     broker.log_initial_task_delay_us = broker.log_initial_task_delay_us.min(3_000_000);
     broker.log_retention_check_interval_us = broker.log_retention_check_interval_us.min(draw.millis(500, 3_000));
     for topic in setup.topic_indexes() {
@@ -33,11 +34,13 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     }
 
     for _ in 0..draw.small(1, 4) {
+        // A fault lasts less than 6 s, so it ends before `calm_us`.
         let at = draw.between(2_000_000, calm_us - 6_000_000);
         let (fault, end) = if draw.percent(25) {
             let slow = Command::SlowStore(draw.millis(100, 900));
             (slow, Command::SlowStore(setup.broker.remote_read_us))
         } else {
+            // `None` makes all kinds of calls fail.
             let calls = [
                 None,
                 Some(StoreCall::Write),

@@ -26,15 +26,16 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         for _ in 0..draw.small(0, 4) {
             let at = draw.between(3_000_000, calm_us - 3_000_000);
             let consumer = draw.small(first_consumer, consumers(setup));
-            for (action, at) in draw_fault((topic, &group, consumer), setup, &mut draw)
-                .split(' ')
-                .zip([at, at + draw.millis(100, 2_900)])
-            {
+            // A fault is one action, or two separated by a space. The second ends the fault, before `calm_us`.
+            let fault = draw_fault((topic, &group, consumer), setup, &mut draw);
+            let ends_at = at + draw.millis(100, 2_900);
+            for (action, at) in fault.split(' ').zip([at, ends_at]) {
                 faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
             }
         }
     }
     faults.sort_by_key(|(at, _)| *at);
+    // List the main topic and group last, to reveal code that treats the first ones differently.
     if draw.percent(50) {
         move_to_the_end(setup, faults);
     }
@@ -74,6 +75,7 @@ fn add_topic(topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     // The brokers' capacity was drawn for the storm's main topic, so the other topics must add little load.
     set(setup, topic, "rate", &draw.one_of(&[2, 5, 10]));
     set(setup, topic, "value.bytes", &10);
+    // Clear the send limits, which the new topic would otherwise inherit.
     set(setup, topic, "send.limit", &"");
     if draw.percent(60) {
         set(setup, topic, "min.insync.replicas", &draw.small(1, replication_factor));
@@ -86,13 +88,14 @@ fn add_topic(topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     }
 }
 
+/// Adds a group of 1 to 3 consumers that reads `topic`, which was added last, or an earlier topic, or both.
 fn add_group(group: &str, topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     setup.groups.add(group, draw.small(1, 3));
-    let other = draw.one_of(&setup.topics[..setup.topics.len() - 1]).name;
+    let earlier_topic = draw.one_of(&setup.topics[..setup.topics.len() - 1]).name;
     let (topics, policy) = match draw.below(5) {
-        0 | 1 => (format!("{topic},{other}"), draw.one_of(&["stop", "skip"])),
+        0 | 1 => (format!("{topic},{earlier_topic}"), draw.one_of(&["stop", "skip"])),
         // The new topic is not read, and another one has one more group.
-        2 => (other, "in-place"),
+        2 => (earlier_topic, "in-place"),
         _ => (topic.to_owned(), draw.one_of(&["stop", "in-place", "retry-topics"])),
     };
     set(setup, group, "group.topics", &topics);

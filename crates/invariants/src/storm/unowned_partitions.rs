@@ -37,6 +37,7 @@ fn groups_with_unowned_partitions(world: &World) -> Vec<String> {
 /// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. A static leader can
 /// likewise miss a topic that it has regained the permission to describe.
 pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
+    // Also restart each consumer whose own producer has given up after a failed authentication.
     let mut commands = Vec::from_iter(
         super::permissions::restarts(world)
             .into_iter()
@@ -51,6 +52,7 @@ pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> V
             commands.push((now, one_more(group.name(), world)));
         }
         if is_static && storm.faults.iter().any(may_hide_topic) {
+            // The groups of its retry topics and its DLQ can have missed their topics too.
             let has_nothing = |name: &String| {
                 world
                     .consumers_of(name)
@@ -75,6 +77,8 @@ pub(super) fn second_rebalance_commands(world: &World, now: Micros) -> Vec<(Micr
     rebalance(groups_with_unowned_partitions(world), world, now)
 }
 
+/// Returns timed commands that make each group rebalance. An ordinary group gets one more consumer. In the group of a
+/// retry topic or a DLQ, one consumer is down for twice its session timeout.
 fn rebalance(groups: Vec<String>, world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
     for group in groups {
@@ -116,7 +120,7 @@ fn is_static_and_cooperative(group: &str, world: &World) -> bool {
 
 /// Whether the group is stable and a partition has no owner.
 fn lacks_an_owner(group: &GroupView, world: &World) -> bool {
-    let id = group.id.clone();
+    let group_id = group.id.clone();
     let coordinator = group.coordinator.and_then(|broker| world.broker_of(broker));
     let group = coordinator.and_then(|broker| broker.coordinator().group(&group.id));
     let Some(group) = group.filter(|group| group.state() == GroupStateName::Stable) else {
@@ -124,8 +128,9 @@ fn lacks_an_owner(group: &GroupView, world: &World) -> bool {
     };
     let is_assigned = |id| group.members().any(|(.., assigned)| assigned.contains(&id));
     let image = world.authoritative_image();
+    // The first consumer's subscription stands for that of the group.
     let names = world
-        .consumers_of(&id)
+        .consumers_of(&group_id)
         .take(1)
         .flat_map(|(_, consumer)| &consumer.config().topics);
     let mut topics = names.filter_map(|name| image.topic(name));

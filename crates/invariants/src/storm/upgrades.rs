@@ -32,13 +32,16 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     };
     let release = draw.one_of(releases);
     set_for_run(setup, "release.version", &release);
+    // The nodes can start at the old version too, but of the releases above only 3.9 and 4.0 are simulated as such.
     if release < "4.1" && draw.percent(50) {
         set_for_run(setup, "kafka.version", &release);
     }
     if draw.percent(50) {
+        // Finalizing makes the controllers' value that of the cluster. In these storms, that changes nothing.
         setup.controller.own_min_insync_replicas = setup.broker.min_insync_replicas;
     }
 
+    // Most old clusters get a full upgrade, with each node at a random time.
     if setup.version < KafkaVersion::V4_4 && draw.percent(70) {
         for node in nodes(setup) {
             let version = KafkaVersion::V4_4;
