@@ -40,6 +40,7 @@ fn built_in(index: &DeValue) -> Outcome<String> {
     for subject in list(index, "subject")? {
         entries.extend(list(subject, "lesson")?);
     }
+    // The empty cluster is built in like a lesson, but no subject lists it.
     let empty = field(index, "empty")?;
     entries.push(empty);
 
@@ -52,6 +53,7 @@ fn built_in(index: &DeValue) -> Outcome<String> {
             return Err(format!("{id} is listed twice").into());
         }
         ids.push(id);
+        // The page loads each file when it needs it, so the files are not compiled in.
         if is_browser {
             write!(files, r#"({id:?}, ""),"#)?;
         } else {
@@ -86,6 +88,7 @@ fn built_in(index: &DeValue) -> Outcome<String> {
     ))
 }
 
+/// Generates the source of `SUBJECTS`: each subject with its lessons.
 fn subjects(index: &DeValue) -> Outcome<String> {
     let mut code = "/// All subjects, the basics first.\npub static SUBJECTS: &[Subject] = &[".to_owned();
     for subject in list(index, "subject")? {

@@ -29,6 +29,7 @@ pub(crate) struct ActionQuestion<'a> {
 impl ActionQuestion<'_> {
     /// Reads the answers. At most one has no `do`: the lesson's script plays that one.
     pub(crate) fn read(&self, tables: Vec<Table>, errors: &mut ErrorCollector) -> Result<Vec<Choice>, ErrorReported> {
+        // A misspelt or misplaced `do` is already reported, and does not count as a missing one.
         let is_scripted = |table: &&Table| table.get("do").is_none() && table.misnamed("do").is_none();
         if let Some(second) = tables.iter().filter(is_scripted).nth(1) {
             let message = "this choice needs a do, because the script can play only one of the choices";
@@ -70,6 +71,7 @@ impl ActionQuestion<'_> {
         };
         let at_us = replaced_us.unwrap_or(self.clip.start + ANSWER_DELAY_US);
 
+        // `HoldScript` cancels the rest of the script, so the actions of the clip that stay are added again.
         let mut actions = vec![(held_us, Command::HoldScript)];
         actions.extend(commands.into_iter().map(|command| (at_us, command)));
         actions.extend(of_clip.filter(|(at_us, _)| Some(*at_us) != replaced_us).cloned());

@@ -110,6 +110,7 @@ impl Ask {
         glossary: &Glossary,
         errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
+        // Most results are unwrapped only at the end, so that `errors` collects every mistake.
         table.only(&FIELDS, errors);
         let question = table.need("question", errors);
         let question = question.and_then(|question| glossary.paragraph(&question, errors));
@@ -128,6 +129,7 @@ impl Ask {
                     let message = format!("a question has 2 to {MAX_CHOICES} choices, not {}", tables.len());
                     return Err(errors.add(choices.error(message)));
                 }
+                // Either each choice is an action that is played and judged by the goal, or each is a prediction.
                 let choices = if has_goal || tables.iter().any(|one| one.get("do").is_some()) {
                     let goal = &read_conditions(table, ("goal", "what an action must achieve"), step, known, errors)?;
                     ActionQuestion {
@@ -232,7 +234,8 @@ impl Ask {
         })
     }
 
-    /// All right answers in the run as it is written. A valid prediction has exactly one.
+    /// All right answers in the run as it is written. A valid prediction has exactly one. `before` has the
+    /// [`counts`](Self::counts) at the start of the clip, and `world` is at its end.
     pub(crate) fn solutions(&self, before: &[u64], world: &World) -> Vec<Solution> {
         let mut values = self.counts(world).into_iter().zip(before);
         // The values come in the order of the checkpoints, so each checkpoint must take exactly one.
@@ -252,6 +255,7 @@ impl Ask {
                         .iter()
                         .map(|condition| condition.holds(next_value(condition)))
                         .collect();
+                    // A choice with actions replaces the script, so this run cannot make it right.
                     choice.actions.is_empty() && results.iter().all(|holds| *holds)
                 });
                 let holds: Vec<bool> = holds.collect();
@@ -282,6 +286,7 @@ impl Choice {
         glossary: &Glossary,
         errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
+        // All fields are read before the first `?`, so that `errors` collects every mistake.
         table.only(&["answer", "when", "why"], errors);
         let answer = table.need("answer", errors);
         let answer = answer.and_then(|answer| glossary.paragraph(&answer, errors));

@@ -46,6 +46,7 @@ impl Checkpoint {
     ) -> Result<Self, ErrorReported> {
         let fields: Vec<&'static str> = Self::METRIC.into_iter().chain(Self::BOUNDS).collect();
         table.only(&fields, errors);
+        // An error in the metric is returned last, so that errors in the bounds are reported too.
         let metric = Self::read_fields(table, step, known, errors);
         let location = table
             .get("observe")
@@ -80,6 +81,7 @@ impl Checkpoint {
         let location = table
             .get("observe")
             .map_or_else(|| table.position(), |name| name.position());
+        // Partitions and keys are checked against the topic and the group that the table names, if any.
         let known = known.within(table, errors);
         let observe = table.read("observe", errors, |name| {
             Metric::named(name.text()?).map_err(|message| name.error(message))
@@ -124,6 +126,7 @@ impl Checkpoint {
         errors: &mut ErrorCollector,
     ) -> Result<(Option<u64>, Option<u64>), ErrorReported> {
         let [equals, at_least, at_most] = Self::BOUNDS.map(|name| {
+            // A misspelled bound is reported already, and must not count as missing too.
             if let Some(reported) = table.misnamed(name) {
                 return Err(reported);
             }

@@ -174,6 +174,7 @@ fn take<T: Default>(
         Ok(read) => return Ok(read),
         Err(text_errors) => text_errors,
     };
+    // A failed parse has at least one error, so this default is never returned.
     let mut result = Ok(T::default());
     for error in text_errors {
         result = Err(errors.add(value.error_inside(source, error.at, error.message)));

@@ -53,6 +53,8 @@ impl StepMetric {
             ],
             errors,
         );
+        // `read_fields` lets `since` name only earlier steps, so `step + 1` admits this one. The check that follows
+        // admits no other.
         let observe = Checkpoint::read_fields(table, step + 1, known, errors);
         let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, errors));
         Ok(Self {

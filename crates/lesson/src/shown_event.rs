@@ -108,6 +108,7 @@ impl fmt::Display for ShownEvent {
 }
 
 impl EventPattern {
+    /// Parses `EVENT`, `EVENT:TARGET`, or an action such as `crash:b3`.
     fn parse(text: &str, known: &ReferenceScope) -> Result<Self, String> {
         let (name, target) = text.split_once(':').unwrap_or((text, ""));
         let name = name.trim();
@@ -116,6 +117,7 @@ impl EventPattern {
         let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
             return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {
                 Ok(command) => Ok(Self::Action(text.to_owned(), command.split().1.fact())),
+                // Report an unknown event, unless the name resembles an action and no event.
                 Err(_) if nearest(name, names()).is_some() || suggest_action(name).is_none() => Err(format!(
                     "there is no event \"{}\"{}",
                     partitura_engine::setup::decimal::shorten(name),

@@ -27,6 +27,7 @@ impl Speed {
 impl FromStr for Speed {
     type Err = String;
 
+    /// Parses `max`, a fraction such as `1/50`, or a factor such as `2.5x`, into thousandths of real time.
     fn from_str(text: &str) -> Result<Self, String> {
         let text = text.trim();
         if text == "max" {

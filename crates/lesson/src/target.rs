@@ -121,6 +121,8 @@ impl<'a> ReferenceScope<'a> {
         };
         match (&selection.topic, &selection.group) {
             (None, None) => return self.at(self.at_us),
+            // `Selection::find` ignores a group that does not read the topic. This is not checked if a mistake in the
+            // file leaves the groups' topics in doubt.
             (Some(topic), Some(name)) if !self.doubts.contains(Setting::GROUP_TOPICS) => {
                 let group = self.setup.find_group(name);
                 if group.is_some() && selection.find(self.setup).1 != group {
@@ -168,6 +170,7 @@ impl<'a> ReferenceScope<'a> {
             .chain(listed)
             .map(String::as_str)
             .collect();
+        // A setting is in doubt if the file has a mistake in it. That must not cause a second error here.
         if keys.contains(&key) || self.doubts.contains(Setting::OWN_KEYS) {
             return Ok(());
         }
@@ -197,6 +200,7 @@ impl<'a> ReferenceScope<'a> {
 
     /// Checks that the partition exists at that time.
     pub(crate) fn check_partition(&self, index: u16) -> Result<(), String> {
+        // A setting is in doubt if the file has a mistake in it. That must not cause a second error here.
         if index < self.topic().partitions || self.doubts.contains(Setting::PARTITIONS) {
             return Ok(());
         }
@@ -215,7 +219,8 @@ impl<'a> ReferenceScope<'a> {
         }
     }
 
-    /// Checks that the view *System* has a card with that name.
+    /// Checks that a picture can have a part with that name: a system, a topic, a group, or one of the fixed names that
+    /// single views use. Any name passes if a mistake in the file leaves the topics in doubt.
     fn check_part(&self, name: &str) -> Result<(), String> {
         let setup = self.setup;
         let systems = System::ALL.into_iter().filter(|system| setup.has_system(*system));
@@ -285,6 +290,7 @@ impl Target {
         let Setup {
             broker_ids, brokers, ..
         } = known.setup;
+        // A broker id is the number at the end of `broker 3` or `replica 0@3`.
         let prefix = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
         let is_broker = prefix.trim() == "broker" || prefix.starts_with("replica ") && prefix.ends_with('@');
         let target: Self = match text[prefix.len()..].parse() {
@@ -402,6 +408,7 @@ impl FromStr for Target {
         // Older files, also inside links, say `room` for `view`.
         let view = text.strip_prefix("room ").or(text.strip_prefix("view "));
         let renamed = view.map(|name| format!("view {}", crate::ViewId::current_name(name)));
+        // A target is either a fixed phrase, or a prefix followed by a value.
         if let Some((_, target)) = WORDS
             .iter()
             .find(|(word, _)| *word == renamed.as_deref().unwrap_or(text))

@@ -86,7 +86,7 @@ impl Text {
         let mut errors = Vec::new();
         let mut paragraph_start = None;
         let mut at = 0;
-        let mut close = |paragraph_start: &mut Option<usize>, end: usize| {
+        let mut end_paragraph = |paragraph_start: &mut Option<usize>, end: usize| {
             let Some(start) = paragraph_start.take() else { return };
             match Text::parse(source[start..end].trim_end(), check_term) {
                 Ok(paragraph) => paragraphs.push(paragraph),
@@ -95,13 +95,13 @@ impl Text {
         };
         for line in source.split_inclusive('\n') {
             if line.trim().is_empty() {
-                close(&mut paragraph_start, at);
+                end_paragraph(&mut paragraph_start, at);
             } else {
                 paragraph_start.get_or_insert(at + line.len() - line.trim_start().len());
             }
             at += line.len();
         }
-        close(&mut paragraph_start, source.len());
+        end_paragraph(&mut paragraph_start, source.len());
         if errors.is_empty() { Ok(paragraphs) } else { Err(errors) }
     }
 
@@ -173,7 +173,8 @@ impl Parser<'_> {
             .is_some_and(|next| !next.is_whitespace())
     }
 
-    /// Returns the text up to `close` as one line.
+    /// Consumes the opening delimiter and the text up to `close`, and returns that text as one line. `what` names the
+    /// construct in an error message.
     fn until(&mut self, close: char, what: &str) -> Result<String, TextError> {
         let start = self.at + 1;
         let Some(length) = self.source[start..].find(close) else {
@@ -210,6 +211,7 @@ impl Parser<'_> {
         Ok(())
     }
 
+    /// Parses a glossary term, written as `[term]` or `[shown text](term)`.
     fn term(&mut self) -> Result<(), TextError> {
         let start = self.at;
         let shown = self.until(']', "term")?;

@@ -58,6 +58,7 @@ pub(crate) fn read(
 fn read_variant(table: &mut Table, context: &Context, errors: &mut ErrorCollector) -> Result<Variant, ErrorReported> {
     table.only(&FIELDS, errors);
     let mut setup = context.known.setup().clone();
+    // The settings whose value is uncertain after an earlier mistake, which must not cause further errors.
     let mut doubts = context.known.doubts().clone();
     // A variant needs `set` only if it has no actions.
     let set = match (table.get("set"), table.get("actions")) {
@@ -83,7 +84,9 @@ fn read_variant(table: &mut Table, context: &Context, errors: &mut ErrorCollecto
     let title = table.read("title", errors, |title| title.line().map(str::to_owned));
     let text = table.need("text", errors);
     let text = text.and_then(|text| context.glossary.paragraph(&text, errors));
+    // Checkpoints may name what exists at `at_us`. If that time is invalid, they may name what exists at any time.
     let known = ReferenceScope::new(&setup, &doubts).at(at_us.unwrap_or(Micros::MAX));
+    // A variant counts as step 1, so its checkpoints have no earlier step that `since` could name.
     let checkpoints = read_checkpoints(table, 1, &known, errors);
     Ok(Variant {
         title: title?,

@@ -84,6 +84,7 @@ impl fmt::Display for FailureKind {
                     None => f.write_str("it does not happen from then on"),
                 }
             }
+            // `do` is the field with the actions of a wrong answer.
             Self::ReachesGoal(answer) => write!(f, "“{answer}” reaches the goal, but has a do"),
             Self::RightChoices(0) => f.write_str("none of its choices is right when the clip is over"),
             Self::RightChoices(n) => write!(f, "{n} of its choices are right when the clip is over"),
@@ -192,25 +193,28 @@ impl Step {
         let Some(ask) = self.ask.as_ref().filter(|ask| ask.has_actions()) else {
             return Vec::new();
         };
-        let mut wrong = Vec::new();
+        let mut failures = Vec::new();
         for choice in ask.choices() {
-            let counted = choice
+            // `when` is the goal, and `expect` is what the explanation claims. A checkpoint with `since` counts from
+            // the start of the clip.
+            let relative = choice
                 .when
                 .iter()
                 .chain(&choice.expect)
                 .filter(|one| one.since.is_some());
-            let before = Vec::from_iter(counted.map(|one| (one.location, one.observe(start))));
+            let start_values = Vec::from_iter(relative.map(|one| (one.location, one.observe(start))));
             let end = choice.play(start, self.until_us());
-            wrong.extend(broken(&values(&choice.expect, &end, &before)));
+            failures.extend(broken(&values(&choice.expect, &end, &start_values)));
 
-            let missed = broken(&values(&choice.when, &end, &before));
+            let missed_goals = broken(&values(&choice.when, &end, &start_values));
+            // The choice without actions of its own is the scripted one.
             if choice.actions.is_empty() {
-                wrong.extend(missed);
-            } else if missed.is_empty() {
-                wrong.push((ask.location, FailureKind::ReachesGoal(choice.answer.to_string())));
+                failures.extend(missed_goals);
+            } else if missed_goals.is_empty() {
+                failures.push((ask.location, FailureKind::ReachesGoal(choice.answer.to_string())));
             }
         }
-        wrong
+        failures
     }
 
     /// Plays the clip. Checks whether its events are visible and its question has one answer.
@@ -222,10 +226,10 @@ impl Step {
             return Vec::new();
         }
         let mut last_event = world.trace().count();
-        let before = self.ask.as_ref().map(|ask| ask.counts(world));
+        let start_values = self.ask.as_ref().map(|ask| ask.counts(world));
         // For each event, the time of its first occurrence, and whether any occurrence is visible.
         let mut occurrences: Vec<(Option<Micros>, bool)> = vec![(None, false); self.shows.len()];
-        let mut wrong = Vec::new();
+        let mut failures = Vec::new();
         let mut play = |world: &mut World, until: Micros, occurrences: &mut Vec<(Option<Micros>, bool)>| {
             while world.now() < until {
                 world.run_until((world.now() + SLICE_US).min(until));
@@ -242,10 +246,11 @@ impl Step {
         };
 
         play(world, self.until_us(), &mut occurrences);
-        if let (Some(ask), Some(before)) = (&self.ask, before) {
-            let right = ask.solutions(&before, world).len();
-            if right != 1 && !ask.has_actions() {
-                wrong.push((ask.location, FailureKind::RightChoices(right)));
+        if let (Some(ask), Some(start_values)) = (&self.ask, start_values) {
+            let right_answers = ask.solutions(&start_values, world).len();
+            // Answers that are actions are checked by `play_answers`.
+            if right_answers != 1 && !ask.has_actions() {
+                failures.push((ask.location, FailureKind::RightChoices(right_answers)));
             }
         }
 
@@ -254,11 +259,11 @@ impl Step {
             play(&mut world.clone(), end, &mut occurrences);
         }
         let unseen = self.shows.iter().zip(occurrences).filter(|(_, (_, is_seen))| !is_seen);
-        wrong.extend(unseen.map(|(shown, (at_us, _))| {
+        failures.extend(unseen.map(|(shown, (at_us, _))| {
             let event = shown.to_string();
             let clip = self.at_us..self.until_us();
             (shown.location, FailureKind::NotShown { event, at_us, clip })
         }));
-        wrong
+        failures
     }
 }

@@ -35,6 +35,7 @@ impl Scenario {
             });
             id?;
             let mut setup = self.setup.clone();
+            // The settings whose value is unknown after a mistake in the file.
             let mut doubts = UncertainSettings::default();
             let values = read_setup(&mut root, &mut setup, &mut doubts, errors);
             for value in &values {
@@ -42,6 +43,7 @@ impl Scenario {
                     errors.add(value.name_error(message));
                 }
             }
+            // The workload and the processing times are always those of the challenge.
             if let Some(challenge) = &self.challenge {
                 challenge.impose(&mut setup);
             }
@@ -54,6 +56,8 @@ impl Scenario {
     /// Writes a design for this challenge, so that [`Scenario::read_design`] reads it again.
     #[must_use]
     pub fn write_design(&self, design: &Setup) -> String {
+        // The tables `[[topic]]` and `[[group]]` stand for the names, and for the lists `more.topics` and
+        // `more.groups`.
         let is_listed = |setting: &Setting| setting.is_name() || setting.name.starts_with("more.");
         let chosen = |scope| {
             let all = Setting::all().filter(move |setting| setting.scope() == scope);

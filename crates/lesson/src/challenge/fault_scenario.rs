@@ -143,6 +143,7 @@ pub(super) fn read(
         tables if tables.len() > MAX_STEPS => Err(value.error(format!("a trouble has at most {MAX_STEPS} actions"))),
         tables => Ok(tables),
     });
+    // If `lasts` is wrong, the actions are still read for their own mistakes, without a limit on their time.
     let until_us = lasts_us.unwrap_or(Micros::MAX);
     let steps = errors.each(actions?.unwrap_or_default(), |action, errors| {
         read_steps(action, databases, setup, until_us, errors)
@@ -202,8 +203,9 @@ fn read_action(value: &Value) -> FieldResult<FaultAction> {
         FaultRole::Consumer => vec![NodeId::Consumer(1)],
     };
     let command = FaultRole::fill(text, examples).map_err(|message| value.error(message))?;
-    let is_of_design = |command: &Command| command.split().0.is_some() || command.fact().scope() != Scope::Run;
-    if command.as_ref().is_some_and(is_of_design) {
+    // The command names a topic or a group, or applies to one.
+    let depends_on_design = |command: &Command| command.split().0.is_some() || command.fact().scope() != Scope::Run;
+    if command.as_ref().is_some_and(depends_on_design) {
         let message = "a trouble cannot know the topics and groups of a design: use set, or an action on a role";
         return Err(value.error(message.to_owned()));
     }

@@ -152,6 +152,7 @@ impl Challenge {
     /// Overwrites a design's workload and processing times with those of the challenge.
     pub fn impose(&self, setup: &mut Setup) {
         setup.commands.clear();
+        // The records come either from producers or from a service. An empty `service_topic` means no service.
         if self.source.producers > 0 {
             setup.systems.service_topic.clear();
         } else if setup.systems.service_topic.is_empty() {

@@ -128,6 +128,7 @@ impl Challenge {
     pub fn laxest_limits(&self, database: usize, in_outage: bool) -> ViolationLimits {
         let mut laxest = ViolationLimits::new();
         for requirement in &self.requirements {
+            // A requirement is about an outage if every fault scenario that tests it takes this database down.
             let is_for_outage = requirement
                 .fault_scenarios()
                 .iter()

@@ -50,6 +50,8 @@ pub(crate) fn read(
     {
         errors.add(field.name_error(format!("a challenge has troubles and demands, and no {}", field.name())));
     }
+    // The source is the topic that receives the workload. The fields below are all read before their `?`, so that every
+    // mistake is reported.
     let source = errors.take(source_of(setup).map_err(|message| value.name_error(message.to_owned())));
     let level = table.read("level", errors, read_level);
     let interviewer = interviewer::read(&table, errors);
@@ -108,6 +110,7 @@ pub(crate) fn read(
         let message = "a challenge needs a demand with troubles, or a design that does nothing would pass";
         return Err(errors.add(value.name_error(message.to_owned())));
     }
+    // The challenge's window is that of the first database that needs final counts, or 0 if none does.
     let has_other_window = |database: &ChallengeDatabase| match database.needs {
         DatabaseNeed::Records => false,
         DatabaseNeed::Counts => challenge.window_us() > 0,

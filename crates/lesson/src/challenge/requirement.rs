@@ -110,6 +110,7 @@ pub(super) struct Names<'n> {
     pub(super) databases: &'n [&'n str],
 }
 
+/// Reads a requirement. All fields are read before the first `?`, so that all their errors are reported.
 pub(super) fn read(
     mut table: Table,
     names: &Names,

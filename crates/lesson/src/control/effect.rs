@@ -37,6 +37,7 @@ pub struct MeasuredChange {
 }
 
 impl ControlChange {
+    /// Parses `send:key:value`, `setting:value`, or any other action. The value of a `send` defaults to its key.
     fn parse(text: &str, setup: &Setup) -> Result<Self, String> {
         let (name, rest) = text.split_once(':').unwrap_or((text, ""));
         if name == "send" {
@@ -60,6 +61,7 @@ impl ControlChange {
     /// Checks that the change is valid for a run with this setup.
     fn check(&self, setup: &Setup) -> Result<(), String> {
         let checked = match self {
+            // A setting that can change during the run does so through a command. Any other changes the setup.
             Self::Setting(setting, value) if setting.setting.is_live() => {
                 return Self::Action(setting.command(value)?).check(setup);
             }
@@ -84,6 +86,7 @@ impl ControlEffect {
     /// Reads an action or a setting with its value, and checks it against the run.
     pub(super) fn read(text: &str, known: &ReferenceScope) -> Result<Self, String> {
         let setup = known.setup();
+        // Braces stand for a number that is measured in the run, as in `crash:b{leader of 0}`.
         let Some((before, rest)) = text.split_once('{') else {
             let change = ControlChange::parse(text, setup)?;
             return change.check(setup).map(|()| Self::Fixed(change));
@@ -118,6 +121,7 @@ impl ControlEffect {
 
 impl MeasuredChange {
     /// Reads what is inside the braces: a metric, then perhaps `of` and a partition or a key, then perhaps `+ 1`.
+    /// `around` has the texts before and after the braces.
     fn read(inside: &str, around: [&str; 2], known: &ReferenceScope) -> Result<Self, String> {
         let words: Vec<&str> = inside.split_whitespace().collect();
         let (words, plus) = match words[..] {

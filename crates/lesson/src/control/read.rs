@@ -50,6 +50,7 @@ impl Control {
         }
         let name = table.read(name_field, errors, |name| name.line().map(str::to_owned));
         let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, errors));
+        // After a use, the run plays for `run`, and the outcome is shown once `after` has passed.
         let permille = table.read_if_there("speed", errors, read_permille);
         let run_us = table.read_if_there("run", errors, Value::seconds);
         let after_us = table.read_if_there("after", errors, Value::seconds);
@@ -108,6 +109,7 @@ fn read_permille(speed: &Value) -> FieldResult<u32> {
 fn read_kind(table: &Table, known: &ReferenceScope, errors: &mut ErrorCollector) -> Result<ControlKind, ErrorReported> {
     let given: Vec<Value> = KINDS.iter().filter_map(|kind| table.get(kind)).collect();
     let [value] = &given[..] else {
+        // A misspelt kind was reported already, and needs no second error.
         let misnamed = KINDS.iter().find_map(|kind| table.misnamed(kind));
         let message = "a control has exactly one of slider, choice, button and key";
         return Err(misnamed.unwrap_or_else(|| errors.add(table.position().error(message.to_owned()))));
@@ -129,7 +131,7 @@ fn read_kind(table: &Table, known: &ReferenceScope, errors: &mut ErrorCollector)
     }
 }
 
-/// Reads `{ from = 10, to = 90, by = 5 }`, or a list such as `[{ label = "none", do = "key:subject" }, 2, 4]`.
+/// Reads `{ from = 10, to = 90, by = 5 }`, or a list such as `[{ words = "none", do = "key:subject" }, 2, 4]`.
 fn read_values(
     control: &Table,
     list: &Value,
@@ -137,7 +139,9 @@ fn read_values(
     known: &ReferenceScope,
     errors: &mut ErrorCollector,
 ) -> Result<Vec<ControlValue>, ErrorReported> {
+    // Each entry is the text of a value, and its own table if it was written as one.
     let entries: Vec<(String, Option<Table>)> = if list.is_table() {
+        // One more than the limit is enough to refuse a range that is too long.
         let numbers = read_range(list, errors)?.take(max_values + 1);
         numbers.map(|number| (number.to_string(), None)).collect()
     } else {
@@ -148,6 +152,7 @@ fn read_values(
             }
             let mut own = errors.take(item.table("a value of a control"))?;
             own.only(&["value", "words", "do"], errors);
+            // The value fills the placeholder in the control's `words` and `do`, unless the entry has both itself.
             if own.get("words").is_none() || own.get("do").is_none() {
                 own.need("value", errors)?;
             }

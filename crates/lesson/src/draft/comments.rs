@@ -37,7 +37,8 @@ pub(super) fn keep(document: &mut DocumentMut, change: impl FnOnce(&mut Document
 }
 
 /// Returns the start of the line that contains `byte`, ignoring line breaks inside strings. Directly below a
-/// `[[header]]`, returns the start of the header, because that header only looks like the removed one.
+/// `[[header]]`, returns the start of the header: if a table was removed, the next one may have the same header, so the
+/// texts first differ in the line below it.
 fn line_start(text: &str, byte: usize) -> usize {
     let line_ends = Source::new(text)
         .lex()

@@ -94,6 +94,7 @@ impl Draft {
 
     /// Adds a field that a table does not have.
     pub(super) fn add(&mut self, table: &FieldPath, name: &str, item: Item) {
+        // A table is written under a `[header]`, so it needs a place among the other tables.
         let has_header = !item.is_value();
         match self.item_mut(table) {
             Some(Item::Table(table)) => _ = table.insert(name, item),
@@ -110,6 +111,7 @@ impl Draft {
             }
             _ => {}
         }
+        // The empty path is the top level of the file.
         if table.len() == 0 {
             self.move_into_order(name);
         }
@@ -165,6 +167,7 @@ impl Draft {
                 (Some(item), Some(Segment::Index(index))) => list::remove(item, *index),
                 (Some(Item::Value(Value::InlineTable(table))), Some(Segment::Key(name))) => {
                     table.remove(name);
+                    // A table on one line gets its spacing tidied. One on several lines keeps the layout of its author.
                     if !table.to_string().trim_start().contains('\n') {
                         table.fmt();
                     }

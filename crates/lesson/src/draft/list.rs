@@ -21,6 +21,8 @@ pub(super) fn insert(list: &mut Item, index: usize, entry: Value) {
         }
         (Item::Value(Value::Array(array)), entry) => {
             let index = index.min(array.len());
+            // Split the text before the entry at `index`: a comment at the end of the previous line stays on that line,
+            // and the comments below it stay with the entry that follows the new one.
             let (line_end, below) = gap(array, index);
             set_gap(array, index, &below);
             array.insert_formatted(index, entry.decorated(format!("{line_end}\n  "), ""));

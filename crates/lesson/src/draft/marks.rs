@@ -71,6 +71,7 @@ impl Draft {
         if marks.is_empty() {
             return Vec::new();
         }
+        // Parse a lesson of only this step and its highlights, so that unfinished texts cannot make it invalid.
         let mut clip = self.only_clip(step);
         let list = FieldPath::step(0).key("highlight");
         for (index, mark) in marks.into_iter().enumerate() {

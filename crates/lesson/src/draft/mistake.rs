@@ -50,6 +50,7 @@ impl DraftMistake {
                 .sum();
             let letters = file[line_start..].chars().take(column.saturating_sub(1));
             let byte = line_start + letters.map(char::len_utf8).sum::<usize>();
+            // The message refers to the last field that starts at or before its position.
             let before = starts.iter().filter(|(start, _)| *start <= byte);
             let path = before.max_by_key(|(start, _)| *start).map(|(_, path)| path.clone());
             Self {
@@ -60,7 +61,8 @@ impl DraftMistake {
         messages.into_iter().map(locate).collect()
     }
 
-    /// Moves the mistake from a table to the empty field of the editor's form.
+    /// Points a mistake about something `missing` at the empty field of the editor's form. The file lacks that field,
+    /// so the parser could only point at the table around it.
     fn point_at(&mut self, missing: &Missing) {
         match missing {
             Missing::Bounds if self.path.passes("choices") => {

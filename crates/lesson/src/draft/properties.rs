@@ -12,6 +12,7 @@ const TYPED: &str = r#"[0-9]{0,2}|[0-9]{25}|[a#'"\\\r\n\[é.-]{0,8}"#;
 fn change(draft: &mut Draft, kind: u8, number: usize, text: &str) {
     let index = number % draft.step_count().max(1);
     let step = FieldPath::step(index);
+    // A step has a condition only if it asks a question with choices. The edits from 9 on need one, or else add it.
     let condition = draft.conditions(index).pop();
     match (kind, condition) {
         (0, _) => _ = draft.add_step(number as u64 * 1_000_000),

@@ -69,6 +69,7 @@ impl Draft {
                 return Ok(());
             }
         }
+        // The draft has mistakes, or the edits do not give the wanted run. So replace its run as a whole.
         self.replace_run(&after);
         Ok(())
     }
@@ -139,6 +140,7 @@ impl Draft {
                     if !self.has(&path) {
                         self.add(&FieldPath::default(), list, ArrayOfTables::new().into());
                     }
+                    // An index past the end appends the table.
                     self.insert(&path, usize::MAX, Table::clone(table).into_inline_table().into());
                 }
                 (None, None) => {}
@@ -171,6 +173,7 @@ impl Draft {
             if !self.has(&FieldPath::new("script")) {
                 self.add(&FieldPath::default(), "script", toml_edit::table());
             }
+            // Keep the list in the order of time.
             let is_earlier = |own: &FieldPath| self.time_of(own) <= after.time_of(&path);
             let index = self
                 .entries(list)
@@ -198,6 +201,7 @@ impl Draft {
                 let text = match (list, self.item(&path.key("set"))) {
                     ("events", _) => format!("send {}: {}", field("key"), field("value")),
                     ("bursts", _) => format!("rate = {} until {} s", field("rate"), field("until")),
+                    // An action either changes settings with `set`, or has a command in `do`.
                     (_, Some(set)) if !self.has(&path.key("do")) => assignments(set).join(", "),
                     _ => field("do"),
                 };
@@ -216,6 +220,7 @@ fn assignments(item: &Item) -> Vec<String> {
     let mut all = Vec::new();
     walk(item, &FieldPath::default(), &mut |path, item| {
         let mut text = plain_text(item);
+        // Write a time in one way, so that `1.50` equals `1.5`.
         if item.is_float()
             && let Ok(micros) = parse_seconds(&text)
         {

@@ -142,6 +142,7 @@ impl Draft {
     fn change_steps(&mut self, change: impl FnOnce(&mut ArrayOfTables)) {
         if !self.document.contains_array_of_tables("step") {
             let mut steps = ArrayOfTables::new();
+            // The steps are an inline list, which is converted with its comments.
             if let Some(list) = self.document.get("step") {
                 steps = list.clone().into_array_of_tables().unwrap_or_default();
                 comments::keep(&mut self.document, |document| {
@@ -150,6 +151,7 @@ impl Draft {
                 });
             }
             if !self.document.contains_array_of_tables("step") {
+                // The file has no steps yet.
                 self.add(&FieldPath::default(), "step", steps.into());
             }
         }
@@ -172,7 +174,8 @@ impl Draft {
                 found.push((path.clone(), number));
             }
         });
-        // From the end, so that the indexes stay valid.
+        // `since` counts steps from 1. A checkpoint in `expect` that counts from a removed step is removed too. Go from
+        // the end, so that the indexes stay valid.
         for (since, number) in found.into_iter().rev() {
             match (order.iter().position(|old| *old as i64 + 1 == number), since.parent()) {
                 (Some(new), _) => self.set_number(&since, &(new + 1).to_string()),

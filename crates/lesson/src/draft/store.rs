@@ -85,11 +85,13 @@ impl<S: DraftStorage> DraftStore<S> {
             let (content, turn) = self.entry(&key)?;
             let draft = match content["file"].as_str() {
                 Some(file) => Draft::open(file).ok()?,
+                // An earlier version of the editor stored the fields as JSON.
                 None => stored_json::read(&content["lesson"])?,
             };
             let seen = Some(content);
             Some(StoredDraft { draft, key, turn, seen })
         };
+        // The drafts that the storage has refused are only in memory.
         let mut all = self.refused.clone();
         all.extend(self.stored_keys().into_iter().filter_map(read));
         sort_by_key(&mut all, |draft| Reverse(draft.turn));
@@ -108,6 +110,7 @@ impl<S: DraftStorage> DraftStore<S> {
             stored.key = self.new_key();
         }
 
+        // `turn` is a sequence number, by which the drafts are ordered.
         let turns = self
             .stored_keys()
             .into_iter()
@@ -119,6 +122,7 @@ impl<S: DraftStorage> DraftStore<S> {
         let entry = json!({ "file": file, "turn": stored.turn });
         let is_kept = self.storage.set(&stored.key, &entry.to_string());
         match is_kept {
+            // Remember what this tab wrote, to notice changes by others. A refused draft is kept in memory.
             true => stored.seen = Some(json!({ "file": file })),
             false => self.refused.push(stored.clone()),
         }

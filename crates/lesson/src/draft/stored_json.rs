@@ -18,6 +18,8 @@ pub(super) fn read(lesson: &Json) -> Option<Draft> {
     let mut draft = Draft::default();
     let fields = lesson.as_object()?.iter();
     for (name, json) in fields.filter(|(name, json)| *name != "format" && !json.is_null()) {
+        // Only the first three have settings, whose dotted names the JSON has nested. `with_headers` writes a table as
+        // `[name]` instead of inline.
         let item = match name.as_str() {
             "settings" | "topic" | "group" => with_headers(value(json, true)),
             "step" if json.as_array().is_some_and(Vec::is_empty) => continue,
@@ -35,6 +37,7 @@ pub(super) fn read(lesson: &Json) -> Option<Draft> {
     }
     // The old editor generated the id only when it wrote the file.
     draft.document.remove("id");
+    // The editor's forms must find lists and tables where they expect them.
     draft.fits_forms().then_some(draft)
 }
 
@@ -52,7 +55,7 @@ fn with_headers(value: Value) -> Item {
 /// one key `group.id`.
 fn value(json: &Json, has_settings: bool) -> Value {
     match json {
-        // A gap in `remember`.
+        // The list `remember` has a null where a sentence is missing.
         Json::Null => "".into(),
         Json::Bool(switch) => (*switch).into(),
         Json::Number(number) => bare(&number.to_string()),
@@ -62,7 +65,7 @@ fn value(json: &Json, has_settings: bool) -> Value {
             let has_tables = list.iter().any(Value::is_inline_table);
             if has_tables { one_per_line(list) } else { list }.into()
         }
-        // A number that JavaScript would have rounded.
+        // A number that JavaScript would have rounded is stored as `{"#": "digits"}`. `bare` writes it without quotes.
         Json::Object(_) if json["#"].is_string() => bare(json["#"].as_str().unwrap_or_default()),
         Json::Object(fields) => {
             let mut fields: Vec<_> = fields.iter().filter(|(_, field)| !field.is_null()).collect();

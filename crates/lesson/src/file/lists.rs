@@ -27,11 +27,12 @@ pub(crate) fn read<'a>(
     };
     let Ok(tables) = value.tables(what) else {
         errors.add(value.name_error(format!("write each {kind} as a table below a line [[{kind}]]")));
+        // The list of names is now incomplete, so later uses of a name must not count as mistakes.
         doubts.add(list_setting.name);
         return qualified;
     };
 
-    let mut is_first = settings.iter().all(|value| value.name() != name_setting.name);
+    let mut names_the_first = settings.iter().all(|value| value.name() != name_setting.name);
     let mut seen: Vec<String> = Vec::new();
     for table in tables.iter().take(ErrorCollector::MAX) {
         let name = table.read("name", errors, |value| {
@@ -45,7 +46,7 @@ pub(crate) fn read<'a>(
             if names.contains(&name.as_str()) {
                 return Ok(name);
             }
-            if is_first {
+            if names_the_first {
                 name_setting
                     .apply(&name, setup)
                     .map_err(|message| value.error(message))?;
@@ -58,7 +59,7 @@ pub(crate) fn read<'a>(
             }
             Ok(name)
         });
-        is_first = false;
+        names_the_first = false;
         let Ok(name) = name else {
             doubts.add(list_setting.name);
             continue;
@@ -82,6 +83,7 @@ fn misplaced(setting: &Setting, table: Scope) -> Option<String> {
     let remedy = match setting.scope() {
         Scope::Topic if setting.is_name() && table == Scope::Group => "write group.topics",
         _ if setting.is_name() => "a table has its name in \"name\"",
+        // Older files have a few of a topic's settings in the table of a group.
         scope if scope == table || setting.was_of_group() => return None,
         Scope::Run => "write it below [settings]",
         Scope::Topic => "write it below [[topic]] or [settings]",
@@ -102,6 +104,8 @@ pub(crate) fn read_name(
     doubts: &UncertainSettings,
     errors: &mut ErrorCollector,
 ) -> Result<Option<String>, ErrorReported> {
+    // After an earlier mistake in one of these settings, `names` may be incomplete. An unknown name is then not
+    // reported as a second mistake.
     let is_in_doubt = [
         Setting::TOPIC,
         Setting::MORE_TOPICS,

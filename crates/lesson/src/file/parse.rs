@@ -76,6 +76,7 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
     settings::report_problems(&setup, &mut doubts, errors, locate);
     if let Some(script) = &script {
         setup.commands = script::read_actions(script, &setup, &mut doubts, errors);
+        // An action can give a rate to another topic without keys.
         _ = apply_default_keys(&mut setup);
         if let Err(problem) = check_group_count(&setup) {
             errors.add(locate(&problem));
@@ -111,6 +112,7 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
     format?;
     let challenge = challenge?.map(Arc::new);
     if let Some(challenge) = &challenge {
+        // A challenge dictates the workload and the processing times, whatever the file's settings say.
         challenge.impose(&mut setup);
     }
     Ok(Scenario {
@@ -132,7 +134,8 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
     })
 }
 
-/// Applies `[settings]`, `[[topic]]` and `[[group]]` to a setup, and returns their settings.
+/// Applies `[settings]`, `[[topic]]` and `[[group]]` to a setup, and returns their settings. `doubts` collects the
+/// settings that a mistake has left unknown, so that they cause no further errors.
 pub(crate) fn read_setup<'a>(
     root: &mut Table<'a>,
     setup: &mut Setup,
@@ -146,6 +149,7 @@ pub(crate) fn read_setup<'a>(
     for scope in [Scope::Topic, Scope::Group] {
         qualified.extend(lists::read(root, scope, &settings, setup, (doubts, errors)));
     }
+    // Consumers take their timeouts and backoffs from the producers of their group's first topic.
     setup.share_client_settings();
     settings::apply(&qualified, setup, doubts, errors);
     settings.extend(qualified);
@@ -189,6 +193,7 @@ fn check_format(format: &Value, errors: &mut ErrorCollector) -> Result<(), Error
     }
 }
 
+/// Returns the fields of `[settings]`. What cannot be read is added to `doubts`, so that it causes no further errors.
 fn read_settings<'a>(
     root: &mut Table<'a>,
     doubts: &mut UncertainSettings,
@@ -202,6 +207,8 @@ fn read_settings<'a>(
         return Vec::new();
     };
     let mut settings = table.dotted_fields();
+    // In TOML, a field that was meant for the root or for `[script]` easily ends up in this table. It is reported as
+    // misplaced, and must not also be reported as missing.
     for (name, reported) in settings::take_misplaced(&mut settings, errors) {
         root.mark_misplaced(name, reported);
         if SCRIPT.contains(&name) {

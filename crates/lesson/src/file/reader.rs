@@ -114,6 +114,7 @@ impl<'a> Table<'a> {
     /// Reports every field whose name is not in `known`.
     pub(crate) fn only(&mut self, known: &[&'static str], errors: &mut ErrorCollector) {
         let unknown = self.in_any_order().filter(|value| !known.contains(&value.name()));
+        // One more than the limit makes the collector say that there are further mistakes.
         let unknown: Vec<Value> = unknown.take(ErrorCollector::MAX + 1).collect();
         for value in unknown {
             let name = value.name();
@@ -124,6 +125,7 @@ impl<'a> Table<'a> {
                 decimal::shorten(name),
                 suggestion_suffix(meant)
             )));
+            // The field that was probably meant must not also be reported as missing.
             self.misnamed.extend(meant.map(|meant| (meant, reported)));
         }
     }

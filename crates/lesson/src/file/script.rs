@@ -91,7 +91,8 @@ pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &UncertainS
     }
 }
 
-/// Adds the `events` of the script, which are single records, to the workloads of their topics.
+/// Adds the `events` of the script, which are single records, to the workloads of their topics. An unreadable event may
+/// have added keys, which is noted in `doubts`, so that it causes no further errors.
 pub(crate) fn read_events(
     script: &Table,
     setup: &mut Setup,
@@ -162,7 +163,8 @@ fn read_text(value: &Value) -> FieldResult<String> {
     Ok(text.to_owned())
 }
 
-/// Reads the `actions` of a script or a variant, and returns their commands in order of time.
+/// Reads the `actions` of a script or a variant, and returns their commands in order of time. What an unreadable action
+/// may have changed is noted in `doubts`, so that it causes no further errors.
 pub(crate) fn read_actions(
     script: &Table,
     setup: &Setup,
@@ -170,6 +172,7 @@ pub(crate) fn read_actions(
     errors: &mut ErrorCollector,
 ) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
+    // For each command, its value in the file, at which errors are reported.
     let mut values = Vec::new();
     let Ok(tables) = tables(script, "actions", ("an action", MAX_ACTIONS), errors) else {
         doubts.add_script();
@@ -186,6 +189,7 @@ pub(crate) fn read_actions(
         let action = table.get("do");
         let set = table.get("set");
         if action.is_none() && set.is_none() {
+            // A misspelled field has been reported already.
             if table.misnamed("do").or(table.misnamed("set")).is_none() {
                 errors.add(table.position().error("an action needs \"do\" or \"set\"".to_owned()));
             }
@@ -201,6 +205,7 @@ pub(crate) fn read_actions(
                     values.push(value);
                     commands.push((at_us, command));
                 }
+                // The action's name is in the text of `do`, or is the setting in `set`.
                 Err(_) => doubts.add_action(match value.name() {
                     "do" => value.text().unwrap_or_default(),
                     setting => setting,

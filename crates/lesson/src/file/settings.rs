@@ -56,12 +56,14 @@ pub(crate) fn named(value: &Value) -> FieldResult<ScopedSetting> {
 }
 
 /// Removes the fields under `[settings]` that belong elsewhere, and reports one mistake for each section where they
-/// belong. In TOML a field belongs to the table above it, even after an empty line.
+/// belong. In TOML a field belongs to the table above it, even after an empty line. Returns the removed names, so that
+/// they are not also reported as missing.
 pub(crate) fn take_misplaced(
     values: &mut Vec<Value>,
     errors: &mut ErrorCollector,
 ) -> Vec<(&'static str, ErrorReported)> {
     let mut misplaced: Vec<(&'static str, ErrorReported)> = Vec::new();
+    // `SCRIPT` has the fields of `[script]`, and `FIELDS` those at the top level of the file.
     for (home, fields) in [
         ("below a line [script]", &SCRIPT[..]),
         ("above the first line in [brackets]", &FIELDS[..]),
@@ -136,8 +138,10 @@ pub(crate) fn report_problems(
 /// contains.
 pub(crate) fn locate_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
     let find = |name: &str| values.iter().find(|value| value.name() == name);
+    // A problem of one topic or group is first looked for under a qualified name, such as `payments/acks`.
     let find_qualified = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
-    // A limit for all topics or groups together is reported where the last of them adds to it.
+    // A limit for all topics or groups together is reported where the last of them adds to it. `bare` drops the
+    // qualifier.
     let find_last = |name: &&str| {
         values
             .iter()

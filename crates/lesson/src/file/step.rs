@@ -62,9 +62,11 @@ pub(crate) fn read(
     errors.each(tables.into_iter().zip(1..), |(mut table, number), errors| {
         let at_us = table.read("at", errors, |at| read_moment(at, number, earliest..=context.until_us));
         earliest = at_us.unwrap_or(earliest);
+        // `draw` lists the details that the picture shows.
         let drawn = table.read_if_there("draw", errors, Details::read);
         details = drawn.ok().flatten().unwrap_or(details);
         let step = read_step(&mut table, number, (at_us, details), context, errors);
+        // A mistake in `draw` fails the step, but only after its other mistakes are reported.
         drawn.and(step)
     })
 }
@@ -121,6 +123,8 @@ fn read_step(
     errors: &mut ErrorCollector,
 ) -> Result<Step, ErrorReported> {
     table.only(&FIELDS, errors);
+    // What the step may refer to: the things in its topic and group that exist at its start. If that time is unknown,
+    // everything that ever exists is allowed.
     let known = context.known.within(table, errors).at(at_us.unwrap_or(Micros::MAX));
     let title = table.read("title", errors, |title| title.line().map(str::to_owned));
     let button = table.read_if_there("button", errors, read_button);
@@ -138,6 +142,7 @@ fn read_step(
     let run_us = table.read_if_there("run", errors, Value::seconds);
     // A time that cannot be read is reported already. It counts as 0, so that the other fields can still be read.
     let start_us = at_us.unwrap_or(0);
+    // The clip is the part of the run that this step plays.
     let clip = start_us..start_us + run_us.ok().flatten().unwrap_or(0);
     let rest_us = table.read_if_there("rest", errors, |rest| read_clip_moment(rest, "rest", &clip));
     let skips = table.read_if_there("skip", errors, |skip| clip::read_parts(skip, &clip, &[]));
@@ -164,6 +169,7 @@ fn read_step(
         Ok(ask)
     });
 
+    // A step has a button that plays its clip if it has a `run`, even an invalid one, and no question.
     let has_button = ask.is_none() && !matches!(run_us, Ok(None));
     let tap = table.read_if_there("tap", errors, |tap| {
         if !has_button {

@@ -83,6 +83,7 @@ impl PracticeAddress {
             "#cheat-sheet" => PracticeSection::CheatSheet,
             _ => return None,
         };
+        // After the name come parts such as `;question=id` or `;round`, which are encoded like those of a query.
         let query = rest.replace(';', "&");
         let part = |wanted: &str| {
             let mut parts = form_urlencoded::parse(query.as_bytes());
