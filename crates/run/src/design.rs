@@ -25,6 +25,7 @@ impl Run {
             topic.partitions = topic.partitions.max(focus.partition_count());
         }
         design.brokers = design.brokers.max(self.world().cluster_brokers().count() as u8);
+        // A challenge shortens some time settings. The design has Kafka's defaults for them.
         if self.scenario().challenge.is_some() {
             Challenge::restore_real_times(&mut design);
         }

@@ -95,7 +95,8 @@ impl Forecast {
         self.run.is_none().then_some(&self.load)
     }
 
-    /// Plays on as long as `may_go_on` returns true.
+    /// Plays on as long as `may_go_on` returns true. At each of the `moments`, records the log ends and the highest
+    /// lags so far.
     pub(crate) fn play(&mut self, may_go_on: &mut dyn FnMut() -> bool) {
         let Some(run) = &mut self.run else { return };
         while let Some(&at_us) = self.moments.last() {
@@ -119,6 +120,7 @@ impl Forecast {
                 load.lag = load.lag.max(partition.unprocessed);
                 // A replica that is down is left out. If none runs, none lags.
                 let shortest = running.map(|replica| replica.log_end).min().unwrap_or(load.last_end);
+                // The 1 is for the shortest replica's last record, which must stay visible, too.
                 load.replica_lag = load.replica_lag.max(load.last_end - shortest + 1);
             }
         }

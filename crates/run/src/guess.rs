@@ -108,12 +108,13 @@ impl Guess {
     /// Compares the user's answer with the solution. Returns `None` until the clip is over.
     pub fn verdict(&self, ask: &Ask) -> Option<Verdict> {
         let solution = self.solution?;
-        let (right, why_not, solution) = match &ask.answers {
+        let (is_right, why_not, solution) = match &ask.answers {
             Answers::Choices(choices) => {
                 let given = match self.given {
                     GivenAnswer::Choice(given) => choices.get(given),
                     _ => None,
                 };
+                // No choice may be right, for example after the user has changed the run.
                 let right = match solution {
                     Solution::Choice(right) => choices.get(right),
                     _ => None,
@@ -137,7 +138,7 @@ impl Guess {
             }
         };
         Some(Verdict {
-            right,
+            right: is_right,
             given: self.answer_text(ask),
             why_not,
             solution,

@@ -159,7 +159,8 @@ fn forwarding_result(fact: &Fact) -> Option<(HeadlineTone, &'static str)> {
     }
 }
 
-/// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable.
+/// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable. Of the events in
+/// the same microsecond, the one with the highest rank is shown.
 fn rank_tone_and_text(event: &Event, labels: &Labels) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
     if let Some((tone, text)) = forwarding_result(fact) {

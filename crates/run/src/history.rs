@@ -89,6 +89,7 @@ impl History {
         if self.marks.last().is_some_and(is_last) {
             return;
         }
+        // A full timeline takes only an important mark, in place of the newest unimportant one.
         if self.marks.len() == Self::MAX_MARKS {
             let is_important = |mark: &Mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault);
             if !is_important(&mark) {
@@ -146,6 +147,7 @@ impl History {
         records.saturating_mul(1_000_000) / span
     }
 
+    /// Returns the bucket for `at_us`, and adds those up to it. If that would be too many, merges them into wider ones.
     fn bucket(&mut self, at_us: Micros) -> &mut Bucket {
         while at_us / self.width_us() >= Self::MAX_BUCKETS as u64 {
             self.halve();

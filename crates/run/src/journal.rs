@@ -113,6 +113,7 @@ impl JournalEntry {
         match &self.input {
             JournalInput::Client(input) => world.inject(input),
             JournalInput::Action(text) => world.command(&read_action(text, world)?),
+            // The clients are done, so the rest of the script is left out.
             JournalInput::End => world.command(&Command::HoldScript),
             JournalInput::Digest(digest) if *digest == world.trace().digest() => {}
             JournalInput::Digest(digest) => {
@@ -165,6 +166,7 @@ impl JournalReader {
         let mut read = 0;
         if self.header.is_none() {
             let magic = JournalHeader::MAGIC;
+            // The magic bytes may not have arrived completely, so compare only those that have.
             if !magic.starts_with(&self.unread[..self.unread.len().min(magic.len())]) {
                 return Err("it is no journal of partitura serve".to_owned());
             }

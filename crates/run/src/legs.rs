@@ -134,15 +134,17 @@ impl Legs {
     /// Adds a leg, which does not begin before the record's last one has ended.
     fn add(&mut self, mut leg: Leg, now: Micros) {
         if let Some(last) = self.all.iter().rfind(|last| last.record == leg.record) {
+            // A second fetch of a record, or a second attempt at it, is not shown.
             if last.repeats(&leg) && last.offset == leg.offset {
                 return;
             }
             if let Stop::Forwarded(from) = &mut leg.stop {
+                // A forwarded record starts from the partition that it was last read from.
                 *from = Some(last.partition.index);
             }
             // The tile would vanish in a gap that is too short to mean anything.
-            let is_next = last.time.end >= now && leg.time.start < last.time.end + MAX_GAP_US;
-            if is_next || leg.time.start < last.time.end {
+            let follows_closely = last.time.end >= now && leg.time.start < last.time.end + MAX_GAP_US;
+            if follows_closely || leg.time.start < last.time.end {
                 leg.time.start = last.time.end;
             }
         }
@@ -200,6 +202,7 @@ fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
         let Some(entry) = entry_at(focus, broker, partition, base_offset) else {
             return Vec::new();
         };
+        // Only a batch that a consumer has forwarded has headers. `Legs::add` fills in where it came from.
         let stop = if !as_leader {
             Stop::Replica(broker)
         } else if entry.batch.headers().is_empty() {

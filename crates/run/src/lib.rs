@@ -209,18 +209,20 @@ impl Run {
     /// Advances the run by one slice, or up to the next action or keyframe. Returns whether it is at `target`.
     fn run_slice(&mut self, target: Micros) -> bool {
         let target = target.min(self.horizon_us());
-        let keyframe = self.travel.keyframes.split(self.now()).1.first();
+        let (_, later_keyframes) = self.travel.keyframes.split(self.now());
+        let keyframe = later_keyframes.first();
         let stop = self.next_action().map_or(target, |at| at.min(target));
         let stop = keyframe.map_or(stop, |keyframe| keyframe.at_us().min(stop));
         let is_at_stop = self.world.run_some(stop, SLICE);
-        // Compare `done`, too: the keyframe includes the actions of that moment, which this run may not have executed
-        // yet.
+        // On reaching a keyframe, the run shares records with it, so that they are in memory only once. The counts of
+        // executed actions (`done`) must match, because this run may not have executed those of that moment yet.
         if is_at_stop
             && let Some(keyframe) = keyframe
             && (keyframe.at_us(), keyframe.done) == (stop, self.done)
         {
             self.world.share_memory_with(&keyframe.world);
         }
+        // Update the projections with the new events, none of which the user has caused.
         self.absorb(false);
         if !is_at_stop {
             return false;
@@ -231,7 +233,8 @@ impl Run {
         !has_acted && stop == target
     }
 
-    /// Advances the run to the next event. Returns `false` at the end of the run.
+    /// Advances the run to the next event, and lets the projections absorb it as one that the user has not caused.
+    /// Returns `false` at the end of the run.
     pub fn step(&mut self) -> bool {
         /// Obsolete timers leave no event; after this many of them, the step ends.
         const MAX_SILENT: u32 = 10_000;
@@ -246,6 +249,7 @@ impl Run {
             if let Some(action_us) = self.next_action()
                 && next.is_none_or(|next| next > action_us)
             {
+                // Run a single slice, which executes the action.
                 self.advance_to(action_us, || false);
             } else if !self.world.step() {
                 return false;
@@ -332,10 +336,12 @@ impl Run {
         };
         self.set_in(&mut plan, setting, value)?;
         if self.is_continuous() {
+            // Partitions added or values redeployed earlier in the run would override the new value.
             let index = live_change::index(self.focus(), setting.scope());
             plan.forget_changes_of(setting, self.world.setup(), index);
         }
         plan.check_effect(setting)?;
+        // Suppress the rest of the scenario's script, so that the user sees only the effects of the change.
         plan.hold_script(self.done, self.now())?;
         self.replace(plan)
     }
@@ -387,12 +393,14 @@ impl Run {
         let ScopedSetting { setting: own, of } = setting;
         // A setting without a name is read from the first topic or group.
         let index = index.unwrap_or(0);
+        // A live setting changes by a command, and a redeployable one by restarting its clients.
         if own.is_redeployable() && !own.is_live() && own.scope() == Scope::Group {
             // The value shows at once, although the old consumers are still stopping.
             own.read_of(Some(index), self.world.desired_setup(GroupIndex(index)))
         } else if own.is_redeployable() || own.is_live() {
             own.read_of(Some(index), current)
         } else if *own == Setting::PARTITIONS && self.is_continuous() {
+            // In the free mode, partitions can be added to the running topic.
             let count = self.world.on_topic(TopicIndex(index)).partition_count();
             count.max(current.topics[index].partitions).to_string()
         } else if of.is_some() || self.is_live() {
@@ -463,6 +471,7 @@ impl Run {
             .steps
             .get(self.step)
             .and_then(|step| step.control.as_ref());
+        // Dragging a slider makes many actions, which get one marker on the timeline. The same goes for a choice.
         if control.is_some_and(|control| !control.values().is_empty()) {
             self.projections.history.merge_drag(self.world.now());
         }

@@ -64,6 +64,7 @@ pub fn live_commands(focus: Focus, values: &[(&'static Setting, &str)]) -> Resul
     for &(setting, value) in values {
         match ChangeEffect::of(setting, focus) {
             ChangeEffect::Immediate => commands.push(setting.command(value)?),
+            // This is the partition count, which a running topic can only increase.
             ChangeEffect::OnlyUpwards => match setting.canonical(value)?.parse::<u16>() {
                 Ok(count) if count > focus.partition_count() => commands.push(Command::AddPartitions(count)),
                 _ => return Ok(None),
@@ -80,9 +81,11 @@ pub fn live_commands(focus: Focus, values: &[(&'static Setting, &str)]) -> Resul
         if !of_clients.is_empty() {
             let redeployment = Redeployment::new(scope, &of_clients)?;
             let current = match scope {
+                // An earlier redeployment of the group may still be under way.
                 Scope::Group => focus.desired_setup(focus.group),
                 Scope::Topic | Scope::Run => focus.setup(),
             };
+            // This only checks that the new values fit the other settings.
             redeployment.applied_to(current, index(focus, scope))?;
             commands.push(redeployment.command());
         }

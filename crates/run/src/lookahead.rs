@@ -94,6 +94,8 @@ impl Run {
         let now = self.now();
         let events = self.world().trace().count();
         let ahead = self.lookahead.ahead.take();
+        // Keep the clone unless the run has overtaken it, or the two have each recorded many events that they do not
+        // share.
         let mut ahead = match ahead {
             Some(ahead) if events < ahead.forked + EVENTS_OF_CLONE && ahead.run.now() >= now => ahead,
             _ => {
@@ -120,6 +122,8 @@ impl Run {
             legs.find(event, &ahead.run, is_followed);
             add_arrivals(arrivals, event, &ahead.run, pace.pause_us);
         }
+        // The screen time of a leg depends on the speed, so schedule only legs that end before a change of speed or a
+        // pause.
         legs.schedule(now, pace.permille, pace.steady_until_us.min(pace.pause_us));
         self.lookahead.rate = ahead.run.focus().rate();
         self.lookahead.ahead = Some(ahead);

@@ -30,8 +30,10 @@ impl MetricChange {
     /// Plays the step, and returns the metrics that change during its clip, the most notable first. Returns none for a
     /// step without a clip.
     pub fn in_step(setup: &Setup, step: &Step) -> Vec<Self> {
+        // Only the metrics of the whole run, which need neither a partition nor a key.
         let metrics: Vec<&Metric> = Metric::all().filter(|metric| metric.allows(false, false)).collect();
         let clip_us = step.until_us() - step.at_us;
+        // The clip is compared with a span of the same length before it, as far as the run goes back.
         let earlier_us = clip_us.min(step.at_us);
         let mut world = World::new(setup);
         let [earlier, before, after] = [step.at_us - earlier_us, step.at_us, step.until_us()].map(|at_us| {
@@ -45,7 +47,8 @@ impl MetricChange {
             let name = metric.name.to_owned();
             let before = before[index];
             let after = after[index];
-            // Several metrics count the same records in most runs.
+            // Several metrics count the same records in most runs, so only the first with these values is kept. Small
+            // values can be equal by chance.
             let is_known =
                 |(.., other): &(f64, Unit, Self)| (other.before, other.after) == (before, after) && after > SMALL;
             if before != after && !changes.iter().any(is_known) {
@@ -56,7 +59,8 @@ impl MetricChange {
             }
         }
 
-        // The table of metrics begins with those that most lessons are about. It decides among equal weights.
+        // The weights, from 0 to 1, are rounded to fifths. Among equal ones the stable sort keeps the order of the
+        // table of metrics, which begins with those that most lessons are about.
         sort_by_key(&mut changes, |(weight, ..)| Reverse((weight * 5.0).round() as u8));
 
         // Times and sizes change together, so one of each unit is enough.

@@ -39,6 +39,8 @@ enum Awaited {
 }
 
 impl Awaited {
+    /// Returns the result that is worth predicting after `command`, if any. `partitions` is the count before the
+    /// command.
     fn from_command(command: &Command, partitions: u16) -> Option<Self> {
         match command.fact() {
             CommandFact::AddPartitions(_) => Some(Self::MovedKey(partitions)),
@@ -108,11 +110,11 @@ impl Outlook {
             }
             let focus = self.run.focus();
             let topic = self.run.focus().topic_id();
-            let mut news = focus.trace().since(self.seen);
+            let mut unseen = focus.trace().since(self.seen);
             let awaited = self.awaited;
             let partitions = &mut self.partitions;
-            if let Some(event) = news.find(|event| awaited.is(event, topic, partitions) && focus.concerns(event)) {
-                // An earlier result is visible without help.
+            if let Some(event) = unseen.find(|event| awaited.is(event, topic, partitions) && focus.concerns(event)) {
+                // A result that comes sooner is not reported, because the user sees it without help.
                 if event.at >= self.since_us + Self::SOON_US {
                     self.found = match awaited {
                         Awaited::MovedKey(_) => Some(Headline::plain(event, NEW_METADATA.to_owned())),

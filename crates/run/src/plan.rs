@@ -88,16 +88,21 @@ impl Plan {
         self.set_scoped(&setting.into(), value)
     }
 
+    /// Chooses a value for a setting of the whole run, or of the topic or group that `scoped.of` names. The plan lists
+    /// only choices that make a difference. Fails if the value is invalid.
     fn set_scoped(&mut self, scoped: &ScopedSetting, value: &str) -> Result<(), String> {
         let value = scoped.setting.canonical(value)?;
         let before = unscoped(&self.settings, &self.scenario);
         let with_effect = self.settings_with_effect();
         self.settings.retain(|(changed, _)| changed != scoped);
+        // Without a choice of its own, a named topic or group inherits from the unscoped choices. Any other setting has
+        // the scenario's value.
         let usual = if scoped.of.is_some() {
             &before
         } else {
             &self.scenario.setup
         };
+        // The usual value is kept, too, if it has to override a preset such as `producer.client`, or the script.
         let is_preset = is_set_by_preset(&self.settings, scoped);
         if value != scoped.read(usual) || is_preset || scoped.is_scripted(&self.scenario.setup) {
             self.settings.push((scoped.clone(), value));
@@ -105,8 +110,10 @@ impl Plan {
         }
 
         if scoped.setting == Setting::GROUP_PROTOCOL {
+            // Drop the settings that the new protocol does not accept.
             self.leave_other_protocol(scoped);
         } else if [Setting::MORE_TOPICS, Setting::MORE_GROUPS].contains(&scoped.setting) {
+            // Drop the settings and actions of the topics and groups that no longer exist.
             self.forget_removed(&before);
         }
 

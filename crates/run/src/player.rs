@@ -72,6 +72,7 @@ impl Player {
         Some(match speed {
             Speed::Max => now.saturating_add(Self::LONGEST_LEAP_US),
             Speed::Permille(permille) => {
+                // Fractions of a microsecond carry over to the next frame, so that no time is lost at low speeds.
                 let thousandths = elapsed * u64::from(permille) + self.rest;
                 self.rest = thousandths % 1000;
                 now.saturating_add(thousandths / 1000)

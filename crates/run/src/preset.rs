@@ -183,9 +183,12 @@ impl Preset {
     }
 }
 
+/// Gives the first key most of the records, at a rate that overloads the consumer of its partition.
 fn make_hot(run: &Run) -> Result<PresetActions, String> {
     let key = first_key(run)?;
     let processing_us = run.focus().group().application.processing_us;
+    // The rate must bring `HOT_WORK_MS` of work each second. If that takes more than `MAX_HOT_RATE` records, the
+    // consumers are slowed down instead.
     let is_too_fast = processing_us * MAX_HOT_RATE < 1_000 * HOT_WORK_MS;
     let each_us = if is_too_fast { PROCESSING_US } else { processing_us };
     let rate = (1_000 * HOT_WORK_MS).div_ceil(each_us).to_string();
@@ -221,6 +224,7 @@ fn salt(run: &Run) -> Result<PresetActions, String> {
     Ok(PresetActions { commands, notice })
 }
 
+/// Crashes the leader of partition 0. If that is down already, crashes the replica that would lead next.
 fn crash_leader(focus: Focus) -> Result<PresetActions, String> {
     let state = first_partition(focus).ok_or("The topic does not exist.")?;
     // The controller would elect the first replica that is in sync.
@@ -326,6 +330,7 @@ impl Plan {
         if self.has_more_script(at_us) {
             self.insert(self.actions.len(), Action::new(at_us, Command::HoldScript))?;
         }
+        // In a cut, a bare `b` stands for all brokers.
         for (at_us, command) in [
             (at_us, parse_action(&format!("cut:{broker}:b"))?),
             (at_us + CUT_OFF_US, fault(broker, ProcessFault::Crash)),

@@ -94,6 +94,7 @@ impl RedrawSchedule {
     /// Returns the parts to redraw after the step at `step_us`, which is the last of its frame.
     pub fn next(&mut self, motion: Motion, step_us: u64) -> Vec<DuePart> {
         use Motion::{Playing, Resting, Seeking};
+        // `controls_us` and `progress_us` are the times at which those two parts were last drawn.
         let waited_us = step_us.saturating_sub(self.controls_us);
         match (std::mem::replace(&mut self.motion, motion), motion) {
             (Resting, Resting) => Vec::new(),
@@ -103,7 +104,8 @@ impl RedrawSchedule {
                 if is_tick {
                     due.extend(Side::ALL.map(DuePart::Picture));
                 }
-                // The controls take a frame without pictures, unless the machine is so slow that there is none.
+                // The controls prefer a frame without pictures, so in a frame with pictures they wait one tick longer.
+                // If the machine is so slow that there is no other frame, backdating keeps their interval.
                 let patience_us = if is_tick { TICK_US } else { 0 };
                 if waited_us >= CONTROLS_EVERY_US + patience_us {
                     self.controls_us = step_us - patience_us;
@@ -111,6 +113,7 @@ impl RedrawSchedule {
                 }
                 due
             }
+            // During a seek, only the progress is drawn between the occasional full redraws.
             (Seeking, Seeking) if waited_us < SEEKING_EVERY_US => {
                 if step_us < self.progress_us + TICK_US {
                     return Vec::new();

@@ -20,6 +20,7 @@ impl Plan {
     pub fn scripted(&self) -> Result<Scenario, String> {
         let mut scenario = Scenario::clone(&self.scenario);
         let mut setup = self.setup()?;
+        // `HoldScript` has cancelled the rest of the original script, so leave that part out.
         if let Some(hold) = self.actions.iter().find(|action| action.command == Command::HoldScript) {
             setup.commands.retain(|(at, _)| *at <= hold.at_us);
             for topic in setup.topics.iter_mut() {
@@ -40,8 +41,9 @@ impl Plan {
         Ok(scenario)
     }
 
-    /// Returns [`Plan::scripted`] as TOML, and the number of manually sent records that the file cannot hold. A
-    /// record with an ambiguous colon becomes a scripted event, which needs a key and cannot name a partition.
+    /// Returns [`Plan::scripted`] as TOML, and the number of manually sent records that the file cannot hold. A colon
+    /// in a record can make its action ambiguous, so that `write_action` refuses it. The record then becomes a scripted
+    /// event, which needs a key and cannot name a partition.
     pub fn to_file(&self) -> Result<(String, usize), String> {
         let mut scenario = self.scripted()?;
         let setup = &mut scenario.setup;

@@ -80,7 +80,7 @@ impl Run {
     pub fn scoped(&self, setting: &'static Setting) -> ScopedSetting {
         let scope = setting.scope();
         // If the first topic or group has its own value, that would override a value set without a name.
-        let first = || {
+        let name_of_first = || {
             setting
                 .is_overridden(&self.setup, 0)
                 .then(|| self.setup.default_name(scope))
@@ -89,7 +89,7 @@ impl Run {
         let of = if setting.is_name() {
             None
         } else {
-            self.scope_prefix(scope).or_else(first)
+            self.scope_prefix(scope).or_else(name_of_first)
         };
         ScopedSetting {
             setting,

@@ -95,17 +95,18 @@ impl Run {
         let is_ahead = |scout: &Run| last.is_none_or(|last| last.at_us() <= scout.now());
         let scout = self.travel.scout.take().filter(|scout| is_ahead(scout));
         let mut scout = scout.unwrap_or_else(|| Box::new(self.clone_with(self.state_at(last))));
+        // Replaying an action depends on the control of the lesson step that it falls in.
         scout.step = self.step_at(scout.now());
-        let is_there = scout.run_slice(until);
+        let has_arrived = scout.run_slice(until);
         if self.travel.keyframes.is_due(&scout.world) {
             self.travel.keyframes.push(scout.settled_keyframe());
         }
-        if is_there {
+        if has_arrived {
             self.travel.scouted_us = until;
         } else {
             self.travel.scout = Some(scout);
         }
-        !is_there
+        !has_arrived
     }
 
     /// Whether the trace lacks earlier events because the run has jumped to a keyframe.
@@ -118,6 +119,7 @@ impl Run {
         let Some(missing) = self.world.trace().missing() else {
             return;
         };
+        // A clone replays from the last keyframe before the gap. It is kept in `recall` between the slices.
         let mut earlier = self.travel.recall.take().unwrap_or_else(|| {
             let mut keyframes = self.travel.keyframes.all().iter();
             let before = keyframes.rfind(|keyframe| keyframe.events() < missing.start);
@@ -163,6 +165,7 @@ impl Run {
         self.travel.recall = None;
     }
 
+    /// Returns a run with the plan and selection of this one, at `state`. Its caches start empty.
     fn clone_with(&self, state: Keyframe) -> Self {
         Self {
             plan: self.plan.clone(),

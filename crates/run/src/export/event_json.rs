@@ -37,6 +37,7 @@ pub fn event_json(event: &Event, names: &Names) -> String {
         fact: event.fact.name(),
         to: sent.map(|sent| names.brokers.node(sent.to).clone()),
         bytes: sent.map(|sent| sent.bytes),
+        // Two spaces separate the text from the time and the nodes, which have fields of their own.
         text: sentence.split_once("  ").map_or("", |(_, text)| text),
     };
     let mut json = Vec::new();

@@ -62,9 +62,9 @@ const INPUTS_PER_PIECE: u32 = 100;
 const LINE_EVERY_US: Micros = 1_000_000;
 
 impl Export {
-    /// Starts an export from the start to the end of the scenario, or further if the user has played or acted beyond
-    /// that. `shown_us` is the moment on the page, and `selection` the topic and group of the metrics. Fails if the run
-    /// cannot be played.
+    /// Starts an export from the start to the end of the scenario, or further if the user has played (`furthest_us`) or
+    /// acted beyond that. `shown_us` is the moment on the page, and `selection` the topic and group of the metrics.
+    /// Fails if the run cannot be played.
     pub fn new(
         plan: Plan,
         selection: Selection,

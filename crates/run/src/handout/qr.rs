@@ -39,7 +39,8 @@ impl QrPicture {
         if link.len() > Self::MAX_BYTES {
             return None;
         }
-        // A screen has no stains, so larger squares help more than error correction does.
+        // A screen has no stains, so larger squares help more than error correction does. So take the smallest of the
+        // 40 versions (sizes) that fits, and only then the highest level of correction.
         let levels = [EcLevel::H, EcLevel::Q, EcLevel::M, EcLevel::L];
         let code = (1..=40).find_map(|version| levels.iter().find_map(|level| encode(link, version, *level)))?;
         let mut path = String::new();
@@ -48,6 +49,7 @@ impl QrPicture {
             for squares in row.chunk_by(Color::eq) {
                 let width = squares.len();
                 if squares[0] == Color::Dark {
+                    // In SVG path syntax, this is one rectangle for the whole run of dark squares.
                     let _ = write!(path, "M{x} {y}h{width}v1h-{width}z");
                 }
                 x += width;

@@ -22,13 +22,15 @@ pub(super) fn compatible_settings(
         .map(|chosen| (chosen.setting.clone(), chosen.value.clone()));
     let presets: Settings = base.iter().cloned().chain(named).collect();
     let is_change = |chosen: &LinkSetting| {
+        // A preset such as `producer.client` sets this setting, too, so any value overrides that.
         if is_set_by_preset(&presets, &chosen.setting) {
             return true;
         }
         if let Some((_, value)) = base.iter().find(|(setting, _)| *setting == chosen.setting) {
             return chosen.value != *value;
         }
-        // Even the scenario's own value is a change if it overrides an inherited value or the script.
+        // Even the scenario's own value is a change if it overrides the script, or if it is for one named topic or
+        // group (`of`), which would otherwise inherit a value.
         chosen.setting.of.is_some()
             || chosen.value != chosen.setting.read(&scenario.setup)
             || chosen.setting.is_scripted(&scenario.setup)

@@ -140,6 +140,7 @@ impl Link {
     /// When even the packed text is longer than [`Link::MAX_CHARS`].
     pub fn to_fragment(&self) -> Result<String, LinkTooLong> {
         let plain = write::parts(self);
+        // A longer text could not be unpacked again.
         if plain.len() > packing::MAX_BYTES {
             return Err(LinkTooLong { chars: plain.len() });
         }

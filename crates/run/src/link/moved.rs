@@ -41,7 +41,9 @@ impl MovedLink {
         self.has_left_out.then(notice)
     }
 
+    /// Redirects a link such as `v1;scenario=ID;step=2` if its scenario is one of the `moved` lessons.
     fn among(moved: &[MovedLesson], fragment: &str) -> Option<Self> {
+        // The link may be compressed. If a name occurs twice, its last value counts.
         let plain = plain_parts(fragment);
         let parts: Vec<(&str, &str)> = plain.split(';').filter_map(|part| part.split_once('=')).collect();
         let last = |wanted: &str| Some(parts.iter().rfind(|(name, _)| *name == wanted)?.1);
@@ -56,6 +58,7 @@ impl MovedLink {
         let (lesson, step) = successor.or_else(|| old.successor(1))?;
 
         let mut fragment = format!("v1;scenario={lesson}");
+        // The old step may have no replacement, and its settings and actions mean nothing in the new run.
         let mut has_left_out = successor.is_none();
         for (name, value) in &parts {
             match *name {

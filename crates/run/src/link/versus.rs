@@ -27,8 +27,9 @@ impl Link {
             let own = settings.iter().find(|(changed, _)| changed == setting);
             own.map(|(_, value)| value.clone())
         };
-        let left_lists = unscoped(&self.settings, &right.scenario);
-        let right_lists = unscoped(&right.settings, &right.scenario);
+        // Each setup without the settings for named topics and groups. It says which exist, and what they inherit.
+        let left_base = unscoped(&self.settings, &right.scenario);
+        let right_base = unscoped(&right.settings, &right.scenario);
         let mut changed: Vec<&ScopedSetting> = self
             .settings
             .iter()
@@ -39,19 +40,19 @@ impl Link {
         changed.dedup();
         let settings = changed.into_iter().filter_map(|setting| {
             // The right run may lack the topic or the group that the setting is for.
-            setting.index(&right_lists).ok()?;
-            let here = chosen(&self.settings, setting);
-            let there = chosen(&right.settings, setting);
+            setting.index(&right_base).ok()?;
+            let left_value = chosen(&self.settings, setting);
+            let right_value = chosen(&right.settings, setting);
             // A value chosen for the whole run overrides the script. It therefore differs from the same value in a
             // script that changes it later, and from the same value that is inherited.
-            let is_only_right = here.is_none() && there.is_some();
+            let is_only_right = left_value.is_none() && right_value.is_some();
             let overrides = is_only_right
                 && (setting.of.is_some()
                     || setting.is_scripted(&right.scenario.setup)
                     || is_set_by_preset(&right.settings, setting));
-            let here = here.unwrap_or_else(|| setting.read(&left_lists));
-            let there = there.unwrap_or_else(|| setting.read(&right_lists));
-            (overrides || there != here).then(|| (setting.clone(), there))
+            let left_value = left_value.unwrap_or_else(|| setting.read(&left_base));
+            let right_value = right_value.unwrap_or_else(|| setting.read(&right_base));
+            (overrides || right_value != left_value).then(|| (setting.clone(), right_value))
         });
         let versus = Versus {
             seed: right.seed,

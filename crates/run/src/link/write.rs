@@ -43,6 +43,7 @@ pub(super) fn parts(link: &Link) -> String {
     );
 
     if let Some(path) = link.path {
+        // The first column of a learning path's row is its name.
         let _ = write!(text, ";path={}", path.row()[0]);
     }
     if let Some(step) = link.step {
@@ -56,6 +57,7 @@ pub(super) fn parts(link: &Link) -> String {
         let _ = write!(text, ";control={}{value}", seconds(used.at_us));
     }
     if let Some(view_id) = link.view_id {
+        // In a link, a view is called a room.
         let _ = write!(text, ";room={}", view_id.name());
     }
     for (what, name) in [("topic", &link.selection.topic), ("group", &link.selection.group)] {
@@ -121,6 +123,7 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
     for (setting, value) in &versus.settings {
         let _ = write!(text, ";vs.{}={}", setting, encoded(value, VALUE));
     }
+    // If the right run only adds actions to those of the left one, these are enough. Otherwise it lists all its own.
     match versus::added(&link.actions, &versus.actions) {
         Some(more) => actions(text, "vs.", link, &more),
         None => {
@@ -128,6 +131,7 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
             actions(text, "vs.", link, &versus.actions);
         }
     }
+    // Even without differences, the link must say that there is a right run.
     if text.len() == start {
         text.push_str(";vs=same");
     }
@@ -137,6 +141,7 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
 pub fn action(command: &Command, ids: &BrokerIds) -> String {
     match command {
         Command::For { name, command } => format!("{name}/{}", action(command, ids)),
+        // The form is `send[-to:PARTITION][:KEY]:VALUE`. `PIECE` also escapes the colons inside the key and the value.
         Command::Send { key, value, partition } => {
             let mut text = String::from("send");
             if let Some(partition) = partition {

@@ -19,6 +19,7 @@ impl Playback {
             }
             Ok(RunChange::Live)
         };
+        // A command never restarts the run, so no message about a restart is needed.
         let outcome = self.change(TargetSides::Both, act, "");
         if let (IntentOutcome::Done | IntentOutcome::Said(_), Some(last)) = (&outcome, commands.last()) {
             self.await_result(last);
@@ -28,10 +29,13 @@ impl Playback {
 
     /// Changes a setting: from now on if the run is continuous or on the stage, and can take it, or else as [`Run::set`] does.
     pub(super) fn change_setting(&mut self, setting: &'static Setting, value: &str) -> IntentOutcome {
+        // Finish any seek first, so that the change happens at the moment that the user sees.
         self.reach_moment();
         let has_past = self.now() > 0;
         // The stage has no timeline on which a replay could be seen.
         let keeps_past = self.run().is_continuous() || self.mode.is_stage();
+        // A live setting has a command of its own, which `set` uses below. Others may still take effect through
+        // commands.
         if has_past && keeps_past && !self.is_comparing() && !setting.is_live() {
             self.problems.remove(setting.name);
             if setting.canonical(value) == Ok(self.run().value(setting)) {
@@ -39,6 +43,7 @@ impl Playback {
             }
             match live_commands(self.run().focus(), &[(setting, value)]) {
                 Ok(Some(commands)) => return self.act(&commands, ActionOrigin::Menu),
+                // The value needs a new run.
                 Ok(None) => {}
                 Err(problem) => {
                     self.problems.insert(setting.name, problem.clone());
@@ -49,6 +54,7 @@ impl Playback {
 
         let outcome = self.set(Some(setting), value, self.on());
         if let (IntentOutcome::Done, Ok(command)) = (&outcome, setting.command(value)) {
+            // Looks ahead in the background for the result of the command.
             self.await_result(&command);
         }
         outcome

@@ -73,6 +73,7 @@ impl Playback {
     pub(super) fn try_answer(&mut self, given: GivenAnswer) -> Option<()> {
         let index = match given {
             GivenAnswer::Choice(index) => index,
+            // Without a choice, play the answer that the reader must still see.
             GivenAnswer::Pass | GivenAnswer::Number(_) => self.next_attempt()?,
         };
         let choice = self.action_question()?.choices().get(index)?;
@@ -81,6 +82,7 @@ impl Playback {
             step: self.step,
             choice: index,
         };
+        // The answer's actions replace all changes that the user has made to the run.
         let plan = Plan {
             actions: actions
                 .map(|(at_us, command)| Action { at_us, command, origin })
@@ -93,6 +95,7 @@ impl Playback {
             self.runs.left.keep_this_moment();
         }
         self.runs.left.play(plan).ok()?;
+        // The state of the step's control, and the timeline seen so far, belong to the previous run.
         self.control = Default::default();
         self.restart();
         self.seen = None;
@@ -100,12 +103,14 @@ impl Playback {
         let step = self.step;
         match self.guess_mut() {
             Some(guess) => {
+                // The explanation is held back until the new clip has ended.
                 guess.is_watched = true;
                 guess.solution = None;
             }
             None => self.guesses.push(Guess::new(step, given)),
         }
         self.go_to_step(step);
+        // The seek to the step starts at once, or the page would show the keyframe for one frame.
         self.arrive_soon();
         // The page is drawn after each press. Without this, that picture would be wasted on the moment before the action.
         if self.is_playing() && self.seek.is_none() {

@@ -23,6 +23,7 @@ impl Playback {
         if !is_over_budget() {
             return;
         }
+        // Stop playing ahead, both for keyframes and for the result of the last change.
         self.scouts = false;
         self.outlook = None;
         for (_, run) in self.runs.iter_mut() {

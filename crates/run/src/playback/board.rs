@@ -29,11 +29,13 @@ impl Playback {
     /// message.
     pub(super) fn edit(&mut self, mut plan: Plan, what: &str) -> IntentOutcome {
         let now = self.moment();
-        let done = plan.actions.partition_point(|action| action.at_us <= now);
-        if let Err(problem) = plan.hold_script(done, now) {
+        let actions_done = plan.actions.partition_point(|action| action.at_us <= now);
+        // Suppress the scenario's later scripted commands, so that the user sees only the effects of their own changes.
+        if let Err(problem) = plan.hold_script(actions_done, now) {
             return IntentOutcome::Refused(problem);
         }
-        // A run in which nothing has happened looks the same at any time, so a long replay would be in vain.
+        // A run in which nothing has happened looks the same at any time after its start-up (`ready_us`), so a long
+        // replay would be in vain.
         let is_uneventful = plan.actions.is_empty() && plan.scenario.steps.is_empty();
         let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);
         let is_playing = self.is_playing();
@@ -73,6 +75,7 @@ impl Playback {
         let is_challenge = self.run().scenario().challenge.is_some();
         let source = is_challenge.then(|| Challenge::source_topic(setup));
         if !selection_exists || is_challenge {
+            // The first topic is the default, and needs no name.
             let topic = source
                 .filter(|topic| *topic != TopicIndex::FIRST)
                 .map(|topic| setup.topics[topic].name.clone());
@@ -80,12 +83,14 @@ impl Playback {
         }
 
         self.restart();
+        // Forget what was known about the old run: its refused settings, its lookahead, and how far it was played.
         self.problems.clear();
         self.pause_at = None;
         self.ahead = None;
         self.outlook = None;
         self.seen = None;
         self.go_to(at_us, is_playing);
+        // Play part of the seek at once, so that the page does not show the keyframe for a frame.
         self.arrive_soon();
         IntentOutcome::Done
     }

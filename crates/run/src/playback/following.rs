@@ -53,8 +53,8 @@ impl Playback {
             .for_each(|(_, run)| run.lookahead = Default::default());
     }
 
-    /// Finds the next arrivals, and the legs of the highlighted records. If there are none, *Flow* follows those that have
-    /// a text.
+    /// Plays a copy of each run ahead, to find the records that arrive next and the legs of the highlighted records. A
+    /// leg is one part of a record's way. If no record is highlighted, *Flow* follows the legs that have a text.
     pub(super) fn play_ahead(&mut self, may_go_on: &mut dyn FnMut() -> bool) {
         let permille = match self.speed_now() {
             Speed::Permille(permille) if self.is_worth_playing_ahead(permille) => permille,
@@ -76,6 +76,7 @@ impl Playback {
             let is_highlighted = highlighted
                 .iter()
                 .any(|one| *one.subject == **name && one.sequence == sequence);
+            // A view follows only the legs that it can draw.
             match (view, leg.stop) {
                 (Some(ViewId::Flow), Stop::Log(_) | Stop::Forwarded(_) | Stop::Consumer) => {
                     is_highlighted || (highlighted.is_empty() && leg.text.is_some())

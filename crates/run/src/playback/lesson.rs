@@ -353,6 +353,7 @@ impl Playback {
 
     /// Records the initial counts for the open step's metric and question, if the run is at the start of its clip.
     pub(super) fn begin_clip(&mut self) {
+        // The reader has changed the run with the step's control, such as a slider, so it no longer plays the clip.
         if self.control_use().is_some() {
             return;
         }
@@ -371,6 +372,7 @@ impl Playback {
         if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
             guess.begin(&ask, world);
         }
+        // If the question compares its answers with doing nothing, this plays the clip once without any action.
         self.measure_baseline();
         if !has_clip {
             self.end_clip();
@@ -423,6 +425,7 @@ impl Playback {
         if self.is_playing() {
             self.set_playing(false);
         } else if self.control_use().is_some() {
+            // The reader has used the step's control, such as a slider, which has a playing time of its own.
             self.play_controlled();
         } else if has_clip && self.is_clip_over() {
             self.go_to_step(self.step);
@@ -471,12 +474,14 @@ impl Playback {
         };
         let now = self.now();
         let from = at_us.saturating_sub(AROUND_US).max(now);
+        // The stage, which shows only the picture, plays on at its speed.
         if self.mode.is_stage() {
             self.pause_at = None;
         } else if self.step().is_some() || !self.is_playing() {
             self.player.set_speed(Speed::Permille(100));
             self.pause_at = Some(at_us + AROUND_US);
         }
+        // Announce the skipped time, as in `8 seconds later`.
         self.later = SkippedWait::new(from - now);
         self.go_to(from, true);
     }

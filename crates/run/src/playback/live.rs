@@ -78,14 +78,16 @@ impl Playback {
             return;
         }
 
+        // `None` for a topic that does not exist yet, or that a framework such as Connect uses internally.
         let records =
             |topic: Focus| (topic.partition_count() > 0 && topic.framework().is_none()).then(|| topic.writes().sent);
         // Require a margin, so that the picture does not flap between two topics with similar counts.
-        let has_turned = run.selection().topic.is_some();
-        let to_beat = records(run.focus()).map(|sent| if has_turned { sent + sent / 4 } else { sent });
+        let has_switched = run.selection().topic.is_some();
+        let to_beat = records(run.focus()).map(|sent| if has_switched { sent + sent / 4 } else { sent });
         let busiest = run.world().topics().max_by_key(|topic| records(*topic));
         if let Some(topic) = busiest.filter(|topic| records(*topic) > to_beat) {
             let topic = Some(topic.topic().name.clone());
+            // A switch replays the run from its start. Once that is slow, the next one waits for a quarter more events.
             let turns_from = if events > QUICK_EVENTS { events + events / 4 } else { 0 };
             self.change_following(|following| following.turns_from = turns_from);
             self.show(&Selection { topic, group: None });
@@ -99,6 +101,7 @@ impl Playback {
             Intent::GoToPresent => self.go_to_present(),
             Intent::Act(command) => return self.send(command),
             Intent::Show(_) => {
+                // The user has chosen a topic, so the picture never again switches to a busier one by itself.
                 self.change_following(|following| following.turns_from = EventId::MAX);
                 return self.carry_out(intent);
             }
@@ -114,6 +117,7 @@ impl Playback {
             | Intent::Skip { .. }
             | Intent::Previous(_)
             | Intent::StopSeeking => {
+                // The user takes control of the time, so the picture stops keeping up with the server.
                 self.change_following(|following| following.is_at_present = false);
                 return self.carry_out(intent);
             }

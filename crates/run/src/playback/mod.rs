@@ -255,10 +255,12 @@ impl Playback {
 
     /// Advances the run for a frame at `wall_us`, as far as `may_go_on` allows. Returns whether it may have moved.
     pub fn frame(&mut self, wall_us: u64, mut may_go_on: impl FnMut() -> bool) -> bool {
+        // The replay for a step's control can use up the whole frame.
         if self.control_frame(wall_us, &mut may_go_on) {
             return true;
         }
 
+        // A seek takes the whole frame. It does not end while the page still announces the time that it skips.
         let is_announcing = self.is_announcing_skip(wall_us);
         if let Some(seek) = self.seek {
             if let Some(search) = self.search.take() {
@@ -269,6 +271,7 @@ impl Playback {
             return true;
         }
 
+        // Copies of the run play ahead, so that the picture knows what is coming.
         self.forecast_clip(&mut may_go_on);
         let now = self.now();
         if self.player.is_playing() {
@@ -290,6 +293,7 @@ impl Playback {
             Speed::Permille(permille) => self.run().lookahead.legs.limit(now, target, permille),
             Speed::Max => target,
         };
+        // A clip can skip a long wait. Play only up to its start, and jump from there.
         let skip = self.next_skip().filter(|skip| skip.start <= target);
         self.advance_to(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
 
@@ -310,6 +314,8 @@ impl Playback {
 
     /// Carries out an intent, or refuses it with a reason.
     pub fn execute(&mut self, intent: Intent) -> IntentOutcome {
+        // An intent restarts the wait before the scouts run, and can end an automatic pause. It may also change the
+        // future, so what was played ahead is dropped.
         self.touched_us = None;
         self.resume_for(&intent);
         self.runs.iter_mut().for_each(|(_, run)| run.lookahead.forget_future());
@@ -325,6 +331,7 @@ impl Playback {
         if let Mode::Live(_) = self.mode {
             return self.carry_out_live(intent);
         }
+        // This also records the intent for undo.
         let outcome = self.carry_out_and_keep(intent);
         // Undo and redo can start a comparison, too.
         if self.is_comparing() && self.mode.is_stage() {
@@ -333,6 +340,7 @@ impl Playback {
         outcome
     }
 
+    /// Dispatches an intent. An arm that does not return an outcome of its own ends in `IntentOutcome::Done`.
     fn carry_out(&mut self, intent: Intent) -> IntentOutcome {
         match intent {
             Intent::TogglePlay if self.is_lesson() => return self.toggle_clip(),
@@ -398,6 +406,7 @@ impl Playback {
                     .crash_at_worst_moment(broker)
                     .unwrap_or_else(IntentOutcome::Refused);
             }
+            // Only a live run has a present, and `carry_out_live` handles its intents.
             Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),
             Intent::GoToMark(at_us) => self.scrub(at_us),
@@ -450,6 +459,7 @@ impl Playback {
             self.player.set_speed(speed);
         }
 
+        // `run_us` is the length of the clip. It plays at once only for a replay, or if the question has its answer.
         let plays = run_us.is_some() && !self.is_asking() && (is_replay || self.guess().is_some());
         self.pause_at = if plays {
             run_us.map(|run_us| at_us + run_us)

@@ -75,10 +75,12 @@ impl Playback {
         self.news.take()
     }
 
+    /// Pauses the run, and starts a seek that ends early once `goal` is met. The following frames carry it out.
     fn start_search(&mut self, goal: Goal, description: String) {
         self.player.set_playing(false);
         self.settle();
         let from_us = self.now();
+        // Keep the timeline as it is now, and cancel the lesson step's pause and its notice of a skipped wait.
         self.seen = Some(self.seen_so_far());
         self.pause_at = None;
         self.later = None;
@@ -99,6 +101,8 @@ impl Playback {
         let is_met = |playback: &Self| playback.runs.iter().any(|(_, run)| search.is_met(run));
         while self.now() < end {
             let before = self.now();
+            // The closure says whether to go on after a slice of work: `false` plays one slice, and `true` plays all
+            // the way. `settle` then finishes the current microsecond.
             self.advance_to(end.min(before + STRIDE_US), || false);
             self.settle();
             if is_met(self) {
@@ -126,7 +130,8 @@ impl Playback {
             Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.description),
         });
         self.jump_to_keyframe(search.from_us);
-        self.go_to(search.from_us, false);
+        let play = false;
+        self.go_to(search.from_us, play);
         self.arrive_soon();
     }
 }

@@ -33,7 +33,8 @@ impl Playback {
     }
 
     /// Applies a change to the runs that `on` selects. If one of them restarts, both do, and seek back to the current
-    /// time. If only one run refuses the change, the other keeps it, and a message says so.
+    /// time. If only one run refuses the change, the other keeps it, and a message says so. `said` describes the
+    /// change, and ends the message about a restart.
     pub(super) fn change(
         &mut self,
         on: TargetSides,
@@ -86,6 +87,7 @@ impl Playback {
                 let now = self.moment();
                 let playing = self.is_playing();
                 self.runs.right = Some(right);
+                // Further changes apply to the new run only.
                 self.on = TargetSides::Right;
                 self.pause_at = None;
                 self.restart();

@@ -35,6 +35,7 @@ impl Playback {
 
     /// Jumps to the nearest keyframe before `to`, without recording how far the user had got.
     pub(super) fn jump_to_keyframe(&mut self, to: Micros) {
+        // The views watch `jumps` and `run_number` to know when what they have drawn is stale.
         self.jumps += 1;
         if to != self.now() {
             self.reset_lookahead();
@@ -51,6 +52,7 @@ impl Playback {
                 && earliest < run.now()
             {
                 run.jump_to_keyframe(earliest);
+                // `|| true` sets no time budget, so the run arrives within this call.
                 run.advance_to(earliest, || true);
             }
         }
@@ -84,14 +86,16 @@ impl Playback {
     /// Pauses at a time that the user has chosen. In a lesson, opens the step at that time, but stops at the first
     /// unanswered question.
     pub(super) fn scrub(&mut self, mut to: Micros) {
+        // Going back to before the open step reverts what was changed with its control, such as a slider.
         if self.step().is_some_and(|step| to < step.at_us) && self.is_lesson() {
             self.leave_control();
         }
         if self.plays_as_written() {
-            let last = self.run().step_at(to);
-            let step = (self.step.min(last)..last)
+            let target_step = self.run().step_at(to);
+            // A step is revealed if it has no question, or if the user has responded to it.
+            let step = (self.step.min(target_step)..target_step)
                 .find(|step| !self.is_revealed(*step))
-                .unwrap_or(last);
+                .unwrap_or(target_step);
             if step != self.step {
                 self.enter_step(step);
             }
@@ -103,23 +107,25 @@ impl Playback {
         self.jump(to);
     }
 
-    /// Visits the start and the end of the clip on the way to a moment, if its metric or its verdict needs them.
+    /// Visits the start and the end of the open step's clip on the way to `to`, if needed. The step's metric counts
+    /// from the start, and the solution of its question is computed from both ends.
     pub(super) fn count_clip_until(&mut self, to: Micros) {
         let Some(step) = self.step().filter(|step| step.at_us <= to) else {
             return;
         };
         let at = step.at_us;
         let until = step.until_us();
-        let needs_verdict = to >= until && self.guess().is_some_and(|guess| guess.solution.is_none());
+        let needs_solution = to >= until && self.guess().is_some_and(|guess| guess.solution.is_none());
+        // Seeks without playing on afterwards, and without a time budget.
         let visit = |playback: &mut Self, moment| {
             playback.go_to(moment, false);
             playback.advance_to(moment, || true);
         };
-        if needs_verdict || (step.metric.is_some() && self.counted.is_none()) {
+        if needs_solution || (step.metric.is_some() && self.counted.is_none()) {
             visit(self, at);
             self.begin_clip();
         }
-        if needs_verdict {
+        if needs_solution {
             visit(self, until);
             self.end_clip();
         }
@@ -238,27 +244,28 @@ impl Playback {
             || self.runs.iter().any(|(_, run)| has_work(run))
     }
 
-    /// Uses the rest of a frame to speed up later seeks. Scouts run only during a pause: a playing run leaves keyframes
-    /// itself, and its frames have no time to spare on a slow machine. Returns whether a run has just recovered the
-    /// events that a jump skipped.
+    /// Uses the rest of a frame to speed up later seeks. Scouts, the copies of a run that play ahead to create
+    /// keyframes, run only during a pause: a playing run leaves keyframes itself, and its frames have no time to spare
+    /// on a slow machine. Returns whether a run has just recovered the events that a jump skipped.
     pub(super) fn prepare(&mut self, wall_us: u64, may_go_on: &mut dyn FnMut() -> bool) -> bool {
         /// The wall-clock time that scouts wait after the last intent, because another change would discard their work.
         const CALM_US: u64 = 500_000;
         /// The maximum number of slices that scouts play in one frame.
         const SLICES: u32 = 128;
+        // `touched_us` is the time of the first frame after the last intent.
         let is_calm = wall_us >= *self.touched_us.get_or_insert(wall_us) + CALM_US;
         let may_scout = self.scouts && is_calm && !self.is_playing();
         let span = self.span();
         let mut slices = 0..SLICES;
-        let mut has_recalled = false;
+        let mut has_recovered = false;
         self.keep_keyframes();
         for (_, run) in self.runs.iter_mut() {
             while run.lacks_events() && may_go_on() {
                 run.replay_skipped_events();
-                has_recalled |= !run.lacks_events();
+                has_recovered |= !run.lacks_events();
             }
             while may_scout && slices.next().is_some() && may_go_on() && run.scout(span) {}
         }
-        has_recalled
+        has_recovered
     }
 }

@@ -47,14 +47,16 @@ impl Playback {
         };
         let before = self.version(change);
         let now = self.now();
+        // `Return` switches to another branch, which is a future of the run that the user has left earlier.
         let is_return = matches!(intent, Intent::Return(_));
         let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson | Intent::Answer(_));
         let outcome = self.carry_out(intent);
 
         if self.plans() != before.run.plans {
-            // The control no longer explains all changes.
+            // The lesson step's control no longer explains all changes.
             self.control.used = None;
             let diverges_us = self.diverges_at(&before.run);
+            // If the change replaces a future that the user has already watched, that future is kept as a branch.
             let is_in_the_past = diverges_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
             self.branch_off((is_return || is_in_the_past).then(|| before.run.clone()));
             if is_reset {
@@ -117,6 +119,8 @@ impl Playback {
         self.control.used = version.control;
         self.show(&version.selection);
         self.seen = Some(version.run.seen);
+        // Seek to the version's moment and stay paused. Part of the seek is played at once, so that no keyframe flashes
+        // up.
         self.go_to(version.at_us, false);
         self.arrive_soon();
         IntentOutcome::Said(said)
@@ -145,6 +149,7 @@ impl Playback {
         self.restart();
         self.problems.clear();
         self.pause_at = None;
+        // Forget the announcement of a skipped wait, and what the lookahead has found for the old runs.
         self.later = None;
         self.ahead = None;
         self.outlook = None;
@@ -154,6 +159,7 @@ impl Playback {
         self.runs.map(|run| run.plan().clone())
     }
 
+    /// Takes a snapshot of the playback. `change` describes the change that it undoes or redoes.
     fn version(&self, change: String) -> Version {
         Version {
             change,

@@ -26,6 +26,7 @@ impl Captions {
     ) {
         for (entry, shown) in step.shows.iter().enumerate() {
             let id = (index, entry);
+            // Each event that the step explains gets one caption, from its first occurrence.
             if shown.is(event, focus) && self.happened.iter().all(|(other, _)| *other != id) {
                 let caption = Headline::from_shown_event(event, focus, topic, shown);
                 self.happened.extend(caption.map(|caption| (id, caption)));

@@ -35,17 +35,19 @@ impl Fetches {
         };
         let members = world.real_members();
         let mut owners = members.iter().filter(|member| member.partitions.contains(&partition));
-        let is_shared = |member: &RealMember| world.groups_fetching(member.client, partition).len() > 1;
+        // A fetch names no group. If the client reads the partition in several groups, its commits count instead.
+        let is_in_several_groups = |member: &RealMember| world.groups_fetching(member.client, partition).len() > 1;
         let (member, offsets) = match event.fact {
             Fact::FetchedExternally { from, offsets, .. } => {
-                let member = owners.find(|member| member.client == event.node && !is_shared(member))?;
+                let member = owners.find(|member| member.client == event.node && !is_in_several_groups(member))?;
                 let to = from.saturating_add(offsets.into());
+                // `count_to` stores how far the group is counted, and returns the offset that it had before.
                 self.count_to(to, member, partition, &members);
                 (member, from..to)
             }
             Fact::OffsetCommitted { group, offset, .. } => {
-                let is_its = |member: &RealMember| world.group_key(member.at_coordinator.id()) == group;
-                let member = owners.find(|member| is_its(member) && is_shared(member))?;
+                let is_in_group = |member: &RealMember| world.group_key(member.at_coordinator.id()) == group;
+                let member = owners.find(|member| is_in_group(member) && is_in_several_groups(member))?;
                 // The first commit does not show where the group has begun.
                 let from = self.count_to(offset, member, partition, &members)?;
                 if offset <= from {

@@ -87,6 +87,7 @@ impl LastAction {
                 ..
             } if Some(partition.topic) == focus.topic_id() => {
                 since.sent += 1;
+                // The subject is a record's key before any salting.
                 if Some(subject) == self.key && key == self.key {
                     *since.plain.or_default(partition.index) += 1;
                 } else if Some(subject) == self.key && key.is_some() {
@@ -119,6 +120,7 @@ impl LastAction {
                 ..
             } => {
                 let role = focus.consumer_app(event.node.number()).map(ConsumerApp::role);
+                // A consumer has written the record to another topic. If it is the DLQ's consumer, that is a redrive.
                 if role == Some(ConsumerRole::DeadLetter) {
                     since.redriven += 1;
                     since.first_redriven.get_or_insert((subject, sequence));
@@ -133,6 +135,7 @@ impl LastAction {
 }
 
 impl BeforeAction {
+    /// Captures the state before an action. `key` is the key that the action is about, if any.
     fn new(run: &Run, key: Option<KeyId>) -> Self {
         let focus = run.focus();
         let projections = run.projections();
@@ -161,6 +164,8 @@ impl BeforeAction {
                     .all(|row| row.unavailable_since_us.is_none())
         };
         let mut routes = projections.traffic.routes.all(focus.now());
+        // A route is the traffic of one key to one partition. Look for the key's unsalted route, if it alone overloads
+        // a consumer that is falling behind.
         let hot = routes.find(|route| {
             let is_of_key = route.subject == key && route.key == RouteKey::Own;
             is_of_key && is_behind(route.partition) && overloads_owner(focus, route.partition, route.per_s)
@@ -218,10 +223,12 @@ impl Run {
 
     /// Executes an action, and notes it as the last one.
     pub(crate) fn execute(&mut self, action: &Action) {
+        // This only cancels the rest of the scenario's script, and must not replace the user's last action.
         if action.command == Command::HoldScript {
             return self.world.command(&action.command);
         }
         let changes_no_value = self.has_value_of(&action.command);
+        // One press of a button can issue several commands at once, which count as one action.
         let is_same_press = |last: &LastAction| {
             matches!(action.origin, ActionOrigin::Button(_) | ActionOrigin::WorstMoment)
                 && (last.at_us, last.origin) == (action.at_us, action.origin)
@@ -236,6 +243,7 @@ impl Run {
             .trace()
             .since(events_before)
             .find_map(|event| match event.fact {
+                // This event only names the topic or group. The command itself follows it.
                 Fact::Commanded(CommandFact::For { .. }) => None,
                 Fact::Commanded(fact) => Some(fact),
                 _ => None,
@@ -247,6 +255,7 @@ impl Run {
 
     fn begin_action(&self, action: &Action) -> LastAction {
         let focus = self.focus();
+        // The headline is about one key: the first one that the action salts, or else the workload's first key.
         let key = match action.command.split().1 {
             Command::Key(KeyRule::Salt { only, .. }) if !only.is_empty() => focus.dictionary().find_key(&only[0]),
             _ => focus.keys().first().copied(),
@@ -256,6 +265,7 @@ impl Run {
             origin: action.origin,
             commands: Vec::new(),
             fact: None,
+            // `execute` clears this as soon as one of the commands changes a value.
             changes_no_value: true,
             key,
             before: BeforeAction::new(self, key),

@@ -30,6 +30,8 @@ impl LastingConditions {
     pub(crate) fn begins(&mut self, event: &Event) -> Option<(MarkKind, String)> {
         let (condition, lasts_us, mark) = match event.fact {
             Fact::BatchAcknowledged { .. } => {
+                // Until a producer's first acknowledgement, `send()` blocks only for metadata, which is not worth a
+                // mark.
                 if !self.known.contains(&event.node) {
                     self.known.push(event.node);
                 }
@@ -54,6 +56,7 @@ impl LastingConditions {
             }
             _ => return None,
         };
+        // Each event extends its condition. It starts a new one only if the last has expired.
         let before = self.until[condition as usize].replace(event.at + lasts_us + QUIET_US);
         before.is_none_or(|until| event.at > until).then_some(mark)
     }

@@ -177,10 +177,11 @@ impl Projections {
         }
 
         let group = focus.group_key(&self.group);
-        // The last event that may have lost records. The ledger reads the logs, so it is asked once, at the end.
+        // The last event that may have lost records. Counting them reads the logs, so it is done once, at the end.
         let mut may_lose = None;
         self.traffic.prepare(focus, lesson_records);
         self.system.trails.expect(lesson_records, focus.dictionary());
+        // A step's clip is the part of the run that it plays. Only clips that overlap the new events can get captions.
         let from_us = focus
             .trace()
             .since(self.absorbed)
@@ -190,6 +191,7 @@ impl Projections {
         let clips: Vec<(usize, &Step)> = steps.iter().enumerate().filter(is_near).collect();
 
         for event in focus.trace().since(self.absorbed) {
+            // Count a real client's fetches, and skip its events about partitions that do not exist.
             if focus.setup().serves_clients && !self.absorb_real(event, focus) {
                 continue;
             }
@@ -205,6 +207,7 @@ impl Projections {
             if is_message && clips.is_empty() {
                 continue;
             }
+            // Whether the event is about the shown topic, its clients or groups, or the cluster as a whole.
             let is_concerned = focus.concerns(event);
             // A step names its actions in full, so they may be for another topic.
             if is_concerned || matches!(event.fact, Fact::Commanded(_)) {
@@ -250,6 +253,7 @@ impl Projections {
             }
         }
 
+        // A second region is a separate `World`, so its events are not in the trace above.
         self.system.absorb_west(focus.world());
         if let Some(event) = may_lose {
             self.count_lost(focus, &event);
@@ -278,8 +282,8 @@ impl Projections {
         let topic = self.topic;
         // Other groups process the same records for themselves.
         if !matches!(event.node, NodeId::Consumer(_)) || focus.is_of_group(event) {
-            let is_late = self.reading.absorb(event);
-            self.traffic.absorb(event, focus, topic, is_late);
+            let is_out_of_order = self.reading.absorb(event);
+            self.traffic.absorb(event, focus, topic, is_out_of_order);
             if let Some(action) = &mut self.last_action {
                 action.absorb(event, focus);
             }

@@ -83,6 +83,7 @@ impl ProcessedRecords {
             self.highest.resize(subject.index() + 1, 0);
         }
         let highest = &mut self.highest[subject.index()];
+        // The sequence number of a later record that was processed first, if there is one.
         let after = (*highest > sequence).then_some(*highest);
         *highest = sequence.max(*highest);
         self.processed += 1;
@@ -100,6 +101,7 @@ impl ProcessedRecords {
             sequence,
             after,
         };
+        // Only the latest records are kept: of all subjects together, and of each of the first `SUBJECTS`.
         push(&mut self.last, record);
         if subject.index() < Self::SUBJECTS {
             if self.about.len() <= subject.index() {

@@ -69,14 +69,15 @@ impl Reason {
 
     /// Returns the reason if `event` is the trigger of a rebalance. `why` is that of the epoch bump that it caused.
     fn from(event: &Event, why: Option<EpochWhy>, trace: &Trace) -> Option<Self> {
-        let of = |what| Some(Self("", Some(event.node), what));
+        // A reason is the text before a node's name, the node, and the text after it.
+        let by_node = |what| Some(Self("", Some(event.node), what));
         match event.fact {
             Fact::MemberRemoved { consumer, .. } => Some(Self("", Some(consumer), " timed out")),
             Fact::CoordinatorLoaded { .. } => Some(Self("new coordinator", None, "")),
             Fact::Sent(sent) if !sent.response => match (sent.api, why) {
-                (Api::JoinGroup, _) if is_member(event, trace) => of(" joined again"),
-                (Api::JoinGroup, _) | (Api::ConsumerGroupHeartbeat, Some(EpochWhy::MemberJoined)) => of(" joined"),
-                (Api::LeaveGroup, _) | (Api::ConsumerGroupHeartbeat, Some(EpochWhy::MemberLeft)) => of(" left"),
+                (Api::JoinGroup, _) if is_member(event, trace) => by_node(" joined again"),
+                (Api::JoinGroup, _) | (Api::ConsumerGroupHeartbeat, Some(EpochWhy::MemberJoined)) => by_node(" joined"),
+                (Api::LeaveGroup, _) | (Api::ConsumerGroupHeartbeat, Some(EpochWhy::MemberLeft)) => by_node(" left"),
                 (Api::ConsumerGroupHeartbeat, Some(why)) => Some(Self(epoch_text(why), None, "")),
                 _ => None,
             },

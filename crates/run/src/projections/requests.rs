@@ -75,6 +75,8 @@ impl ServiceRequests {
         })
     }
 
+    /// Updates the request that an event is about, or the state of the schema registry. A request is identified by the
+    /// subject and the sequence of its record.
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event, world: &World) {
         match event.fact {

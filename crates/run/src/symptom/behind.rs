@@ -24,8 +24,11 @@ impl Run {
         of_group.or_else(|| self.bottleneck_of_brokers())
     }
 
+    /// Returns the bottleneck of the first topic that the brokers hold back, if the busiest broker is at its write
+    /// limit.
     fn bottleneck_of_brokers(&self) -> Option<Bottleneck> {
         let limits = &self.world().setup().broker;
+        // A limit of 0 is no limit.
         if limits.records_per_s == 0 && limits.bytes_per_s == 0 {
             return None;
         }

@@ -75,9 +75,10 @@ fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Symptom> {
 
 fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
     let is_registered = || observed.focus.authoritative_image().brokers.contains_key(&broker.id);
+    // The first start is at time 0.
     let is_restarting = broker.is_starting && broker.process_since_us > 0;
     let (kind, severity, state) = match process_symptom(broker.process) {
-        // The broker has been removed from the cluster.
+        // A broker that was shut down cleanly (a warning, not a fault) is no symptom once it has left the cluster.
         Some((Severity::Warning, _)) if broker.process == ProcessState::Removed || !is_registered() => return None,
         Some((severity, state)) => (SymptomKind::BrokerDown, severity, state),
         None if is_cut_off(observed.view, broker.id) => (SymptomKind::BrokerCutOff, Severity::Fault, "is cut off"),
@@ -105,7 +106,7 @@ fn of_controllers(observed: &Observed, list: &mut Vec<Symptom>) {
     let controllers = &observed.view.controllers;
     let running = controllers.iter().filter(|one| one.process == ProcessState::Running);
     let has_majority = running.count() * 2 > controllers.len();
-    // A run begins with an election.
+    // A run begins with an election, so having no controller yet is a symptom only if none can be elected.
     if observed.view.active_controller.is_none() && (observed.watch().has_had_controller() || !has_majority) {
         let severity = if has_majority {
             Severity::Warning
@@ -115,6 +116,7 @@ fn of_controllers(observed: &Observed, list: &mut Vec<Symptom>) {
         let symptom = Symptom::new(SymptomKind::NoController, severity, "no controller is active");
         list.push(symptom.at_nodes(controllers.iter().map(|one| NodeId::Controller(one.number))));
     }
+    // A controller that shares its process with a broker is covered by the broker's symptom.
     for controller in controllers.iter().filter(|one| one.with_broker.is_none()) {
         if let Some((severity, state)) = process_symptom(controller.process) {
             let node = NodeId::Controller(controller.number);

@@ -25,10 +25,11 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         let sentence = "the service that the consumers call is down";
         list.push(Symptom::new(SymptomKind::SinkDown, Severity::Fault, sentence).in_group());
     }
+    // The groups that read the application's retry topics and DLQ count as its own.
     let roles = group.side_roles().into_iter();
-    let helpers: Vec<String> = roles.map(|role| group.name_for(role)).collect();
+    let side_groups: Vec<String> = roles.map(|role| group.name_for(role)).collect();
     let own = view.groups.iter();
-    for group in own.filter(|group| group.id == view.group.id || helpers.contains(&group.id)) {
+    for group in own.filter(|group| group.id == view.group.id || side_groups.contains(&group.id)) {
         let members = view.consumers.iter().filter(|consumer| *consumer.group == *group.id);
         list.extend(members.filter_map(|consumer| consumer_down(observed, group, consumer)));
     }
@@ -45,13 +46,14 @@ fn unprocessed(observed: &Observed, partitions: &[u16]) -> u64 {
     known.map(|partition| partition.unprocessed).sum()
 }
 
+/// Returns the symptom of a consumer that is down or hangs, as long as it is still a member of `group`.
 fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView) -> Option<Symptom> {
     let hangs = consumer.stalled.then_some((Severity::Fault, "hangs"));
     let (severity, state) = process_symptom(consumer.process).or(hangs)?;
     let mut members = group.member_list.iter();
     // Once the coordinator has removed the consumer, other members have its partitions.
     let member = members.find(|member| member.consumer == consumer.node.number())?;
-    // The consumer's request to leave the group is still in flight.
+    // Only a clean stop or a removal is a warning. That consumer's request to leave the group is still in flight.
     if severity == Severity::Warning && observed.view.now_us < consumer.process_since_us + HANDOVER_US {
         return None;
     }
@@ -112,8 +114,10 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
     let mut freed_us: Vec<Option<Micros>> = vec![None; view.partitions.len()];
     let history = observed.focus.history()?;
     let is_forming = is_forming(observed);
+    // A span is a time in which one member owned a partition. A partition's last span decides.
     for span in history.spans().filter(|span| span.partition.topic == topic) {
         if let Some(freed_us) = freed_us.get_mut(usize::from(span.partition.index)) {
+            // The first member of a group that is forming gets all partitions, and passes most of them on.
             let is_passed_on = span.end == SpanEnd::Revoked && is_forming;
             *freed_us = (span.end != SpanEnd::Open && !is_passed_on).then_some(span.until_us);
         }
@@ -122,6 +126,7 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
     let free = (0..)
         .zip(freed_us)
         .filter_map(|(index, at)| Some((index, view.now_us.saturating_sub(at?))));
+    // A short gap is a normal handover. A member that a cut-off coordinator has removed may still be reading.
     let free = free.filter(|(index, us)| *us >= HANDOVER_US && !is_still_read(view, *index));
     let (partitions, lasted): (Vec<u16>, Vec<Micros>) = free.unzip();
     let longest_us = lasted.into_iter().max()?;
@@ -185,6 +190,7 @@ fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
             Some(LagTrend::Drains) if owner.is_some() => (SymptomKind::LagDrains, Severity::Warning, "catches up"),
             Some(LagTrend::Stays | LagTrend::Drains) => (SymptomKind::LagStays, Severity::Warning, "stays behind"),
         };
+        // While a new group hands out its partitions for the first time, a lag is expected.
         if owner.is_none() && is_forming(observed) {
             continue;
         }

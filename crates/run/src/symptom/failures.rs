@@ -26,6 +26,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
 fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
     let Observed { focus, view, .. } = *observed;
     let mut reported = Vec::new();
+    // `behind` is the number of records that wait behind the blocking one.
     let mut report = |partition: PartitionId, node: NodeId, mut sentence: String, behind: u64| {
         if reported.contains(&partition) {
             return;
@@ -34,6 +35,7 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
         if behind > 0 {
             sentence += &format!(": {} behind it", records_wait(behind));
         }
+        // A partition of a retry topic is not marked in the picture of the topic.
         let index = (Some(partition.topic) == focus.topic_id()).then_some(partition.index);
         let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
         list.push(symptom.in_partitions(index).at_nodes([node]).with_size(behind + 1));
@@ -80,6 +82,7 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
 
 fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
     for overdue in observed.focus.retry_logs().overdue() {
+        // While a partition has no leader, only the positions of the consumers tell whether the topic is read.
         let (severity, problem) = if overdue.has_consumers || is_read(observed, &overdue.topic) {
             (Severity::Warning, "retries are overdue")
         } else {

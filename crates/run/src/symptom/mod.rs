@@ -126,6 +126,7 @@ impl Symptoms {
             blockages: if is_shown { run.blockages(view) } else { Vec::new() },
         };
         let mut list = Vec::new();
+        // This also returns the number of records that are stuck in the producers, for each partition.
         let waiting = producers::find(&observed, &mut list);
         cluster::find(&observed, waiting.iter().sum(), &mut list);
         consumers::find(&observed, &mut list);

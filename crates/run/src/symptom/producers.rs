@@ -37,7 +37,8 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     let Some(topic) = observed.focus.topic_id() else {
         return Vec::new();
     };
-    let usual_us = SymptomWatch::usual_ack_us(observed.focus);
+    let usual_ack_us = SymptomWatch::usual_ack_us(observed.focus);
+    // `waiting` counts the stuck records by partition, and `stuck` groups them by what they wait for.
     let mut waiting = vec![0; view.partitions.len()];
     let mut stuck: ShortMap<Awaited, Stuck> = ShortMap::new();
     let mut unwritable = Vec::new();
@@ -47,32 +48,34 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
         let outlasts_handover =
             |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.focus);
-        let is_out = partition.unavailable_since_us.is_some_and(outlasts_handover);
-        let lanes = watch.unacknowledged(topic.partition_at(partition.index));
-        let is_stuck = |lane: &&Unacknowledged| lane.is_stuck(view.now_us, usual_us, is_out);
+        let is_unavailable = partition.unavailable_since_us.is_some_and(outlasts_handover);
+        let per_producer = watch.unacknowledged(topic.partition_at(partition.index));
+        let is_stuck = |sends: &&Unacknowledged| sends.is_stuck(view.now_us, usual_ack_us, is_unavailable);
         let mut writes_to_old_leader = false;
-        if lanes.iter().any(|lane| is_stuck(&lane)) {
+        if per_producer.iter().any(|sends| is_stuck(&sends)) {
             let awaited = awaited(observed, partition);
-            writes_to_old_leader = is_deposed(observed, partition, awaited) && !has_working_producer(lanes, usual_us);
+            // The records wait for a former leader, and no producer has found the new one yet.
+            writes_to_old_leader =
+                is_deposed(observed, partition, awaited) && !has_working_producer(per_producer, usual_ack_us);
             let stuck = stuck.or_default(awaited);
-            for lane in lanes.iter().filter(is_stuck) {
-                *waiting += lane.records();
-                stuck.producers.insert(lane.producer);
+            for sends in per_producer.iter().filter(is_stuck) {
+                *waiting += sends.records();
+                stuck.producers.insert(sends.producer);
             }
             stuck.records += *waiting;
             stuck.partitions.push(partition.index);
-        } else if let Some(took_us) = lanes.iter().filter_map(|lane| lane.slow_us(view.now_us)).max() {
+        } else if let Some(took_us) = per_producer.iter().filter_map(|sends| sends.slow_us(view.now_us)).max() {
             slow.push(partition.index);
             slowest_us = took_us.max(slowest_us);
         }
 
         // A leader that has not heard of its successor still acknowledges writes.
         let has_acks = |since_us: Micros| {
-            let recently_us = (since_us + usual_us).max(view.now_us.saturating_sub(RECENT_ACK_US));
-            lanes.iter().any(|lane| lane.acknowledged_us() > recently_us)
+            let recently_us = (since_us + usual_ack_us).max(view.now_us.saturating_sub(RECENT_ACK_US));
+            per_producer.iter().any(|sends| sends.acknowledged_us() > recently_us)
         };
-        let is_out = is_out && !partition.unavailable_since_us.is_some_and(has_acks);
-        if (is_out || writes_to_old_leader) && !partition.offline {
+        let is_unavailable = is_unavailable && !partition.unavailable_since_us.is_some_and(has_acks);
+        if (is_unavailable || writes_to_old_leader) && !partition.offline {
             unwritable.push(partition.index);
         }
     }

@@ -4,6 +4,8 @@ use super::{Observed, Severity, Symptom, SymptomKind};
 use crate::why::PermissionStatus;
 use partitura_engine::base::NodeId;
 
+/// Adds a symptom for each shown, running client that cannot authenticate, or still lacks a permission that it was
+/// denied.
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let focus = observed.focus;
     let refusals = &observed.watch().refusals;

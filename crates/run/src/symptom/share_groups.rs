@@ -8,6 +8,7 @@ use partitura_format::counted;
 /// How long a record may wait beyond its processing time. A new group needs about half of this to start.
 const BEHIND_AFTER_US: Micros = 10_000_000;
 
+/// Adds the symptoms of share groups that are behind, have lost dead letters, or have skipped records.
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let groups = observed.focus.share_groups();
     list.extend(groups.iter().filter_map(|group| behind(observed, group)));
@@ -24,7 +25,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         list.push(Symptom::new(SymptomKind::LostAfterFailure, Severity::Fault, &sentence).with_size(lost));
     }
 
-    // Every new group starts at the end of the log by default, so that is no symptom.
+    // Every new group starts at the end of the log by default, so what `auto.offset.reset` skips is no symptom.
     let never_read = observed.focus.never_read_by_share_groups();
     let missed = never_read.records - never_read.skipped_by_reset;
     let skipped = observed.focus.skipped_by_share_groups() + missed;
@@ -34,6 +35,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     }
 }
 
+/// Returns a symptom if records of the group have waited for `BEHIND_AFTER_US` beyond the processing time.
 fn behind(observed: &Observed, group: &ShareGroupView) -> Option<Symptom> {
     let focus = observed.focus;
     let max_wait_us = BEHIND_AFTER_US + focus.group().application.processing_us;

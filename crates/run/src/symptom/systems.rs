@@ -4,6 +4,7 @@ use super::{Observed, Severity, Symptom, SymptomKind, process_symptom};
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::command::Region;
 
+/// Adds the symptoms of failed processes, of a failing remote store, and of a west region without a running broker.
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let focus = observed.focus;
     for node in observed
@@ -24,6 +25,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         && !west.brokers().any(|broker| west.is_running(broker.id().into()))
     {
         let symptom = Symptom::new(SymptomKind::RegionDown, Severity::Fault, "the region west is down");
+        // The link is the local end of the connection to the other region, and stands for that region.
         list.push(symptom.at_nodes([NodeId::System(System::Link)]));
     }
 }

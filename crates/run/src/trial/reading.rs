@@ -48,21 +48,24 @@ impl Reading {
         let ids = &world.setup().broker_ids;
         let view = focus.view();
         outages.note(&view);
-        let runs = |broker: &BrokerId| world.is_running((*broker).into());
-        let numbers = |brokers: &[BrokerId]| brokers.iter().map(|broker| ids.of(*broker)).collect();
+        // The metadata can still name a broker that has crashed, but is not fenced yet.
+        let is_up = |broker: &BrokerId| world.is_running((*broker).into());
+        let shown_ids = |brokers: &[BrokerId]| brokers.iter().map(|broker| ids.of(*broker)).collect();
         let partition = |(partition, sampled_us): (&PartitionView, Micros)| {
-            let leader = partition.leader.filter(runs);
+            let leader = partition.leader.filter(is_up);
             // Sampling misses short outages and the end of a long one. The engine's record is exact, but holds only the
             // longest outage.
             let longest = focus.longest_outage(partition.index);
             let longest = longest.filter(|outage| outage.from_us >= outages.from_us);
             PartitionReading {
                 leader: leader.map(|leader| ids.of(leader)),
-                isr: numbers(&partition.isr),
-                elr: numbers(&partition.elr),
+                isr: shown_ids(&partition.isr),
+                elr: shown_ids(&partition.elr),
                 writes: match leader {
                     None => WriteAvailability::Offline,
-                    Some(_) if partition.under_min_isr || !partition.isr.iter().all(runs) => WriteAvailability::Refused,
+                    Some(_) if partition.under_min_isr || !partition.isr.iter().all(is_up) => {
+                        WriteAvailability::Refused
+                    }
                     Some(_) => WriteAvailability::Accepted,
                 },
                 stopped_us: sampled_us.max(longest.map_or(0, |outage| outage.lasted_us)),

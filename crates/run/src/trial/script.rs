@@ -58,6 +58,7 @@ impl Script {
         plan.seed = self.seed;
         let named = |(name, value): &(String, String)| Ok((ScopedSetting::named(name)?, value.clone()));
         let mut settings = self.settings.iter().map(named).collect::<Result<Vec<_>, String>>()?;
+        // Settings without a name prefix come first, because they create the topics and groups that the others name.
         sort_by_key(&mut settings, |(setting, _)| setting.sort_key());
         for (setting, value) in settings {
             plan.set(setting, &value)?;

@@ -68,11 +68,12 @@ impl Why {
     #[must_use]
     pub fn new(chain: &[Event], labels: &Labels, is_yours: impl Fn(&Event) -> bool) -> Self {
         let end = match chain.last() {
+            // The oldest event has a cause, but the trace no longer holds it.
             Some(last) if last.cause != 0 => ChainEnd::Forgotten,
             Some(last) if matches!(last.fact, Fact::Commanded(_)) => ChainEnd::Done,
             _ => ChainEnd::Itself,
         };
-        let told = |event: &Event| {
+        let to_link = |event: &Event| {
             let sentence = format!(
                 "{} {}",
                 subject(event, is_yours(event), labels),
@@ -88,8 +89,9 @@ impl Why {
         let mut links = Vec::new();
         let mut next = 0;
         while next < chain.len() {
+            // The next `pattern` events are listed. The `repeated` events after them repeat them, and are folded.
             let (pattern, repeated) = repetition(&chain[next..]);
-            links.extend(chain[next..next + pattern].iter().map(told));
+            links.extend(chain[next..next + pattern].iter().map(to_link));
             if repeated > 0 {
                 let folded = &chain[next + pattern..next + pattern + repeated];
                 links.push(fold(folded, true));
@@ -132,7 +134,7 @@ fn repetition(chain: &[Event]) -> (usize, usize) {
     (1, 0)
 }
 
-/// Folds the middle of a chain that is still too long.
+/// Folds the middle of a chain that has more than [`MAX`] links into one link, and keeps the [`LAST`] links at its end.
 fn shortened(mut links: Vec<ChainLink>) -> Vec<ChainLink> {
     if links.len() <= MAX {
         return links;
@@ -141,6 +143,7 @@ fn shortened(mut links: Vec<ChainLink>) -> Vec<ChainLink> {
     let to = links.len() - LAST;
     let middle: Vec<ChainLink> = links.drain(from..to).collect();
     let mut events = 0;
+    // The chain goes back in time, so the last folded link has the earliest time.
     let mut from_us = 0;
     for link in &middle {
         match link {

@@ -33,10 +33,12 @@ impl PermissionStatus {
     /// the denied permission itself.
     pub fn for_denied(denied: Permission, world: &World) -> Self {
         let denied = Self::new(denied.acl(world.names()), world);
+        // A Deny ACL is the cause itself, and no Allow would help.
         if denied.deny.is_some() {
             return denied;
         }
         let wanted = &denied.acl;
+        // Write on any topic implies IdempotentWrite, and a required operation on a resource implies Describe.
         let helps = |acl: &Acl| match wanted.operation {
             AclOperation::IdempotentWrite => {
                 (acl.operation, acl.resource_type) == (AclOperation::Write, ResourceType::Topic)

@@ -29,7 +29,8 @@ pub fn chain(trace: &Trace, event: &Event) -> Vec<Event> {
     chain
 }
 
-/// The nodes whose silence caused the event.
+/// The nodes whose silence caused the event. `heard_last` is the event's direct cause. For a request that has timed
+/// out, that is its sending, which names the node.
 fn silent(event: &Event, heard_last: Option<&Event>) -> Vec<NodeId> {
     match event.fact {
         Fact::BrokerFenced {

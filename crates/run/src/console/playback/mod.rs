@@ -55,8 +55,8 @@ impl PlaybackConsole {
         let prompt = terminal.prompt();
         let now = playback.run().now();
         let plan = playback.run().plan();
-        if let Some((at_us, seen)) = &self.seen
-            && (now < *at_us || plan.diverges_at(seen).is_some_and(|from| from < *at_us))
+        if let Some((polled_us, polled_plan)) = &self.seen
+            && (now < *polled_us || plan.diverges_at(polled_plan).is_some_and(|from| from < *polled_us))
         {
             terminal.abandon();
         }

@@ -85,6 +85,8 @@ impl Link {
         }
 
         let mut given = self.clone();
+        // The actions that only the right run of a comparison has: `None` without a comparison, and `Some(None)` if the
+        // right run does not have all actions of the left one.
         let only_right = self
             .versus
             .as_ref()
@@ -94,6 +96,7 @@ impl Link {
             given.actions.clear();
         }
 
+        // The changes as the text of a link, which the origin keeps in `given`.
         let changes = write::changes(&given, origin.scenario.setup.seed);
         if !changes.is_empty() {
             origin.scenario = Rc::new(given.plan(origin.scenario).scripted()?);

@@ -192,6 +192,7 @@ impl LinkReader {
             let message = "the link is from another version; only the parts of v1 are read";
             self.report(LinkProblem::from_part(1, version, message));
         }
+        // In `v1z`, the rest of the link is compressed. The version is part 1, so the rest counts from 2.
         if !version.ends_with('z') {
             return self.parts(rest, 2);
         }
@@ -209,6 +210,7 @@ impl LinkReader {
             // The other parts are meaningless without the file.
             return self.report(problem);
         }
+        // A title or a task applies the changes in front of it, so the parts are read in sections that end with one.
         for parts in parts.split_inclusive(own::is_task) {
             // Actions need the broker ids, and may come before `broker.ids` in the link.
             let ids = parts
@@ -224,6 +226,8 @@ impl LinkReader {
         }
     }
 
+    /// Reads one `name=value` part. `vs.` in front is for the right run of a comparison, `@time` is an action, and the
+    /// `room` names describe the open view. Any other name is a setting.
     fn part(&mut self, part: Part) -> Result<(), String> {
         if part.text.is_empty() {
             return Ok(());
@@ -239,6 +243,7 @@ impl LinkReader {
         match name {
             "vs" if value == "same" => _ = self.right.get_or_insert_default(),
             "vs" => return Err("vs can only be same; write a difference as vs.name=value".to_owned()),
+            // The file was read before all other parts.
             "file" => {}
             "title" | "task" => return self.task(name, &value),
             "scenario" => self.scenario(&value)?,
@@ -248,6 +253,7 @@ impl LinkReader {
                 self.link.step = Some(step.checked_sub(1).ok_or("steps count from 1")?);
             }
             "path" => {
+                // The first column of a row is the name of the path in a link.
                 let names = || {
                     format!(
                         "path must be one of {}",
@@ -317,6 +323,7 @@ impl LinkReader {
             "actions" => return Err("vs.actions can only be own".to_owned()),
             _ => choose(&mut right.chosen, name, &value, part)?,
         }
+        // Repeats are found by the full name, so that `vs.seed` does not clash with `seed`.
         let name = part.text.split('=').next().unwrap_or(name);
         self.once(name)
     }
@@ -372,6 +379,7 @@ impl LinkReader {
             self.report(problem);
         }
 
+        // The actions are checked against the setup of the right run, so that run is first stored without them.
         self.link.versus = Some(Versus {
             seed,
             settings,
@@ -379,14 +387,15 @@ impl LinkReader {
         });
         let plan = self.link.right_plan(scenario).map(|plan| plan.setup());
         let Some(Ok(setup)) = plan else { return };
-        let more = self.possible(right.wanted, &setup);
-        let mut common = if right.is_own {
+        let own_actions = self.possible(right.wanted, &setup);
+        let mut left_actions = if right.is_own {
             Vec::new()
         } else {
             self.link.actions.clone()
         };
-        let setup = with_script(&setup, &common);
-        common.retain(|action| match check_nodes(&action.command, &setup) {
+        // An action may refer to a topic or a broker that another action creates.
+        let setup = with_script(&setup, &left_actions);
+        left_actions.retain(|action| match check_nodes(&action.command, &setup) {
             Ok(()) => true,
             Err(problem) => {
                 self.report(LinkProblem::whole(format!("on the right: {}", problem.message)));
@@ -394,7 +403,7 @@ impl LinkReader {
             }
         });
 
-        let mut actions = versus::merge_actions(&common, &more);
+        let mut actions = versus::merge_actions(&left_actions, &own_actions);
         if actions.len() > Plan::MAX_ACTIONS {
             let max = Plan::MAX_ACTIONS;
             self.report(LinkProblem::whole(format!(
@@ -410,6 +419,7 @@ impl LinkReader {
     /// Completes the link, and leaves out everything that cannot be played.
     fn finish(mut self) -> (Link, Vec<LinkProblem>) {
         let scenario = self.link.lesson();
+        // Only these views take a typed key, and only *Keys* takes its encoding.
         if !matches!(self.link.view_id, Some(ViewId::Keys | ViewId::Flow)) {
             self.link.view_key.clear();
         }
@@ -434,6 +444,7 @@ impl LinkReader {
 
 /// Adds a setting to `chosen`, replacing any earlier value of it.
 fn choose(chosen: &mut Vec<LinkSetting>, name: &str, value: &str, part: Part) -> Result<(), String> {
+    // A misspelt name may also be meant for another part of a link. A `/` follows the name of a topic or a group.
     if !name.contains('/') && matches!(Setting::named(name), Err(SettingError::Unknown { .. })) {
         let known = Setting::all().map(|setting| setting.name).chain(NAMES);
         return Err(format!("no such setting{}", did_you_mean(name, known)));
@@ -497,6 +508,7 @@ fn moment(seconds: &str) -> Result<Micros, String> {
 /// Parses an action of a link, such as `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal` or
 /// `send-to:3:match-7:Goal`.
 pub fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
+    // A topic may be named in front, as in `orders/send:Goal`.
     if let Some((name, rest)) = action.split_once('/')
         && !name.contains(':')
         && (rest.starts_with("send:") || rest.starts_with("send-to:"))
@@ -509,7 +521,7 @@ pub fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
     let Some((partition, sent)) = action.strip_prefix("send-to:").and_then(|rest| rest.split_once(':')) else {
         return Ok(parse_action_for(&decoded(action)?, ids, Limits::MAX_BROKERS)?);
     };
-    // Keys and texts may contain colons. The usual parser reads the partition number.
+    // Keys and texts may contain colons. So the usual parser reads only the partition number, with `-` as a dummy text.
     match parse_action(&format!("send-to:{partition}:-"))? {
         Command::Send { partition, .. } => record(sent, partition),
         other => Ok(other),

@@ -58,6 +58,8 @@ impl LinkReader {
         };
         *field = value.chars().take(max_chars).collect();
         let is_cut = field.len() < value.len();
+        // Apply the changes that were parsed so far, so that `hand_out` makes them part of the scenario. The reader's
+        // changes may then repeat a name without a warning.
         self.change(self.link.lesson());
         self.seen.clear();
         self.link.hand_out(task)?;

@@ -28,6 +28,7 @@ impl Playback {
         let changes = run.changes_for(control, input)?;
         let is_full = run.plan().actions.len() >= MAX_ACTIONS;
         // With a start, the use replays the unchanged lesson up to that time. Without one, it adds to the current run.
+        // A full plan starts afresh, to keep its link short.
         let start_us = control.from_us.or(is_full.then(|| now.min(step.until_us())));
         let used = ControlUse {
             at_us: start_us.unwrap_or(now),
@@ -43,6 +44,7 @@ impl Playback {
         {
             // All are checked first, so that a refusal leaves the run unchanged.
             commands.iter().try_for_each(|command| run.check(command))?;
+            // Each command replaces all later actions of the plan.
             for command in commands {
                 self.runs
                     .left
@@ -59,7 +61,8 @@ impl Playback {
             run.plan().clone()
         };
         plan.actions.retain(|action| action.at_us <= used.at_us);
-        // A clip that is replayed keeps its own scripted commands.
+        // `HoldScript` drops the rest of the lesson's script, so that only the user's change takes effect. A clip that
+        // is replayed keeps its own scripted commands.
         let hold_us = if control.from_us.is_some() {
             step.until_us()
         } else {
@@ -75,8 +78,10 @@ impl Playback {
 
         let mut replay = self.open_beside(plan)?;
         replay.open_step(self.step);
+        // The replay has the memory budget of a single run.
         replay.keep_keyframes(self.span(), 1);
         self.control.replay = Some((Box::new(replay), used));
+        // Play the first slices now. Later frames play the rest.
         let mut slices = 0..SLICES_AT_ONCE;
         self.continue_replay(|| slices.next().is_some());
         Ok(())
@@ -112,6 +117,8 @@ impl Run {
         }
     }
 
+    /// Adds a change to `plan`: as an action at `at_us` if a running cluster can make it, and otherwise as a setting
+    /// that holds from the start.
     fn add_change(&self, plan: &mut Plan, change: &ControlChange, at_us: Micros) -> Result<(), String> {
         match (self.live_command(change), change) {
             (Some(command), _) => {
@@ -125,6 +132,7 @@ impl Run {
             }
             (None, ControlChange::Setting(setting, value)) => plan.set(self.scoped_if_plain(setting), value),
             (None, ControlChange::Action(command)) => {
+                // Kafka cannot remove partitions, so the replay starts with the lower count, and adds none later.
                 let Command::AddPartitions(count) = command else {
                     return Ok(());
                 };

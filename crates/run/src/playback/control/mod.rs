@@ -140,6 +140,7 @@ impl Playback {
         if self.control().is_none() {
             return IntentOutcome::Refused("This step has no control now.".to_owned());
         }
+        // During a seek, or too soon after the last value of a drag, the input is left for a later frame.
         if self.must_wait(&input) {
             self.control.waiting = Some(input);
             return IntentOutcome::Done;
@@ -156,6 +157,7 @@ impl Playback {
             self.keep_version(before);
         }
         self.control.changed_us = Some(self.control.wall_us);
+        // `wall_us` is the time of the last frame, which may be long ago, so the next frame stamps the change again.
         self.control.is_unstamped = true;
         IntentOutcome::Done
     }
@@ -169,6 +171,7 @@ impl Playback {
     /// the frame.
     pub(super) fn control_frame(&mut self, wall_us: u64, may_go_on: impl FnMut() -> bool) -> bool {
         self.control.wall_us = wall_us;
+        // A paused page has no frames, so the last change may have been stamped with an old time.
         if std::mem::take(&mut self.control.is_unstamped) {
             self.control.changed_us = Some(wall_us);
         }

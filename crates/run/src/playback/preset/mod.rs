@@ -19,6 +19,7 @@ const COMPARED_START_MS: &str = "2500";
 impl Playback {
     /// Carries out a preset now, and plays on.
     pub(super) fn try_out(&mut self, preset: Preset) -> IntentOutcome {
+        // Finish a seek first, because an action on the way would change what the user has already seen.
         self.reach_moment();
         let actions = match preset.actions(self.run()) {
             Ok(actions) => actions,
@@ -41,6 +42,7 @@ impl Playback {
 
     /// Starts two new runs that differ only in `acks`, and crashes the same leader in both.
     pub(super) fn compare_acks(&mut self) -> Result<IntentOutcome, String> {
+        // Start from the scenario without the user's changes.
         let mut plan = self.run().plan().unchanged();
         plan.set(Setting::RATE, COMPARED_RATE)?;
         plan.set(Setting::START_PRODUCERS_MS, COMPARED_START_MS)?;
@@ -62,6 +64,7 @@ impl Playback {
             leader,
             READY_US,
         );
+        // Later changes apply to the run with `acks=all`.
         self.on = TargetSides::Right;
         let notice = "This is a new run: the same crash with acks=1 and with acks=all. Undo brings yours back.";
         Ok(IntentOutcome::Said(notice.to_owned()))

@@ -46,6 +46,7 @@ impl ClientActivity {
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event, world: &World) {
         match (event.node, event.fact) {
+            // Only the topics of the setup count, not retry topics or internal ones.
             (from, Fact::Sent(sent))
                 if sent.records > 0 && sent.partition.is_some_and(|partition| world.is_listed(partition.topic)) =>
             {

@@ -49,6 +49,8 @@ pub struct TransactionHistory {
 }
 
 impl TransactionHistory {
+    /// Updates the history with an event of the producer. The first record that is sent opens a transaction, and a
+    /// commit, an abort or an exception ends it. `keep` appends to a bounded list.
     pub(super) fn absorb(&mut self, event: &Event) {
         let at_us = event.at;
         if matches!(event.fact, Fact::CallReturned { .. }) {

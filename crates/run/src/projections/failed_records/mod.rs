@@ -129,6 +129,7 @@ impl FailedRecords {
             Fact::AttemptFailed { .. } => self.note_failure(event, reader),
             Fact::RecordStoredOn { to, .. } => self.count_write(to),
             Fact::RecordSentOn { partition, offset, .. } => {
+                // Keep the forwarded record, because it blocks again if its write fails for good (the next arm).
                 if let Some(record) = self.moves_past(partition, offset, event, reader) {
                     self.leaving.insert(partition, record);
                 }
@@ -148,6 +149,7 @@ impl FailedRecords {
                 self.blocking
                     .retain(|record| record.partition != partition || record.offset == offset);
             }
+            // The workers of the consumer's previous process are gone, with their failing records.
             Fact::ConsumerStarted if reader.has_workers() => self.blocking.retain(|record| record.node != event.node),
             Fact::RecordSkipped { partition, offset, .. } => {
                 self.moves_past(partition, offset, event, reader);
@@ -161,6 +163,7 @@ impl FailedRecords {
                     .blocking
                     .iter_mut()
                     .find(|record| record.is_in(partition, event.node));
+                // A retry record that is not due yet pauses its partition too, but that is no backoff after a failure.
                 if why != PauseWhy::NotDue
                     && let Some(record) = record
                 {
@@ -193,6 +196,7 @@ impl FailedRecords {
         else {
             return;
         };
+        // The record has been blocking since its first failure, even if that was at another consumer.
         let same = self
             .blocking
             .iter()

@@ -141,6 +141,7 @@ impl RegionTraffic {
                 ..
             } => {
                 let party = Party::writing(event.node, partition.topic, world);
+                // Keep the time of the first `send()` since the leader's last append.
                 self.unstored_mut(partition).get_or_insert(event.at);
                 self.flow_mut(party, partition).add(event.at, (subject, sequence));
                 Some(((subject, sequence), Hop::Sent(party, partition)))
@@ -163,6 +164,7 @@ impl RegionTraffic {
                 let application = world.application_of(event.node)?;
                 let flow = self.flow_mut(Party::Group(application), partition);
                 flow.add(event.at, (subject, sequence));
+                // `reach` is true only the first time, so a record that is processed again is not counted twice.
                 if flow.reach(offset)
                     && world.setup().groups[application].application.stream.operation == StreamOperation::Count
                 {

@@ -87,12 +87,15 @@ impl Trails {
         !self.highlighted.is_empty() || self.followed.is_some() || self.awaited.is_some()
     }
 
+    /// Extends the trails with an event. `hop` is the record that the event moves, with its step, if it is about a
+    /// single one. Otherwise only a leader's append counts, as a step for each record of its batch.
     pub(super) fn absorb(&mut self, event: &Event, hop: Option<(RecordId, Hop)>, region: Region, world: &World) {
         // In a topic with several sources, a subject also names its source. Strip the source so that the record keeps
         // its id.
         let original = |(subject, sequence): RecordId| (world.dictionary().original(subject), sequence);
         if let Some((id, hop)) = hop {
             let id = original(id);
+            // The user has asked to follow the next record of this topic.
             if self.awaited.take_if(|topic| begins(hop, topic, world)).is_some() {
                 self.followed = Some(Trail { id, hops: Vec::new() });
             }
@@ -138,6 +141,7 @@ impl Trails {
 /// Whether the hop is the first one of a record that is meant for the topic.
 fn begins(hop: Hop, topic: &str, world: &World) -> bool {
     let setup = world.setup();
+    // Nothing sends to the output of an application or of MirrorMaker directly, so its records can begin in any topic.
     let is_derived = setup.groups.iter().any(|group| group.application.has_output_to(topic))
         || setup.systems.regions.is_remote_topic(topic);
     match hop {

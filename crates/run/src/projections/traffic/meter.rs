@@ -37,12 +37,14 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
             self.since_us = at_us;
             1.0
         } else if self.is_silent(at_us) && at_us - self.last_us > Self::EXPIRY_US {
+            // After so long a pause, the window starts again from nothing.
             self.shorten(0.0, at_us)
         } else if self.is_silent(at_us) {
-            // Exclude the pause from the new rate.
+            // Exclude the pause from the new rate, and shrink the window so that the next records dominate it.
             self.since_us += at_us - self.last_us;
             self.forget(at_us)
         } else if span > Self::LONG_US || (span > Self::SHORT_US && self.records > Self::ENOUGH) {
+            // Halve the window and its count. The rate stays the same, but follows a change sooner.
             self.shorten(0.5, at_us)
         } else {
             1.0

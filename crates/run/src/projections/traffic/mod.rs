@@ -113,6 +113,7 @@ impl Traffic {
             } => {
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, latency_us);
                 self.is_service_down = false;
+                // `pass` moves the group's position past the record, and returns whether it had been consumed before.
                 let is_again = is_shown(partition) && self.work.pass(partition.index, offset);
                 record.outcome = HandlingOutcome::new(is_again, is_late);
                 let handler = if is_shown(partition) {
@@ -131,6 +132,7 @@ impl Traffic {
                 delivery_count,
                 ..
             } if is_shown(partition) => {
+                // The event has no latency, and a share group's record never counts as late.
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, 0);
                 record.outcome = HandlingOutcome::new(delivery_count > 1, false);
                 self.handled(event, Handler::Node(event.node), record);
@@ -157,6 +159,7 @@ impl Traffic {
                 is_resent: false,
                 ..
             } if is_shown(partition) && !focus.group().application.commits_before_ack => {
+                // The record counts as unfinished again, so the position goes back to it.
                 self.work.move_to(partition.index, offset);
             }
             Fact::PositionSet { partition, offset, .. } if is_shown(partition) => {

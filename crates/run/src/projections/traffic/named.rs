@@ -82,6 +82,7 @@ impl NamedRecords {
         for (index, record) in entry.batch.records().iter().enumerate() {
             let id = (record.subject, record.sequence);
             let value = if record.is_tombstone() { None } else { record.value };
+            // A record with a text value is tracked even if the lesson does not highlight it.
             if value.is_some() && self.find(id).is_none() {
                 let key = RouteKey::new(record.subject, record.key);
                 self.add(id, key, entry.batch.sent_us(index), partition.index);
@@ -109,13 +110,15 @@ impl NamedRecords {
         self.records.iter_mut().find(|record| record.id == id)
     }
 
+    /// Inserts a record in the order of sending. Of those that the lesson does not highlight, at most `WITH_TEXT` are
+    /// kept.
     fn add(&mut self, id: RecordId, key: RouteKey, sent_us: Micros, partition: u16) -> &mut NamedRecord {
-        let has_text_only = |record: &NamedRecord| self.expected.binary_search(&record.id).is_err();
-        if self.records.iter().filter(|record| has_text_only(record)).count() >= Self::WITH_TEXT {
+        let is_evictable = |record: &NamedRecord| self.expected.binary_search(&record.id).is_err();
+        if self.records.iter().filter(|record| is_evictable(record)).count() >= Self::WITH_TEXT {
             // Evict a record that has already been read, if there is one.
-            let read = |record: &NamedRecord| has_text_only(record) && record.handled.is_some();
+            let read = |record: &NamedRecord| is_evictable(record) && record.handled.is_some();
             let oldest = self.records.iter().position(read);
-            if let Some(index) = oldest.or_else(|| self.records.iter().position(has_text_only)) {
+            if let Some(index) = oldest.or_else(|| self.records.iter().position(is_evictable)) {
                 self.records.remove(index);
             }
         }

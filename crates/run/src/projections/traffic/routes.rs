@@ -202,6 +202,8 @@ impl SubjectRoutes {
     /// weight.
     #[cold]
     fn begin(&mut self, to: (u16, RouteKey)) -> usize {
+        // `to` is a partition and a key. A single key moves only if partitions were added after its route began, which
+        // `is_old` says.
         let is_one_key = matches!(to.1, RouteKey::Own | RouteKey::Part(_));
         let moved = |route: &CountedRoute| is_one_key && route.is_old && route.to.1 == to.1;
         let before = self.routes.iter().position(moved);
@@ -221,6 +223,7 @@ impl SubjectRoutes {
     /// same.
     #[cold]
     fn take_from_stale(&mut self, index: usize) {
+        // A route is stale if no record has taken it since the key rule changed. It hands over this share per call.
         const HANDED_OVER: f32 = 0.15;
         self.routes[index].is_stale = false;
         let mut taken = 0.0;

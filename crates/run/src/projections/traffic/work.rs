@@ -172,24 +172,26 @@ impl ConsumerActivity {
     }
 
     /// Records the unfinished offsets that `offset` overtakes. Returns whether `offset` had itself been overtaken.
+    ///
+    /// A worker has just finished `offset`. `reached` is the offset after the highest one that was finished before.
     fn pass_out_of_order(&mut self, partition: u16, offset: Offset, reached: Offset) -> bool {
-        let has_it = |(own, offsets): &(u16, Range<Offset>)| *own == partition && offsets.contains(&offset);
+        let has_offset = |(own, offsets): &(u16, Range<Offset>)| *own == partition && offsets.contains(&offset);
         let index = if offset < reached {
-            self.overtaken.iter().rposition(has_it)
+            self.overtaken.iter().rposition(has_offset)
         } else {
             None
         };
-        let around = index.and_then(|index| self.overtaken.remove(index));
+        let containing = index.and_then(|index| self.overtaken.remove(index));
         // An overtaken offset splits its range in two. Any other one leaves a gap between `reached` and itself.
-        let left = match &around {
+        let unfinished = match &containing {
             Some((_, offsets)) => [offsets.start..offset, offset + 1..offsets.end],
             None => [reached..offset, 0..0],
         };
-        let left = left.into_iter().filter(|offsets| !offsets.is_empty());
-        self.overtaken.extend(left.map(|offsets| (partition, offsets)));
+        let unfinished = unfinished.into_iter().filter(|offsets| !offsets.is_empty());
+        self.overtaken.extend(unfinished.map(|offsets| (partition, offsets)));
         self.overtaken
             .drain(..self.overtaken.len().saturating_sub(Self::MAX_OVERTAKEN));
-        around.is_some()
+        containing.is_some()
     }
 
     /// Records a committed offset. A commit that goes backwards is an offset reset, so it clears the last position.

@@ -119,6 +119,7 @@ impl Backlog {
 
     /// Updates the trend after a sample. `change` is the total over all backlogs of the same consumer.
     pub(super) fn judge(&mut self, change: BacklogChange, application: &ApplicationConfig, now_us: Micros) {
+        // Each sample has the high watermark and the number of unprocessed records, newest first.
         let Some([(high_watermark, records), (last_end, last_records), .., (old_end, _)]) = self.samples else {
             return;
         };
@@ -139,7 +140,7 @@ impl Backlog {
             return;
         }
 
-        // Records arrive unevenly, so a smaller change is only noise.
+        // Records arrive unevenly, so a change of up to 4 % of the arrivals is only noise.
         let noise = (change.arrived / 25).max(1).cast_signed();
         // A partition that gets no records, or whose turn it is for a long time, does not fall behind with the others.
         let rises = change.grown > noise && now_us < self.own_rose_us + HOLD_US;
@@ -147,6 +148,7 @@ impl Backlog {
         if rises {
             self.rose_us = now_us;
         }
+        // `grown` covers the last two seconds, and `grown_lately` the time since the last sample.
         let trend = if rises && change.grown_lately >= 0 {
             LagTrend::Grows
         } else if falls {
@@ -159,6 +161,8 @@ impl Backlog {
             }
         };
 
+        // A trend is held for a while, so that it does not flicker. A first one needs a backlog that has outlasted the
+        // usual delays, and that grows or is older than all samples.
         let may_change = match self.trend {
             Some((before, since_us)) => trend != before && now_us >= since_us + HOLD_US,
             None => {

@@ -96,10 +96,13 @@ impl SymptomWatch {
             Fact::BrokerUnfenced { broker } => self.served.add(broker.into()),
             Fact::QuorumChanged { role, .. } => self.has_had_controller |= role == QuorumRole::Leader,
             Fact::Commanded(CommandFact::Impair { from, to, .. }) => {
+                // A side that stands for all nodes would hide the ones that were named, so it counts only if there are
+                // none.
                 let named = [from, to].into_iter().filter(|side| *side != NodeSet::ALL);
                 self.impaired = named.chain(self.impaired).reduce(NodeSet::union).or(Some(NodeSet::ALL));
             }
             Fact::Commanded(CommandFact::Heal) => self.impaired = None,
+            // These failures may lose acknowledged records. Epoch 0 is the first leader, which replaces none.
             Fact::Commanded(CommandFact::Cut { .. })
             | Fact::LeaderElected { epoch: 1.., .. }
             | Fact::DiskLost
@@ -113,6 +116,7 @@ impl SymptomWatch {
         }
     }
 
+    /// Tracks the outages in which all brokers are down. An ongoing one ends at `Micros::MAX`.
     fn absorb_of_broker(&mut self, event: &Event, world: &World) {
         match event.fact {
             Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused => {
@@ -137,31 +141,37 @@ impl SymptomWatch {
         &self.outages
     }
 
+    /// Tracks the results of a producer's `send()` calls, and its unacknowledged records in each partition.
     fn absorb_of_producer(&mut self, event: &Event, world: &World) {
         let producer = event.node;
         grown(&mut self.sends, producer.number().into()).absorb(event);
         match event.fact {
-            Fact::RecordSent { partition, .. } => self.lane(partition, producer).send(event.at),
+            Fact::RecordSent { partition, .. } => self.unacknowledged_mut(partition, producer).send(event.at),
             Fact::BatchAcknowledged { partition, records, .. } => {
                 let topic = world.on_topic(world.topic_of(producer).unwrap_or(TopicIndex::FIRST));
                 let usual_us = Self::usual_ack_us(topic);
-                self.lane(partition, producer).acknowledge(records, event.at, usual_us);
+                self.unacknowledged_mut(partition, producer)
+                    .acknowledge(records, event.at, usual_us);
             }
-            Fact::RecordsFailed { partition, records, .. } => self.lane(partition, producer).remove(records),
+            Fact::RecordsFailed { partition, records, .. } => {
+                self.unacknowledged_mut(partition, producer).remove(records);
+            }
             // The producer's buffer is lost with its process.
             Fact::ProcessCrashed | Fact::ProcessStopped => {
                 for partition in self.partitions.iter_mut().flatten() {
-                    partition.unacknowledged.retain(|lane| lane.producer != producer);
+                    partition.unacknowledged.retain(|records| records.producer != producer);
                 }
             }
             _ => {}
         }
     }
 
+    /// Moves the group's backlog in a partition to the position that the consumer has reached with `event`.
     fn absorb_of_consumer(&mut self, event: &Event, world: &World) {
         // The position after the event, and the change in the number of finished offsets.
-        let (partition, position, finished) = match event.fact {
+        let (partition, position, finished_change) = match event.fact {
             Fact::PositionSet { partition, offset, .. } => (partition, offset, None),
+            // The record has not reached its retry topic or the DLQ. Unless it is resent, it must be finished again.
             Fact::ForwardFailed {
                 partition,
                 offset,
@@ -178,25 +188,28 @@ impl SymptomWatch {
             return;
         };
         let application = &world.setup().groups[group].application;
+        // An application that does not wait for the acknowledgement never comes back to the record.
         if application.commits_before_ack && matches!(event.fact, Fact::ForwardFailed { .. }) {
             return;
         }
 
         let watched = self.at(partition);
         let is_own = |backlog: &Backlog| backlog.group == group;
+        // Only the topics of the setup get a backlog, not retry topics or internal ones.
         if !watched.backlogs.iter().any(is_own) && world.is_listed(partition.topic) {
             watched
                 .backlogs
                 .push(Backlog::new(group, event.at, usual_read_us(world, group)));
         }
         if let Some(backlog) = watched.backlogs.iter_mut().find(|backlog| is_own(backlog)) {
-            // A former owner can still be at its last poll, far behind the new one.
+            // A former owner can still be at its last poll, far behind the new one. `consumer` is the last one that
+            // read the partition, or 0 before the first. A new owner takes over by setting its position.
             let is_former_owner = backlog.consumer != 0 && backlog.consumer != event.node.number();
             if is_former_owner && !matches!(event.fact, Fact::PositionSet { .. }) {
                 return;
             }
             // Workers pass a record that is stuck, so their last offset says nothing about the backlog.
-            let position = match finished {
+            let position = match finished_change {
                 Some(change) if application.workers > 1 => backlog
                     .position
                     .saturating_add_signed(change)
@@ -207,8 +220,11 @@ impl SymptomWatch {
         }
     }
 
+    /// Samples all backlogs, and updates their trends.
     fn sample(&mut self, now_us: Micros, world: &World) {
         self.sample_us = (now_us / Backlog::SAMPLE_US + 1) * Backlog::SAMPLE_US;
+        // A consumer works through one partition while its others wait, so only the sum of its backlogs has a trend.
+        // These sums are indexed by consumer number.
         let mut changes: Vec<BacklogChange> = Vec::new();
         for partition in self.partitions.iter_mut().flatten() {
             for backlog in &mut partition.backlogs {
@@ -234,7 +250,7 @@ impl SymptomWatch {
         grown(topic, partition.index.into())
     }
 
-    fn lane(&mut self, partition: PartitionId, producer: NodeId) -> &mut Unacknowledged {
+    fn unacknowledged_mut(&mut self, partition: PartitionId, producer: NodeId) -> &mut Unacknowledged {
         let lanes = &mut self.at(partition).unacknowledged;
         let index = lanes
             .iter()

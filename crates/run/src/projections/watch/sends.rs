@@ -20,12 +20,14 @@ pub(crate) struct Sends {
 }
 
 impl Sends {
+    /// Records when `send()` last blocked, and adds failed records to the current streak of errors.
     pub(super) fn absorb(&mut self, event: &Event) {
         let records = match event.fact {
             Fact::RecordSent { .. } => {
                 self.has_sent = true;
                 return;
             }
+            // Before the first record, `send()` blocks only because it has no metadata yet.
             Fact::SendBlocked if self.has_sent => {
                 self.blocked_us = Some(event.at);
                 return;

@@ -53,6 +53,7 @@ impl Unacknowledged {
         }
     }
 
+    /// Adds a record. Records of about the same age share a bucket, which bounds the memory.
     pub(super) fn send(&mut self, now_us: Micros) {
         self.records += 1;
         let is_full = self.buckets.len() == MAX_BUCKETS;
@@ -73,6 +74,7 @@ impl Unacknowledged {
     /// latency.
     pub(super) fn acknowledge(&mut self, records: u32, now_us: Micros, usual_us: Micros) {
         let took_us = self.age_us(now_us);
+        // Once a limit is exceeded, half of it is enough, so that the state does not flicker.
         let exceeds = |limit_us: Micros, did_before: bool| {
             let margin_us = if did_before { limit_us / 2 } else { limit_us };
             took_us > usual_us + margin_us

@@ -95,11 +95,13 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
     let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
     let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
     let waiting = unreplicated.max(unsent);
+    // Less than half a second's worth of records does not count as a backlog.
     if waiting < MIN_RECORDS.max(arriving / 2) {
         return None;
     }
 
     let id = view.broker_ids.of(broker.id);
+    // The heat is the load in thousandths of the capacity. It is quoted only if it is clearly too much, from 110 %.
     let sentence = match heat {
         1_100.. => format!(
             "broker {id} gets {} % of what it can store",
@@ -146,6 +148,7 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
         consumer,
         app,
     };
+    // The most specific cause wins: no progress at all, a lock in the database, too much load, or else just the pace.
     let found = reader
         .standstill()
         .or_else(|| reader.lock())
@@ -205,7 +208,8 @@ impl LaggingConsumer<'_> {
         let owned = self.consumer.owned.iter();
         let rows = owned.filter_map(|own| self.view.partitions.get(usize::from(own.partition)));
         let done: f64 = rows.map(|row| f64::from(row.out_per_s)).sum();
-        // A busy consumer can also leave a partition untouched for seconds, while it works on another one.
+        // A busy consumer can also leave a partition untouched for seconds, while it works on another one. So it counts
+        // as idle only below half of its capacity.
         let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(|capacity| done < capacity / 2.0);
         let is_blocked = is_idle && self.retries_in_place();
         is_blocked.then(|| Finding::new(BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
@@ -227,7 +231,8 @@ impl LaggingConsumer<'_> {
     /// Returns the cause if more records arrive than the consumer could process at full capacity.
     fn overload(&self) -> Option<Finding> {
         let capacity = self.capacity()?;
-        // A consumer's load includes its partitions of other topics.
+        // A consumer's heat is its load as a share of its capacity, which is converted back to records per second. It
+        // includes the consumer's partitions of other topics.
         let rate = |one: &ConsumerView| {
             let threads = self
                 .focus

@@ -41,17 +41,19 @@ impl ConsumerLoad<'_> {
     #[must_use]
     pub fn overload(&self) -> Option<Finding> {
         let order = self.focus.group().application.worker_order;
-        let of_one_key = self.capacity_unless(order != WorkerOrder::None);
-        let whole = self.total_capacity();
-        if self.of_consumer <= of_one_key {
+        // If the workers keep any order, one key gets only one of them. All rates are in records per second, and
+        // `of_consumer` and `of_partition` are the incoming ones.
+        let key_capacity = self.capacity_unless(order != WorkerOrder::None);
+        let total = self.total_capacity();
+        if self.of_consumer <= key_capacity {
             return None;
         }
 
-        if let Some((key, rate)) = self.hottest_key().filter(|(_, rate)| *rate > of_one_key) {
+        if let Some((key, rate)) = self.hottest_key().filter(|(_, rate)| *rate > key_capacity) {
             let key = shortened(self.focus.dictionary().key_text(key), 24);
             let rate = per_second(rate);
-            let reader = if of_one_key < whole { "worker" } else { "consumer" };
-            let handles = per_second(of_one_key);
+            let reader = if key_capacity < total { "worker" } else { "consumer" };
+            let handles = per_second(key_capacity);
             let sentence = format!("{key} sends {rate} a second to a {reader} that handles {handles}");
             return Some(Finding {
                 cause: BottleneckCause::HotKey,
@@ -63,14 +65,16 @@ impl ConsumerLoad<'_> {
             });
         }
 
+        // The partition brings more than a consumer can handle from a single partition.
         if self.of_partition > self.of_one_partition() {
             return Some(Finding::new(BottleneckCause::TooFewPartitions, self.about_partition()));
         }
 
-        if self.of_consumer <= whole {
+        if self.of_consumer <= total {
             return None;
         }
-        let handles = per_second(whole);
+        let handles = per_second(total);
+        // Above 1, the whole group is too small. Otherwise its partitions are spread unevenly.
         let sentence = if self.group_load() > 1.0 {
             self.about_group()
         } else {
@@ -127,6 +131,7 @@ impl ConsumerLoad<'_> {
 
     fn about_partition(&self) -> String {
         let rate = per_second(self.of_partition);
+        // `of_partition` is the incoming rate, and `of_one_partition` what a consumer can handle from one partition.
         let handles = per_second(self.of_one_partition());
         let index = self.partition;
         let partitions = self.partitions();

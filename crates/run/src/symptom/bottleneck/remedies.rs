@@ -28,6 +28,7 @@ impl Bottleneck {
     pub fn remedies(&self, world: &World) -> Vec<Remedy> {
         let focus = world.on(self.topic, self.group);
         let remedies = match self.cause {
+            // `spread` salts the keys or adds partitions, and `faster` shortens the processing time.
             BottleneckCause::HotKey => [spread(focus), faster(focus)],
             BottleneckCause::TooFewPartitions => match more_workers(focus) {
                 Some(workers) => [Some(workers), spread(focus)],
@@ -66,6 +67,7 @@ fn spread(focus: Focus) -> Option<Remedy> {
     if focus.rate() == 0 {
         return None;
     }
+    // Enough consumers for the load of the whole group, with headroom, and a partition for each.
     let count = factor(heats(focus).sum()).max(focus.partition_count().into());
     let sizes = [Setting::PARTITIONS, Setting::CONSUMERS].map(|setting| (setting, count.to_string()));
     if *focus.key_rule() == KeyRule::None {
@@ -122,13 +124,14 @@ fn faster(focus: Focus) -> Option<Remedy> {
 
 /// Returns a remedy that adds brokers, and enough partitions for the new brokers to get some.
 fn more_brokers(focus: Focus) -> Option<Remedy> {
-    let heat = focus
+    let max_load_permille = focus
         .view()
         .brokers
         .iter()
         .filter_map(|broker| broker.heat_permille)
         .max()?;
-    let brokers = u64::from(focus.setup().brokers) * factor(heat.into());
+    // The cluster grows by the factor that its busiest broker needs, with headroom.
+    let brokers = u64::from(focus.setup().brokers) * factor(max_load_permille.into());
     let partitions = brokers.max(focus.partition_count().into());
     let settings = vec![
         (Setting::BROKERS, brokers.to_string()),

@@ -12,6 +12,7 @@ const WINDOW_US: Micros = 5_000_000;
 pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
     let mut view = focus.view();
     let setup = focus.setup();
+    // If neither an application nor the service writes to the topic, the rates are complete already.
     if setup.writers_of(focus.topic).next().is_none() && setup.systems.service_topic != focus.topic().name {
         return view;
     }
@@ -30,6 +31,7 @@ pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
         let each_us = focus
             .consumer_app(consumer.node.number())
             .map_or(0, |app| app.processing_us() / u64::from(app.parallelism()));
+        // The load in thousandths: the microseconds of work that arrive each second, divided by 1,000.
         let heat = u32::try_from(per_s * each_us / 1_000).unwrap_or(u32::MAX);
         consumer.heat_permille = consumer.heat_permille.map(|known| known.max(heat));
     }
