@@ -33,7 +33,9 @@ impl Course {
             let radius = radius
                 .min(line_start.distance(corner))
                 .min(share * corner.distance(after));
+            // The point at `radius` from the corner. The lower bound avoids a division by zero for equal points.
             let towards = |other: Point| between(corner, other, radius / corner.distance(other).max(1e-9));
+            // An arc that rises by 0 is a straight line.
             courses.extend([
                 Self::Arc(line_start, towards(before), 0.0),
                 Self::Turn(towards(before), corner, towards(after)),

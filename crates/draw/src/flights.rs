@@ -73,8 +73,10 @@ impl Flights {
                     if !is_run_moving {
                         flight.finish();
                     }
-                    // A long way would be too fast for the one step that the picture has to come to rest.
+                    // `is_new` makes the animation start at the origin of the route. While the run stands still, a long
+                    // way would be too fast for the one step that the picture has to come to rest.
                     flight.is_new &= is_run_moving || flight.route().length() <= MAX_INSTANT_SHARE * width;
+                    // Nor does a tile start there if it simply appears, or if it set off long ago.
                     flight.is_new &= motion != TileMotion::Appear && travel.age_ms < SHORTEST_MS;
                     flight
                 }
@@ -86,7 +88,7 @@ impl Flights {
         before.retain(|flight| flight.distance.is_some() && flight.speed > 0.0);
         before.iter_mut().for_each(|flight| flight.is_leaving = true);
         self.all.append(&mut before);
-        // Named tiles are drawn on top.
+        // Named tiles are drawn on top. The empty slot of a key that the user has typed goes below the records.
         sort_by_key(&mut self.all, |flight| {
             (flight.tile.is_named(), flight.tile.look != RecordLook::Typed)
         });
@@ -102,8 +104,8 @@ impl Flights {
     /// Draws the tiles where they are now, in a picture of that `size`. Returns what lies behind a step's labels, and then the
     /// names and followed records in front of them.
     pub fn shapes(&self, size: (f64, f64)) -> [Vec<Shape>; 2] {
-        let mut records = Vec::new();
-        let mut names = Vec::new();
+        let mut behind = Vec::new();
+        let mut in_front = Vec::new();
         for flight in self.all.iter().filter(|flight| flight.is_visible()) {
             let route = Rc::new(flight.route());
             let transit = Transit {
@@ -121,24 +123,25 @@ impl Flights {
             }
             // A followed record passes in front of the labels.
             let is_followed = tile.travel.as_ref().is_some_and(|travel| travel.schedule.is_some());
-            let layer = if is_followed { &mut names } else { &mut records };
+            let layer = if is_followed { &mut in_front } else { &mut behind };
             layer.push(Shape::group(tile.id, Placement::Route(transit.clone()), tile.shapes()));
 
-            // A record's name is one thing, which moves from a stored tile to one that travels.
+            // The name is identified by its record and not by the tile, so it is animated from a stored tile to one
+            // that travels.
             if tile.callout.is_some() {
                 let placement = if transit.route.length() > 0.0 {
                     Placement::Route(transit)
                 } else {
                     Placement::Layout
                 };
-                names.push(Shape::group(
+                in_front.push(Shape::group(
                     (tile.id.subject, tile.id.sequence),
                     placement,
                     tile.name_shapes(),
                 ));
             }
         }
-        [records, names]
+        [behind, in_front]
     }
 }
 
@@ -170,6 +173,7 @@ impl Flight {
                 waypoints.push(before.tile.rect.centre());
             }
         }
+        // `progress` runs from 0 to 1 along the current leg. A tile that has arrived has no distance.
         let leg_start = Route::new(waypoints.iter().copied()).length();
         waypoints.extend(&travel.route);
 
@@ -189,11 +193,13 @@ impl Flight {
 
     /// Takes over the tile of a new drawing. If its route has grown, it flies on along the new points.
     fn continued(mut self, tile: &Tile, travel: &Travel, width: f64, is_run_moving: bool) -> Self {
+        // A tile that has arrived has no distance, and is at the end of its route.
         let distance = self.distance.unwrap_or_else(|| self.route().length());
         let last_tile = std::mem::replace(&mut self.tile, tile.clone());
         self.is_leaving = false;
         self.is_new = false;
 
+        // `passed` counts the points of a route, so the route has grown only if there are more now.
         let passed = last_tile.travel.as_ref().map_or(0, Travel::passed);
         if travel.passed() <= passed {
             // The layout may have changed since the tile set off.

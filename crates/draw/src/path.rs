@@ -173,6 +173,7 @@ impl PathData {
                 Segment::Arc(arc) => {
                     for to in [arc.at(0.5), arc.at(1.0)] {
                         let is_clockwise = f64::from(arc.sweep > 0.0);
+                        // The zeros are the rotation and the large-arc flag.
                         write('A', &[arc.radius_x, arc.radius_y, 0.0, 0.0, is_clockwise, to.x, to.y]);
                     }
                 }

@@ -132,6 +132,7 @@ impl Shape {
                 });
                 path.start().is_some_and(is_inside)
             }
+            // A text is dropped only if it sticks out on the left, by more than half its font size.
             Self::Text(label) => label.bounds().x >= clip.x - 0.5 * label.size,
             Self::Group(_) => true,
         };

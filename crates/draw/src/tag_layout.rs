@@ -90,6 +90,7 @@ impl TagLayout {
     /// Positions a callout with `text` near the tile, and stores it in `tile.callout`.
     fn call_out(&mut self, tile: &mut Tile, text: String) {
         let label = text_at(0.0, 0.0, self.font, text).strong().fit(self.widest());
+        // A negative inset enlarges the tile by a margin, which leaves space for the ring of a timer.
         let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
         let width = label.width() + 8.0;
 
@@ -97,6 +98,7 @@ impl TagLayout {
         let schedule = tile.travel.as_ref().and_then(|travel| travel.schedule);
         let frame = if schedule.is_some_and(|schedule| !schedule.has_ended) {
             let above = Point::new(-width / 2.0, -near.h / 2.0 - self.height());
+            // Stay on the side that the name had in the last layout.
             let before = self.before.iter().find(|(other, _)| *other == label.text);
             let is_above = before.is_none_or(|(_, offset)| offset.y < 0.0);
             let offset = if is_above {
@@ -112,7 +114,8 @@ impl TagLayout {
                 self.height(),
             )
         } else {
-            self.find(&label.text, near, width, true)
+            let has_stem = true;
+            self.find(&label.text, near, width, has_stem)
         };
         tile.callout = Some((frame, label.text));
     }
@@ -152,6 +155,8 @@ impl TagLayout {
     /// bottom edge. If none is free, the frame covers other text. `has_stem` says that a line leads to `near`.
     fn find(&mut self, text: &str, near: Rect, width: f64, has_stem: bool) -> Rect {
         let bounds = self.bounds;
+        // Returns the cost and the frame of a position that is `rows` steps away from `near`, and `sideways` steps off
+        // centre. Negative rows lie on the target. A cost counts like a distance in pixels.
         let candidate = |rows: i32, sideways: i32, is_below: bool| {
             let distance = ROW_STEP * f64::from(rows.abs());
             let y = if is_below {
@@ -203,7 +208,8 @@ impl TagLayout {
 
         let is_clear_of =
             |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
-        // Covering an area has a fixed cost, because a position far from the target is even less clear.
+        // `taken` frames must stay clear, whereas `avoided` and `spared` areas may be covered. That has a fixed cost,
+        // because a position far from the target is even less clear.
         let cost = |(cost, frame): &(f64, Rect)| {
             let covered = [(&self.avoided, AVOIDED_COST), (&self.spared, SPARED_COST)].into_iter();
             cost + covered

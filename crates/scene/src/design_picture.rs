@@ -31,7 +31,8 @@ pub fn still_picture(
     details: ShownDetails,
     size: (f64, f64),
 ) -> Option<StaticPicture> {
-    let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
+    let may_point = true; // The highlights of a lesson step are drawn.
+    let shown = ShownRun::from_playback(playback, Side::Left, may_point, &ShownRun::default());
     let request = DrawingRequest {
         run: playback.run(),
         style: Style {

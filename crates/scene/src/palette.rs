@@ -44,6 +44,7 @@ impl Palette {
         }
     }
 
+    /// Gives each of `keys` a label, and a colour by its position in the list.
     fn with_highlighted_keys(texts: &Dictionary, keys: &[KeyId], highlighted_keys: Vec<KeyId>) -> Self {
         let mut ranks = vec![None; texts.key_count()];
         let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();

@@ -60,6 +60,7 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     let per_s: f64 = fetched.map(|own| rate_out(run, group, own.partition)).sum();
     // A commit usually takes milliseconds. Without a coordinator it can take a minute, in which nothing is processed.
     let is_stuck = app.consumer().is_committing() && per_s == 0.0;
+    // `is_busy` means outside `poll()`. It counts only for a consumer without a pool of workers.
     let is_working = workers <= 1 && app.consumer().is_busy() && !is_stuck;
     if is_working && owned().any(|own| own.has_position && is_behind(own.partition, own.processed)) {
         return Some(1.0);

@@ -58,6 +58,7 @@ impl ShownRun {
         if playback.has_only_earlier_losses() {
             symptoms.remove(SymptomKind::RecordsLost);
         }
+        // A lesson shows one change at a time, so the old leader stays for a moment after a failover.
         hold_back_new_leaders(&mut view, run, playback.beat_us());
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
@@ -66,9 +67,11 @@ impl ShownRun {
         let step = if shows_highlights { playback.step() } else { None };
         // A step's highlights apply only to the step's own topic.
         let step = step.filter(|step| focus.focus(&step.selection).topic().name == focus.topic().name);
+        // The step that is being written in the editor, if any.
         let drafted = playback.drafted_step();
         let highlight = step.map(|step| &step.highlight).or(drafted.map(|step| &step.highlight));
         let targets = highlight.map_or(&[][..], Vec::as_slice);
+        // Highlights must not give away the answer, nor say what the user has made untrue by changing the run.
         let targets = &*if playback.is_asking() {
             step.map(before_the_answer).unwrap_or_default().into()
         } else if playback.has_sent_own_key() {
@@ -79,6 +82,7 @@ impl ShownRun {
             Cow::from(targets)
         };
 
+        // The cache key of the palette.
         let made_for = (
             playback.run_number(),
             focus.dictionary().key_count(),
@@ -94,6 +98,7 @@ impl ShownRun {
             ..resolve_highlights(targets, &view, &focus.topic().producer, (focus.dictionary(), &palette))
         };
 
+        // The symptoms of other topics and groups are costly, so they stay cached for a while as the run plays.
         let mut other_symptoms = before.other_symptoms.borrow().clone();
         let (run_number_before, ..) = before.made_for;
         let same_run_plays = playback.is_playing() && playback.run_number() == run_number_before;

@@ -73,6 +73,7 @@ impl<'a> Style<'a> {
             pinned_partition: is_stage.then_some(0),
             control_used_us: playback.control_use().map(|used| used.at_us),
             own_record,
+            // The picture must not give away an answer, or the result of a clip that still waits for its button.
             hides_results: playback.is_asking()
                 || (playback.situation().is_some() && playback.awaited_button().is_some()),
             hides_losses: playback.has_only_earlier_losses(),

@@ -65,6 +65,7 @@ impl TopicBar {
         Self::from_entries(entries.collect())
     }
 
+    /// Sorts the topics, and moves those that get no button to `others`. The shown topic always gets a button.
     fn from_entries(mut buttons: Vec<TopicEntry>) -> Self {
         let mut others = Vec::new();
         let is_crowded = buttons.len() > MAX_BUTTONS;
@@ -82,6 +83,7 @@ impl TopicBar {
             if let Some(shown) = buttons.iter().position(|entry| entry.is_shown)
                 && shown > last
             {
+                // Move the shown topic to the last button.
                 buttons[last..=shown].rotate_right(1);
             }
             others = buttons.split_off(last + 1);

@@ -34,6 +34,7 @@ pub struct Repaint<'f> {
 impl Backdrop {
     /// Splits the frame of the display time `at_us`, and remembers its backdrop.
     pub fn split<'f>(&mut self, frame: &'f [FrameShape], at_us: u64) -> Repaint<'f> {
+        // Each addition makes the painter paint the backdrop again, so new shapes join it only now and then.
         let may_grow = at_us >= self.grown_us + GROWS_EVERY_US;
         if may_grow {
             self.grown_us = at_us;
@@ -52,7 +53,7 @@ impl Backdrop {
                 backdrop.push(item);
             } else {
                 foreground.push(item);
-                // The cells of a strip all have its clip.
+                // The cells of a strip all have its clip as their bounds. One copy keeps the list short.
                 foreground_bounds.pop_if(|last| *last == bounds);
                 foreground_bounds.push(bounds);
             }
@@ -66,6 +67,7 @@ impl Backdrop {
             sort_by_key(&mut self.ids, |id| *id);
         }
         Repaint {
+            // `None` tells the painter to keep its image.
             backdrop: (!is_same).then_some(backdrop),
             foreground,
         }

@@ -101,9 +101,11 @@ impl Animation {
         };
         let kept = replaced_count..kept_end;
         self.times_us = self.times_us[kept.clone()].to_vec();
+        // Drop the versions of the other drawings, and each shape or strip that has none left.
         self.tracks.retain_mut(|track| track.keep(kept.clone()));
         self.strips.retain_mut(|strip| strip.keep(kept.clone()));
 
+        // Match the new shapes with those of the earlier drawings, so that each can move from its old place.
         let has_changed = Pairing::new(self, width, transition).add(layers);
         self.times_us.push(at_us);
         self.tracks.iter_mut().for_each(|track| track.note_change(at_us));

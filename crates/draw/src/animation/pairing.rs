@@ -57,6 +57,9 @@ impl<'a> Pairing<'a> {
     }
 
     /// Adds an entry for the drawing `layers` to each track. Returns whether it differs from the drawing before.
+    ///
+    /// A track is one shape over time. The tracks are rebuilt in the new painting order, with the vanished ones among
+    /// them.
     pub(super) fn add(mut self, layers: &[Layer]) -> bool {
         self.animation
             .strips
@@ -73,12 +76,15 @@ impl<'a> Pairing<'a> {
         }
 
         let old = take(&mut self.animation.tracks);
+        // For each new shape, the index of the old track that it continues, if any.
         let partners = self.partners(&old);
         let mut is_continued = vec![false; old.len()];
         partners.iter().flatten().for_each(|index| is_continued[*index] = true);
 
         // A shape that is gone fades out behind the first one that was in front of it.
         let mut old = Vec::from_iter(old.into_iter().map(Some));
+        // `extend` appends a track, and `None` as its new shape marks it as vanished. `old` keeps the tracks that are
+        // not appended yet, and `next_old` is the first of them.
         let mut next_old = 0;
         for (new, partner) in take(&mut self.new).into_iter().zip(partners) {
             while let Some(false) = is_continued.get(next_old) {
@@ -185,9 +191,11 @@ impl<'a> Pairing<'a> {
         });
     }
 
-    /// Adds the scale of a strip, and returns the id of its track. A strip that has jumped gets a new one.
+    /// Adds the scale of a strip, and returns the id of its track. A strip that has jumped gets a new one. A scale puts
+    /// an offset at `x = origin + offset * pitch`, and `class` identifies the strip between drawings.
     fn add_strip(&mut self, class: u64, scale: Scale) -> u64 {
         let continues = |strip: &&mut StripTrack| {
+            // The strip must be in the previous drawing, and still unclaimed in this one.
             let [.., Some(before), None] = strip.scales[..] else {
                 return false;
             };
@@ -258,6 +266,7 @@ impl<'a> Pairing<'a> {
                 &|old, new| matches!((&*old.version.shape, &*new.version.shape), (Shape::Text(a), Shape::Text(b)) if a.text == b.text),
             );
 
+            // The rest pair by order or by distance. A shape that is already fading out takes part only in a strip.
             earlier.retain(|old| old.is_drawn || old.is_in_strip);
             // If none has come or gone, the order tells more than the distance, because a whole layout can shift.
             let is_in_order = earlier.len() == later.len();

@@ -169,6 +169,7 @@ impl Track {
             (weight > 0.0).then_some(Share { version, weight, scale })
         };
         let mut shares = Vec::from_iter(weights.iter().enumerate().filter_map(share));
+        // The total weight of the drawings that have the shape. It is below 1 while the shape fades in or out.
         let presence: f64 = shares.iter().map(|share| share.weight).sum();
         if self.is_band {
             // The versions of a band differ in their number of boxes, so only the newest is used.
@@ -211,6 +212,7 @@ impl Track {
             });
         }
 
+        // While the colours change, the frame also gets the heaviest version in other colours, to mix them in.
         let in_other_inks = || shares.iter().filter(|share| share.version.shape.inks() != shape.inks());
         let heaviest = in_other_inks().max_by(|a, b| a.weight.total_cmp(&b.weight));
         let other_weight = || in_other_inks().map(|share| share.weight).sum::<f64>();
@@ -227,7 +229,8 @@ impl Track {
         })
     }
 
-    /// Returns how far a travelling shape must be moved. The mean of its positions would cut the corners of its route.
+    /// Returns how far a travelling shape must be moved from the mean of its positions, which would cut the corners of
+    /// its route, to its mean distance along the route. `weights` has the weight of each drawing in this frame.
     fn shift(&self, weights: &[f64], shares: &[Share]) -> Option<Point> {
         let first = self
             .versions
@@ -236,9 +239,10 @@ impl Track {
             .find_map(|version| version.transit.as_ref())?;
 
         // The drawings that lack the shape count, too, so that it starts and stops as smoothly as all else.
-        let has_started = first.is_departing || first.distance < NEAR_END * first.route.length();
-        let mut assumed_distance = if has_started { 0.0 } else { first.distance };
-        let mut assumed_arrival = !has_started && first.has_arrived();
+        // They assume its nearest known distance, or an end of the route if it appeared or vanished near that end.
+        let appears_at_start = first.is_departing || first.distance < NEAR_END * first.route.length();
+        let mut assumed_distance = if appears_at_start { 0.0 } else { first.distance };
+        let mut assumed_arrival = !appears_at_start && first.has_arrived();
         let mut mean_distance = 0.0;
         let mut weight_under_way = 0.0;
         for (version, weight) in self.versions.iter().zip(weights) {

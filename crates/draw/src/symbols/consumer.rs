@@ -85,6 +85,7 @@ impl ConsumerSymbol {
             match self.busy {
                 // The round end of an empty arc would be a dot.
                 Some(busy) => (busy >= 0.005).then(|| arc(width, busy)),
+                // Without a utilisation to show, the ring is a thin full circle.
                 None => Some(arc(1.5, 1.0)),
             }
         } else {
@@ -96,6 +97,7 @@ impl ConsumerSymbol {
     /// Draws what is inside the ring: a cross, a stop or pause sign, or a person. It also draws the consumer's number.
     fn inside(&self, centre: Point, radius: f64) -> Vec<Shape> {
         let ink = self.ink();
+        // The proportions are tuned by eye.
         let sign_radius = 0.36 * radius;
         let is_spare = self.status == ConsumerStatus::Spare;
         let number_ink = if is_spare { Ink::Faint } else { Ink::Text };
@@ -113,6 +115,7 @@ impl ConsumerSymbol {
                     .rect(around(centre, 1.8 * sign_radius, 1.8 * sign_radius), 1.0),
             ],
             ConsumerStatus::Waits | ConsumerStatus::Hangs => {
+                // A pause sign has one bar on the left (-1) and one on the right (1).
                 let bar = |side: f64| {
                     around(
                         Point::new(centre.x + side * 0.6 * sign_radius, centre.y),

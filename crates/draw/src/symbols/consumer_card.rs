@@ -57,6 +57,7 @@ impl ConsumerCard {
         } else {
             0.0
         };
+        // The symbol fills the height above the text, less a margin. The proportions and limits are tuned by eye.
         let height = rect.h - lines_below * (self.font + 1.0);
         let margin = (0.16 * height).clamp(2.0, 9.0) + 1.0;
         let radius = (height / 2.0 - margin)
@@ -100,11 +101,13 @@ impl ConsumerCard {
     /// Lays out the name and the note, each in its longest variant that fits. One that does not fit at all is `None`.
     fn labels(&self, rect: Rect) -> [Option<Label>; 2] {
         let (dial, radius) = self.dial(rect);
+        // Text beside the symbol starts right of its ring, whose stroke reaches 13 % beyond the radius.
         let left = dial.x + 1.13 * radius + (0.04 * rect.w).max(2.0);
         let width = rect.right() - PADDING - left;
         let ink = self.symbol.ink();
         let is_fine = matches!(ink, Ink::Ok | Ink::Faint);
 
+        // `name` and `note` return the longest variant that fits into `width`, placed beside the symbol at height `y`.
         let name = |y: f64, width: f64| {
             let texts = [self.name.clone()]
                 .into_iter()
@@ -127,6 +130,7 @@ impl ConsumerCard {
 
         if self.is_upright(rect) {
             let y = rect.bottom() - 0.8 * self.font;
+            // `at` takes the baseline, which lies 0.36 of the font size below the middle of the text.
             let centred_at = |label: Label, y: f64| label.middle().at(rect.centre().x, y + 0.36 * self.font);
             let centred = |label: Label| centred_at(label, y);
             if self.has_three_lines(rect) {

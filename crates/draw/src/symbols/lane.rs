@@ -15,8 +15,8 @@ pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     [ground].into_iter().chain(symptom.into_iter().flat_map(tint)).collect()
 }
 
-/// Draws the background of a log that fills `rect` up to `end`, and the free `slot` for its next record. The right side
-/// stays open, because a log is never full. `symptom` tints it.
+/// Draws the background of a log that fills `rect` up to the free `slot` for its next record, and that slot. The right
+/// side stays open, because a log is never full. `symptom` tints it.
 pub fn open_lane(rect: Rect, slot: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     const MARGIN: f64 = 2.0;
     const ONWARD_OPACITY: f64 = 0.55;

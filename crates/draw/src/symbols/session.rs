@@ -42,6 +42,7 @@ pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, count
         (SessionState::Expiring, Some(left)) => Ink::Bad.text(text(0.44 * radius, left)),
         (SessionState::Expiring, None) => {
             let mut broken = heart_outline(centre, width);
+            // A zigzag down the middle, relative to the centre, in units of the width of the heart.
             let crack = [(0.0, -0.27), (-0.1, -0.09), (0.1, 0.07), (0.0, 0.25)];
             broken.add_lines(&crack.map(|(x, y)| (centre.x + x * width, centre.y + y * width)));
             Ink::Bad.stroke(pen).path(broken)

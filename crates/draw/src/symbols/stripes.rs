@@ -22,13 +22,14 @@ pub fn striped_records(rect: Rect, records: u64, ink: Ink) -> Vec<Shape> {
 /// Draws a striped bar in one colour, for records whose key colours are not shown.
 pub fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
     const PITCH: f64 = 5.0;
-    // A bar that shrinks is longer in a frame than in its last drawing.
+    // The stripes go on for this far left of the bar, because an animation still shows a shrinking bar longer.
     const MARGIN: f64 = 100.0;
     let mut path = PathData::default();
     for stripe in 1..=((rect.w + MARGIN) / PITCH) as u32 {
         let x = rect.right() - PITCH * f64::from(stripe);
         path.add_box(Rect::new(x + 1.0, rect.y, PITCH - 1.0, rect.h), 0.0);
     }
+    // An animation treats the bar as a strip that is anchored at its right end, and clips the stripes to it.
     let scale = Scale {
         clip: Rect {
             h: rect.h.max(1.0),

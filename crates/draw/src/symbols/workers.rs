@@ -24,15 +24,17 @@ impl Workers {
     /// Lays out `count` workers in `bounds`. Uses one column if its rows are high enough, and otherwise the number of
     /// columns that makes the workers largest.
     pub fn new(bounds: Rect, count: usize) -> Self {
+        // The height of a row. A worker with its record is twice as wide as it is high.
         let pitch = |columns: usize| {
             let rows = count.div_ceil(columns) as f64;
             (bounds.h / rows)
                 .min(bounds.w / (2.0 * columns as f64))
                 .min(Self::PITCH)
         };
-        let largest = (1..=count).rev().max_by(|a, b| pitch(*a).total_cmp(&pitch(*b)));
+        // `max_by` returns the last maximum, so the fewest columns win a tie.
+        let best_columns = (1..=count).rev().max_by(|a, b| pitch(*a).total_cmp(&pitch(*b)));
         let columns = if pitch(1) < Self::MIN_SINGLE_COLUMN_PITCH {
-            largest.unwrap_or(1)
+            best_columns.unwrap_or(1)
         } else {
             1
         };

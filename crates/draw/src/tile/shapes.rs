@@ -40,7 +40,7 @@ impl Tile {
         let Rect { w, h, .. } = self.rect;
         let y = self.rect.centre().y;
         let line = |text: String, size: f64, y: f64| {
-            // Shrink the margin before the letters get too small.
+            // Shrink the margin before the letters get too small. `em` is a letter's width at font size 1.
             let fitting_size = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
             let size = size.min(fitting_size(7.0).max(self.min_font)).min(fitting_size(1.0));
             (size >= self.min_font && !text.is_empty() && h >= size + 2.0).then_some(Line { text, size, y })
@@ -69,21 +69,22 @@ impl Tile {
         let corner = outline::corner(rect);
         let is_small = rect.h < MIN_BADGE_HEIGHT;
 
-        // A tile that only lies in its layer covers nothing, and so needs no backing.
+        // A plain tile that does not move covers nothing, and so needs no backing.
         let is_plain = matches!(
             self.look,
             RecordLook::Plain | RecordLook::Read | RecordLook::Uncommitted
         );
         let mut shapes = Vec::new();
         let radius = rect.w.hypot(rect.h) / 2.0 + 3.0;
-        if let Some(left) = self.timer {
+        // Behind the tile goes a ring with the rest of its wait, a frame if it is highlighted, or a backing.
+        if let Some(share_left) = self.timer {
             shapes.push(Ink::Paper.fill().edged(Ink::Line, 3.0).circle(centre, radius));
             let ink = match self.look {
                 RecordLook::Acquired(_) => Ink::Focus,
                 _ if self.is_quiet => Ink::Soft,
                 _ => Ink::Warn,
             };
-            shapes.push(ink.stroke(3.0).path(PathData::arc(centre, radius, left)));
+            shapes.push(ink.stroke(3.0).path(PathData::arc(centre, radius, share_left)));
         } else if self.title.is_some() {
             shapes.push(
                 Ink::Paper
@@ -159,6 +160,7 @@ impl Tile {
                 shapes.extend([disc(Ink::Warn), symbol(mark)]);
             }
             RecordLook::Again => {
+                // A circular arrow: most of a circle, with a head at its end.
                 let mut again = PathData::arc(centre, 0.5 * radius, 0.78);
                 again.add_arrow(
                     Point::new(centre.x - 0.5 * radius, centre.y + 9.0),
@@ -168,6 +170,7 @@ impl Tile {
                 shapes.extend([disc(Ink::Text), Ink::Paper.stroke(1.2).path(again)]);
             }
             RecordLook::Acquired(member) => {
+                // The number of the share consumer that holds the record.
                 let radius = 0.7 * self.min_font;
                 let centre = Point::new(centre.x + 2.0 - radius, centre.y - 0.4 * radius);
                 let number = text_at(centre.x, centre.y, self.min_font, member.to_string());
@@ -197,6 +200,7 @@ impl Tile {
                 tile_centre.y + (self.rect.h / 2.0 + 2.0).copysign(frame_centre.y - tile_centre.y),
             )
         };
+        // The line ends within the callout, clear of its rounded corners.
         let x = tile_centre.x.min(frame.right() - 6.0).max(frame.x + 6.0);
         vec![
             Ink::Text

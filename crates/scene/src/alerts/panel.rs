@@ -67,6 +67,7 @@ fn frame_with_lamp(frame: Rect, lit: Option<Ink>) -> Vec<Shape> {
         ],
         None => vec![Ink::Line.stroke(1.0).rect(frame, 9.0)],
     };
+    // The lamp is on the left of a wide frame. A narrow one keeps 12 pixels below it for the name.
     let (centre, size) = if frame.w >= WIDE_FRAME {
         (Point::new(frame.x + 26.0, frame.centre().y), frame.h.min(50.0))
     } else {
@@ -127,6 +128,7 @@ fn captions(lamp: &Lamp, frame: Rect, font: f64) -> Vec<Label> {
         return vec![fitting_name(below, frame.w - 2.0)];
     }
 
+    // The lamp takes the first 52 pixels. The lines are 16 pixels apart, and centred vertically.
     let left = frame.x + 52.0;
     let middle = frame.centre().y;
     let width = frame.right() - left;

@@ -42,6 +42,7 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
         }
         let actions = plans.iter().flat_map(|plan| &plan.actions);
         changed.extend(actions.filter_map(|action| {
+            // Some commands change a setting. `of` is the topic or the group that the command names, if any.
             let (of, command) = action.command.split();
             Some(ScopedSetting {
                 setting: Setting::of_command(command)?.0,

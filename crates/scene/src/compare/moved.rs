@@ -30,6 +30,8 @@ pub fn moved(first: Focus, second: Focus) -> Moved {
         let Some(key_in_first) = same_key(first, second, key).filter(|id| has_records(before, *id)) else {
             continue;
         };
+        // A record has moved if its key had no record in the same partition in the first run. `about` counts the
+        // records of a key in a partition.
         let moved_records = |(partition, counters): (usize, &PartitionWrites)| {
             let was_used = before
                 .get(partition)

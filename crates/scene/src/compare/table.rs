@@ -77,6 +77,7 @@ impl Comparison {
         let mut readings = focuses.map(Readings::new);
         let mut groups: Vec<ComparedSection> = Vec::new();
         for (metric, compared) in Metric::all().filter_map(|metric| Some((metric, metric.compared?))) {
+            // With neither a partition nor a key, `get` reads the value of the whole run.
             let cells = readings
                 .each_mut()
                 .map(|side| cell(side.get(metric, None, None), metric.unit));
@@ -91,7 +92,8 @@ impl Comparison {
             }
         }
 
-        // These rows are about particular keys, so the loop above does not make them.
+        // These rows are about particular keys, so the loop above does not make them: the key with the most records out
+        // of order, the partitions of the busiest key, and the keys that go to another partition on the right.
         if let Some(order) = groups.iter_mut().find(|group| group.title == "Order") {
             order.rows.insert(1, worst(focuses));
             order.rows.push(reads(focuses));

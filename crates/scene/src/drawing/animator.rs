@@ -61,6 +61,7 @@ impl Animator {
             .last
             .replace(now)
             .map_or(Transition::Jump, |last| last.transition_to(now));
+        // After a jump or a change of view, nothing continues from the last drawing.
         let is_cut = transition != Transition::Step;
         let since_ms = at_us.saturating_sub(replace(&mut self.memory.at_us, at_us)) as f64 / 1e3;
         if is_cut {
@@ -69,6 +70,7 @@ impl Animator {
 
         request.style.is_at_rest |= self.is_motion_reduced;
         let drawing = view.draw(request, &mut self.memory.state);
+        // `step_ms` is the screen time for which the run has moved since the last drawing, or `None` after a jump.
         let motion = match self.memory.state.step_ms {
             None => TileMotion::Appear,
             Some(_) if request.style.is_at_rest => TileMotion::Finish,
@@ -81,8 +83,9 @@ impl Animator {
         self.memory.flights.follow(drawing.size.0, &drawing.tiles, motion);
 
         let mut layers = drawing.with_tiles(self.memory.flights.shapes(drawing.size));
-        // An expert reads a paused run closely, and the end of a clip must show exactly what is true.
-        let is_held = request.style.has_large_text && !request.style.is_at_rest && !is_cut;
+        // In a picture with large text, a short-lived label is held on screen until it can be read. Other pictures are
+        // for experts, who read a paused run closely, and the end of a clip must show exactly what is true.
+        let holds_labels = request.style.has_large_text && !request.style.is_at_rest && !is_cut;
         // A label does not age while the run stands still.
         let played_ms = if self.memory.state.step_ms == Some(0.0) {
             0.0
@@ -91,7 +94,7 @@ impl Animator {
         };
         self.memory
             .labels
-            .apply(&mut layers, drawing.size.0, is_held.then_some(played_ms));
+            .apply(&mut layers, drawing.size.0, holds_labels.then_some(played_ms));
 
         layers.push(Layer {
             id: "hints".to_owned(),
@@ -125,9 +128,11 @@ impl Animator {
 }
 
 impl LastDrawing {
+    /// Decides whether the drawing `next` continues this one, or replaces it with a cut.
     fn transition_to(self, next: Self) -> Transition {
         let has_jumped = (self.run_number, self.jumps) != (next.run_number, next.jumps);
-        // An answer restarts the run, and comes back to the same moment.
+        // Answering a lesson's question with an action restarts the run, and comes back to almost the same moment. Such
+        // a jump needs no cut, unless it leads to another run that is paused.
         let is_same_moment = next
             .now_us
             .checked_sub(self.now_us)

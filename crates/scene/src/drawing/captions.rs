@@ -112,6 +112,7 @@ impl Sheet<'_> {
             } else {
                 Ink::Paper
             };
+            // `words` keeps only the letters of the text.
             let name = (about, words(&label.text));
             let caption_shapes = match style {
                 CaptionStyle::Plain => vec![Shape::Text(label)],

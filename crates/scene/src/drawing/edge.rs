@@ -43,6 +43,7 @@ impl Sheet<'_> {
     /// a dot that is kept is also kept in the next drawing.
     pub(super) fn draw_dots(&mut self) {
         let count: usize = self.streams.iter().map(|stream| stream.records.len()).sum();
+        // `settle` ignores small changes of the count, so that dots do not flicker in and out.
         let kept_share = self.max_dots / self.settle("dots", count as f64, 8.0).max(self.max_dots);
         // Fibonacci hashing, whose top 16 bits give a number from 0 to 1 that is the same in each drawing.
         let unit_hash = |seed: u64| (seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 48) as f64 / 65_536.0;
@@ -97,8 +98,8 @@ impl Sheet<'_> {
         self.add_stream(id_of(part), route, width, &mut on_edge);
     }
 
-    /// Draws the `arrivals` on the edge `part`, so that each reaches its end when it is stored. With a `slot` and
-    /// whether to name the keys they are tiles that land there, and otherwise dots.
+    /// Draws the `arrivals` on the edge `part`, so that each reaches its end when it is stored. Without a `slot` they
+    /// are dots. With one, they are tiles that land in its rectangle, and its flag says whether they show their keys.
     pub(crate) fn arrivals(
         &mut self,
         part: impl Hash,
@@ -114,6 +115,7 @@ impl Sheet<'_> {
         let travel_us = 1e3 * Arrival::TRAVEL_MS as f64 * self.speed;
         let distance = |arrival: &Arrival| length * (1.0 - (arrival.at_us - now) as f64 / travel_us);
         let coming = arrivals.iter().rev().filter(|arrival| arrival.at_us > now);
+        // A record that is not sent yet can be drawn only if the run already knows its name and its key.
         let on_edge = coming.filter(|arrival| distance(arrival) >= 0.0 && self.knows(arrival.record, RouteKey::Own));
         let on_edge = Vec::from_iter(on_edge);
         let Some((slot, shows_key)) = slot else {
@@ -127,6 +129,7 @@ impl Sheet<'_> {
         let route = Rc::new(route);
         for arrival in on_edge {
             if !arrival.is_after_pause && !self.is_followed(arrival.record) {
+                // With 0 as the edge, a tile's identity between drawings depends only on its record.
                 self.pass(0, arrival.record, &route, distance(arrival), slot, shows_key);
             }
         }
@@ -147,7 +150,8 @@ impl Sheet<'_> {
         self.passing.push(shape);
     }
 
-    /// Adds the dots of an edge, the newest first. Dots that would overlap are omitted.
+    /// Adds the dots of an edge, the newest first. Dots that would overlap are omitted. Each of `dots` has the time of
+    /// its event, its record, and its distance along the route in pixels.
     fn add_stream(
         &mut self,
         id: u64,
@@ -157,8 +161,10 @@ impl Sheet<'_> {
     ) {
         // A wide edge scatters its dots, so they can follow each other more closely.
         let gap = MIN_GAP / (width / 5.0).max(1.0);
+        // The virtual time in which a dot moves by `gap` pixels.
         let slot_us = ((gap / self.dot_speed * 1e6 * self.speed) as Micros).max(1);
         let mut records: Vec<(Micros, RecordId, f64)> = Vec::new();
+        // A followed record is drawn separately, so it gets no dot.
         for (at_us, record, distance) in dots.filter(|(_, record, _)| !self.is_followed(*record)) {
             // Only the first record of each time slot gets a dot, so the same dots are chosen in each drawing.
             records.pop_if(|(later_us, ..)| *later_us / slot_us == at_us / slot_us);

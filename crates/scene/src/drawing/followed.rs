@@ -50,6 +50,7 @@ impl<'r> Sheet<'r> {
             if leg.stop == Stop::Consumer {
                 return;
             }
+            // `REPEATED` is a flag in the instance of a record that is in its log more than once.
             let is_in_log = |cell: &Tile| (cell.id.instance & !TileId::REPEATED) == instance;
             let is_cell = |cell: &&Tile| record_of(cell) == Some(leg.record) && is_in_log(cell);
             let Some(cell) = self.drawing.tiles.iter().rfind(is_cell) else {

@@ -31,8 +31,8 @@ pub(super) struct HeldLabels {
 }
 
 impl HeldLabels {
-    /// Adds the labels of the last drawing to `layers` that these lack, and that are too young to go. A new label in the
-    /// same place, or with the same words, waits for them.
+    /// Holds each label of the last drawing that `layers` lack, by adding it again until it has been shown for
+    /// [`LABEL_MS`]. A new label in the same place, or with the same words, is removed until then.
     ///
     /// `width` is that of the picture. `step_ms` is the time for which the run has played since that drawing. With
     /// `None`, the layers stay as they are, and none of their labels counts as new.
@@ -87,6 +87,7 @@ impl HeldLabels {
                     id,
                     bounds,
                     age_ms,
+                    // Only a label that may still have to be held needs a copy of its shapes.
                     shapes: if age_ms < LABEL_MS {
                         layer.shapes[places].to_vec()
                     } else {
@@ -117,12 +118,14 @@ struct FoundLabel {
     places: Range<usize>,
 }
 
-/// Returns the labels of a layer that have words. The letters on a record are none, because they come and go with it.
+/// Returns the labels of a layer that have words, and not only numbers. The letters on a record do not count, because
+/// they come and go with it.
 fn labels_of(layer: &Layer) -> Vec<FoundLabel> {
     let mut labels = Vec::new();
     for (index, shape) in layer.shapes.iter().enumerate() {
         let (group, label) = match shape {
             Shape::Text(label) => (0, label),
+            // A caption is a group that ends with its text. A plain text has no group, so 0 stands in for its id.
             Shape::Group(group) if layer.id == Sheet::CAPTIONS && group.placement == Placement::Layout => {
                 let Some(Shape::Text(label)) = group.shapes.last() else {
                     continue;

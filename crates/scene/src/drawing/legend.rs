@@ -59,6 +59,7 @@ pub(crate) fn log_symbols() -> Vec<LegendEntry> {
     ])
 }
 
+/// Returns the legend entries for processes, partitions and symptoms. Each is a sample drawing with its meaning.
 pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
     let at = SAMPLE.centre();
     let frame = SAMPLE.inset(6.0);

@@ -38,14 +38,14 @@ impl Sheet<'_> {
             .extend(selected.map(|hotspot| Ink::Focus.stroke(2.0).rect(hotspot.rect, 9.0)));
     }
 
-    /// A record can be in several strips. Leaves each name only on the tile that is followed, or has set off last, or
-    /// else on the first.
+    /// A record can have a tile in several strips. Leaves its name only on the tile that is followed, or whose movement
+    /// began last, or else on the first.
     pub(super) fn keep_last_callouts(&mut self) {
         if self.stored_records.is_empty() && self.run.legs().is_empty() {
             return;
         }
 
-        // A followed tile gets a negative age, so that it sorts first.
+        // Only a followed tile has a schedule. It gets a negative age, so that it sorts first.
         let age_ms = |tile: &Tile| match &tile.travel {
             Some(travel) if travel.schedule.is_some() => -1.0,
             travel => travel.as_ref().map_or(0.0, |travel| travel.age_ms),
@@ -74,6 +74,7 @@ impl Sheet<'_> {
     fn draw_labels(&mut self, captions: &[Rect]) {
         let pointed = &self.shown.pointed;
         let mut marks = pointed.ringed_now();
+        // An element whose own shapes carry the step's label needs no ring.
         marks.retain(|(name, _)| !self.unmarked.iter().any(|other| other == name));
         let has_tags = !marks.is_empty() || !self.notes.is_empty() || self.drawing.tiles.iter().any(Tile::is_named);
         let taken = if has_tags { self.taken_space() } else { Vec::new() };
@@ -100,6 +101,8 @@ impl Sheet<'_> {
         }
 
         let font = self.min_font.max(MIN_TAG_FONT);
+        // A label stays off the texts in `taken`, and if possible off the avoided and the spared areas. It keeps its
+        // position from the last frame unless another is much better.
         let mut label_layout = TagLayout::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), font, taken)
             .avoiding(take(&mut self.kept_clear))
             .sparing([captions, &self.named_cells].concat())
@@ -128,6 +131,7 @@ impl Sheet<'_> {
     /// record.
     fn note_records(&mut self) {
         let pointed = self.shown.pointed.clone();
+        // Targets are needed only if the step highlights something, or its author is picking something to highlight.
         if !pointed.is_marking && pointed.marks.is_empty() {
             return;
         }
@@ -146,6 +150,7 @@ impl Sheet<'_> {
             .iter()
             .for_each(|(id, rect)| self.target(Target::Record(*id), *rect));
 
+        // Report the highlighted or followed records that the picture lacks.
         let hidden = self
             .named
             .iter()

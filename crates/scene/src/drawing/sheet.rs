@@ -89,6 +89,8 @@ impl<'r> Sheet<'r> {
         state.begin(run.now(), speed);
 
         let id = |name: &RecordName| Some((dictionary.find_key(&name.subject)?, name.sequence));
+        // The named records are those that the step points at, the one that the user has selected, and those that are
+        // followed. The selection is left out while it could give away an answer.
         let selected = if style.hides_results {
             None
         } else {
@@ -101,7 +103,7 @@ impl<'r> Sheet<'r> {
             .chain(selected)
             .filter_map(|(name, label)| Some((id(name)?, label)))
         {
-            // A step can give a record one label after the other.
+            // A record can be named several times, and keeps its first label.
             match named.iter_mut().find(|(other, _)| *other == id) {
                 Some((_, known)) => *known = known.take().or(label),
                 None => named.push((id, label)),
@@ -133,10 +135,12 @@ impl<'r> Sheet<'r> {
             now: run.now(),
             speed,
             size,
+            // The font grows with the picture, which is about 62 ems wide or 32 ems high.
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
             min_font: Tile::MIN_FONT,
             follows_each_record: false,
             longest_key: frequent
+                // Only the order matters. A large font keeps the widths apart as integers.
                 .max_by_key(|name| Tile::width_for(name, 100.0) as u32)
                 .unwrap_or_default(),
             lists_keys: false,

@@ -21,6 +21,7 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     let all: Vec<&'static str> = match path {
         Some(PathId::Interview) if BEFORE_AN_INTERVIEW.contains(&id) => BEFORE_AN_INTERVIEW.into(),
         Some(PathId::Interview) | None => {
+            // The story comes first. `EMPTY` is a cluster for experiments, and no lesson.
             let others = BUILT_IN
                 .iter()
                 .map(|(id, _)| *id)
@@ -31,6 +32,7 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     };
     let index = all.iter().position(|known| *known == id)?;
     let id = *all.get(index + 1)?;
+    // The reader comes from the previous lesson, so a step that recaps it is skipped.
     let step = ListedLesson::step_after_recap(id);
     let address = match (path, step) {
         (Some(path), _) if BEFORE_AN_INTERVIEW.contains(&id) => path.address_of(id, step),

@@ -82,6 +82,7 @@ impl StepPictures {
     pub fn picture(&self, size: (f64, f64)) -> Result<StaticPicture, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
+        // The picture shows the key that the step's text field starts with, except while the step asks its question.
         let step = if playback.is_asking() { None } else { playback.step() };
         let control = step.and_then(|step| step.control.as_ref());
         let choices = Choices {
@@ -91,6 +92,7 @@ impl StepPictures {
             }),
             ..Choices::default()
         };
+        // In `from_playback`, `true` lets the step's highlights show. There is no earlier snapshot to reuse.
         let request = DrawingRequest {
             run: playback.run(),
             style: Style::from_playback(playback),

@@ -45,7 +45,7 @@ fn offered(playback: &Playback) -> Vec<(&Tap, Intent)> {
     if playback.awaited_button().is_some() {
         offered.extend(step.tap.iter().map(|tap| (tap, Intent::PlayClip)));
     }
-    // After a wrong answer, the reader can try another one in the same way.
+    // After a wrong answer, the reader can try another one in the same way, once its clip has shown the result.
     let is_choosing = playback.is_asking() || (playback.is_trying_answers() && !playback.awaits_verdict());
     if is_choosing && let Some(ask) = &step.ask {
         for (index, choice) in ask.choices().iter().enumerate() {

@@ -99,7 +99,8 @@ pub fn resolve_highlights(
             _ => {}
         }
 
-        // Only elements of the picture get a mark. Without a canonical name, it keeps the one in the lesson file.
+        // Only elements of the picture get a mark, which finds its element by name. That is the canonical name, such as
+        // `partition 3` for `partition of ad-1`, or else the one in the lesson file.
         let name = match target {
             lesson::Target::Page
             | lesson::Target::Ledger
@@ -112,6 +113,8 @@ pub fn resolve_highlights(
                 .or_else(|| Some(target.to_string())),
         };
 
+        // A highlight can be limited to a part of the clip. Outside of it, its target is still listed, but is not
+        // marked.
         let is_active = during.contains(&view.now_us);
         if let Some(name) = name {
             highlights.marks.push(StepMark {

@@ -32,7 +32,7 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
 }
 
 /// Returns the entry that kills a leader while it has records that no follower has. `None` unless the broker is a
-/// running leader, and in a run with real clients, which cannot plan ahead.
+/// running leader. Also `None` in a run with real clients, in which no action can be scheduled for later.
 pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Option<Entry> {
     let leads = view.partitions.iter().any(|one| one.leader == Some(broker.id));
     if !leads || broker.process != ProcessState::Running || focus.setup().serves_clients {
@@ -86,7 +86,7 @@ pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
         let both_ways = true;
         entry(label, note, MenuAction::Act(Command::Cut { from, to, both_ways })).unless(is_cut, "It is cut already.")
     };
-    // This includes the clients of other topics, and clients that start later.
+    // Parsing `p,c,s` gives the set of all clients. It includes those of other topics, and those that start later.
     let clients = match parse_action("cut:b1:p,c,s") {
         Ok(Command::Cut { to, .. }) => to,
         _ => NodeSet::default(),
@@ -123,6 +123,7 @@ pub(super) fn store_entries(focus: &Focus) -> Vec<Entry> {
     let fault = if store.has_fault() {
         Command::StoreWorks
     } else {
+        // `None` makes all kinds of call fail.
         Command::StoreFails(None)
     };
     let read_us = if store.read_us() < SLOW_US { SLOW_US } else { FAST_US };

@@ -28,6 +28,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Opt
         .consumers
         .iter()
         .find(|consumer| consumer.node.number() == wanted)?;
+    // Only a real client has a `client_id` in the view.
     if let Some(client_id) = &consumer.client_id {
         let note = "It is your own process: stop it there.";
         return Some(Menu {
@@ -170,7 +171,7 @@ pub(super) fn group_menu(view: &ClusterView, focus: Focus) -> Menu {
             MenuAction::ShowGroup(other.id.clone()),
         )
     }));
-    // The action that gives the group this number of consumers.
+    // The action that gives the group this number of consumers. Any group but the one in focus must be named.
     let resize = |consumers| match *group.id == *focus.group().consumer.group {
         true => MenuAction::Act(Command::Consumers(consumers)),
         false => MenuAction::Act(Command::Group {
@@ -273,14 +274,14 @@ fn new_group(setup: &Setup) -> Entry {
 /// Builds the submenu of the offsets to which the selected group can be reset.
 pub(super) fn reset_menu(view: &ClusterView) -> Menu {
     let group = &view.group.id;
-    let all = |spec, why| {
+    let reset_all = |spec, why_disabled| {
         let group = group.clone();
         let to = ResetTo::All(spec);
-        act(Command::ResetOffsets { group, to }).unless(view.group.members > 0, why)
+        act(Command::ResetOffsets { group, to }).unless(view.group.members > 0, why_disabled)
     };
     let mut entries = vec![
-        all(OffsetSpec::Earliest, HAS_MEMBERS),
-        all(OffsetSpec::Latest, HAS_MEMBERS_TOO),
+        reset_all(OffsetSpec::Earliest, HAS_MEMBERS),
+        reset_all(OffsetSpec::Latest, HAS_MEMBERS_TOO),
     ];
     for seconds in [10, 60] {
         let since = view.now_us.saturating_sub(seconds * 1_000_000);
@@ -289,6 +290,7 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
         entries.push(reset(view, &title, note, ResetTo::All(OffsetSpec::Timestamp(since))));
     }
     for row in view.partitions.iter().take(MAX_ROWS) {
+        // Each partition with lag gets an entry that skips one record.
         entries.extend(skip(row, view));
     }
     Menu {

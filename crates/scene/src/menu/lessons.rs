@@ -11,6 +11,7 @@ pub fn lessons(open: Option<&str>) -> Menu {
     let mut entries: Vec<Entry> = built_in
         .map(|(id, question)| Entry {
             current: open == Some(id),
+            // The first lesson of each subject carries the subject's heading.
             heading: SUBJECTS
                 .iter()
                 .find(|subject| subject.lessons[0].id == id)

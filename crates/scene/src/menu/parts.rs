@@ -47,10 +47,12 @@ fn system_entries(system: System, world: &World) -> Vec<Entry> {
             vec![entry("Crash its broker", "Another broker takes the topic over.", crash)]
         }
         _ if system.is_process() && world.process_of(node).is_some() => {
+            // The entry for the crash needs no extra note.
             process_entries(node, ProcessStatus::of(node, world), "")
         }
         _ => Vec::new(),
     };
+    // A service that writes to both a database and Kafka can crash between the two writes.
     if system == System::Service && world.database().is_some() {
         entries.push(act(Command::CrashBetween));
     }

@@ -8,14 +8,14 @@ use partitura_run::why::permission_text;
 pub(super) fn menu(index: u16, world: &World) -> Option<Menu> {
     let permission = crate::permissions::needed(world).into_iter().nth(index.into())?;
     let mut entries = Vec::new();
-    let mut is_given = false;
+    let mut has_allow_acl = false;
     for acl in world.authorizer().of_user(permission.user()).deciding(&permission) {
-        is_given |= !acl.is_deny;
+        has_allow_acl |= !acl.is_deny;
         let label = if acl.is_deny { "Remove the Deny" } else { "Take it away" };
         let note = format!("Removes the ACL “{acl}” of {}.", acl.principal);
         entries.push(entry(label, note, MenuAction::Act(Command::for_acl(acl, false))));
     }
-    if !is_given {
+    if !has_allow_acl {
         let note = format!("Adds the ACL “{permission}” of {}.", permission.principal);
         entries.push(entry(
             "Give it",

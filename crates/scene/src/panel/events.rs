@@ -50,6 +50,7 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
     let focus = run.focus();
     let naming = event_naming(focus);
     let mut chain = chain(focus.trace(), event);
+    // After an authorization failure, this also redirects the chain to the ACL change that caused it.
     let permission = PermissionStatus::behind(&mut chain, focus.world());
     let why = Why::new(&chain, &naming, |event| is_yours(event, run));
     let causes = why.links.iter().filter_map(|link| match link {

@@ -29,21 +29,21 @@ impl LessonSettings {
         }
 
         let mut lesson = Self::default();
-        let mut others = Vec::new();
+        let mut of_others = Vec::new();
         for ScopedSetting { setting, of } in changed(run) {
             let scope = setting.scope();
             let setup = &scenario.setup;
             // Without a name, a setting that is not inherited is that of the default topic or group.
             let of = of.or_else(|| (!setting.is_inherited()).then(|| setup.default_name(scope).to_owned()));
             match (scope, of) {
-                (Scope::Topic, Some(name)) if name != focus.topic().name => others.push((setting, name)),
-                (Scope::Group, Some(name)) if name != focus.group().name() => others.push((setting, name)),
+                (Scope::Topic, Some(name)) if name != focus.topic().name => of_others.push((setting, name)),
+                (Scope::Group, Some(name)) if name != focus.group().name() => of_others.push((setting, name)),
                 _ if lesson.shown.contains(&setting) => {}
                 _ => lesson.shown.push(setting),
             }
         }
 
-        for (setting, name) in others {
+        for (setting, name) in of_others {
             let label = format!("{} of {name}", setting.name);
             let is_of_topic = setting.scope() == Scope::Topic;
             let exists = run.world().setup().names(setting.scope()).contains(&&*name);
@@ -57,13 +57,15 @@ impl LessonSettings {
             }
         }
 
+        // A variant is being played if the plan has all its settings and actions.
         let is_played = scenario.variants.iter().map(|variant| {
             let has_action = |(at_us, command): &(_, Command)| {
                 plan.actions
                     .iter()
                     .any(|action| action.at_us == *at_us && action.command == *command)
             };
-            // Comparing the current value is not enough, because the script may change it later.
+            // The plan has a value if setting it changes nothing. Comparing the current value is not enough, because
+            // the script may change it later.
             let has_value = |(scoped, value): &(ScopedSetting, String)| {
                 let mut with_it = plan.clone();
                 with_it.set(scoped.clone(), value).is_ok() && with_it.settings == plan.settings

@@ -20,6 +20,7 @@ fn trial(run: &Run, focus: Focus, remedy: Remedy) -> Option<Trial> {
     let mut after = Vec::new();
     let mut before = Vec::new();
     for (setting, value) in remedy.settings {
+        // The bottleneck may be in a topic or a group other than the one shown. Then the setting must name it.
         let scoped = match setting.scope() {
             Scope::Topic if !is_shown => setting.of(&focus.topic().name),
             Scope::Group if !is_shown => setting.of(focus.group().name()),

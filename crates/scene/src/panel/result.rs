@@ -345,7 +345,8 @@ pub fn variants(first: &Plan) -> Vec<Trial> {
 }
 
 /// Returns the trials for a run: the variants of its scenario, then changes of single settings of the shown topic. If
-/// the run has a `bottleneck`, its remedies replace those single changes.
+/// the run has a `bottleneck`, its remedies replace those single changes. Each trial changes `first`, the original
+/// plan, even if `shown` is a trial itself.
 #[must_use]
 pub fn trials(first: &Plan, shown: &Run, bottleneck: Option<&Bottleneck>) -> Vec<Trial> {
     let Ok(setup) = first.setup() else {

@@ -44,6 +44,7 @@ impl Values {
     /// The current values of a run. `is_compared` says whether another run is beside it.
     #[must_use]
     pub fn from_run(run: &Run, is_compared: bool) -> Self {
+        // Even the unchanged plan can have settings: the initial load of the free mode, which is not the user's change.
         let unchanged = run.plan().unchanged();
         let original = |setting: &'static Setting| {
             let kept = unchanged.settings.iter().find(|(scoped, _)| scoped.setting == setting);

@@ -37,6 +37,7 @@ impl Beat {
         let Some(step) = step else {
             return Move::Do(Intent::TogglePlay);
         };
+        // Skip an open question, or else press the button that the step waits for.
         if playback.is_asking() {
             return Move::Do(Intent::Answer(GivenAnswer::Pass));
         }
@@ -63,6 +64,7 @@ impl Beat {
             return Move::Show(Self::Point);
         }
 
+        // The takeaway is shown. If the answers have failed so far, another attempt comes before the next step.
         if playback.owes_attempt() {
             Move::Do(Intent::Answer(GivenAnswer::Pass))
         } else if playback.step_number() + 1 < scenario.steps.len() {

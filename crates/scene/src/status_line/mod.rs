@@ -50,12 +50,14 @@ impl StatusLine {
         if playback.is_asking() {
             return None;
         }
+        // A step has captions for the events that it `shows`. They apply only while the user has changed nothing.
         if playback.plays_as_written() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
             return Self::from_lesson_step(playback, symptoms);
         }
         if let Some(line) = Self::from_wrong_attempt(playback, symptoms) {
             return Some(line);
         }
+        // The learner has sent a record with a key of their own, and its text is that key.
         if let Some(record) = playback.own_record() {
             let key = record.text.as_deref().unwrap_or_default();
             return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
@@ -149,6 +151,7 @@ impl StatusLine {
     fn from_futile_action(playback: &Playback, side: Side, symptoms: &Symptoms) -> Option<Self> {
         let run = playback.runs().or_left(side);
         let failed = run.world().last_not_done()?;
+        // A command with an error was refused by Kafka, which is not the same as having no effect.
         if failed.error.is_some() || run.now() > failed.at_us + FRESH_US {
             return None;
         }
@@ -194,6 +197,7 @@ impl StatusLine {
             let symptom = symptoms.iter().find(|one| !is_past(one.kind) && !is_unseen(one.kind))?;
             return Some(Self::without_count(symptom, symptoms));
         };
+        // An event that the lesson intends is not shown as bad news, and no caption as good news during a fault.
         let mut line = Self::from_news(&caption.with_intended(playback.intended()));
         if line.tone == HeadlineTone::Good && symptoms.worst().is_some_and(Symptom::is_fault) {
             line.tone = HeadlineTone::Plain;
@@ -303,6 +307,7 @@ impl StatusLine {
     fn from_symptom(symptom: &Symptom, symptoms: &Symptoms, beside: Option<&Headline>) -> Self {
         let beside = beside.map(|news| news.text.clone());
         let news = beside.iter().map(|text| format!(" {text}."));
+        // This text is for screen readers, so it has no number that changes all the time.
         let problem = match symptom.kind {
             // This count stays the same once the new leader is elected.
             SymptomKind::RecordsLost => symptoms.summed_up(symptom),

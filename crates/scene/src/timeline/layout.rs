@@ -59,6 +59,7 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
         window.iter().map(|b| b.records).sum::<u64>().saturating_mul(SECOND) / (bucket_us * window.len() as u64)
     };
     let per_second: Vec<u64> = (0..complete_buckets).map(moving_average).collect();
+    // `nice` rounds up to 1, 2, 5, 10, 20 …, so that the scales seldom change.
     let max_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
     let lags = buckets[..complete_buckets].iter().map(|b: &Bucket| b.lag);
     let max_lag = nice(lags.max().unwrap_or(0)).max(10);
@@ -153,6 +154,7 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         } else {
             rows.free_row(left).map(|row| Spot { row, left, more: 0 })
         };
+        // A mark without a spot is merged into the last one, whose count goes up.
         let Some(spot) = spot else {
             if let Some(last) = rows.placed.last_mut() {
                 last.more += 1;
@@ -164,7 +166,7 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         let other_is_free = (0..ROWS).any(|other| other != spot.row && rows.free[other] <= left);
         let next_x = marks[index + 1..]
             .iter()
-            .map(|m| position(m.at_us, span) * width)
+            .map(|next| position(next.at_us, span) * width)
             .find(|next_x| *next_x > left + SYMBOL_PX);
         let label_end = spot.left + SYMBOL_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
         let next_is_far = next_x.is_none_or(|next_x| label_end < next_x - SYMBOL_PX / 2.0);
@@ -268,9 +270,9 @@ impl Rows {
         // Leave space for the earlier marker's count of merged markers.
         let count_px = if before.more > 0 { SYMBOL_PX } else { 0.0 };
         let left = (symbol_end(before) + count_px).min(width - SYMBOL_PX).max(left);
-        let space = left - symbol_end(before) - count_px - 8.0;
-        before.labelled &= space >= SHORTEST_LABEL_PX;
-        before.label_px = before.labelled.then_some(space);
+        let label_space = left - symbol_end(before) - count_px - 8.0;
+        before.labelled &= label_space >= SHORTEST_LABEL_PX;
+        before.label_px = before.labelled.then_some(label_space);
         Some(Spot {
             row: before.row,
             left,

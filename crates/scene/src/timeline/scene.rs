@@ -53,6 +53,7 @@ impl TimelineScene {
         let furthest = playback.furthest();
         let last_event = focus.trace().get(focus.trace().count());
 
+        // The history has marks only up to the furthest moment reached. Later actions get theirs from the plan.
         let to_come = run.plan().actions.iter().filter(|action| action.at_us > furthest);
         let to_come = to_come.map(|action| Mark {
             at_us: action.at_us,
@@ -78,6 +79,7 @@ impl TimelineScene {
             curves
         };
         let mut curves = curves_of(history, run);
+        // In a comparison, the curves of the second run are drawn on the same scale.
         let beside = playback.history(Side::Right).map(|right| {
             let mut beside = curves_of(right, playback.runs().or_left(Side::Right));
             layout::to_one_scale(&mut curves, &mut beside);

@@ -99,9 +99,11 @@ impl Sheet<'_> {
     /// Returns the width of a cell in a strip that fills `rect`. It has space for the offset `end`, and with
     /// `shows_keys` for the names of the keys, if enough such cells fit.
     pub(crate) fn cell_width(&self, rect: Rect, end: Offset, shows_keys: bool) -> f64 {
+        // Without text, the width follows from the height, as long as `MIN_CELLS` cells fit.
         let plain = (CELL_ASPECT * rect.h + CELL_EXTRA.min(0.7 * rect.h))
             .min(rect.w / MIN_CELLS)
             .max(MIN_CELL_WIDTH);
+        // The strip is too low for any text.
         if rect.h < self.min_font + CELL_PADDING {
             return plain;
         }
@@ -135,6 +137,8 @@ impl Sheet<'_> {
     pub(crate) fn count_backlog(&mut self, part: &str, strip: &Strip, cursor: Offset, waiting: u64, ink: Ink) -> bool {
         let left = strip.border(cursor);
         let right = strip.end();
+        // A backlog needs a label if its cells cannot be counted: the strip is zoomed out, or they fill over half of
+        // it.
         let is_long = if strip.is_zoomed_out() {
             right - left >= MIN_LABELLED_LENGTH && waiting > 2
         } else {
@@ -163,6 +167,7 @@ impl Sheet<'_> {
             let y = label.at.y;
             label.at(x, y)
         };
+        // The first variant that has space is drawn: `lag 12,345`, the bare number, or its compact form.
         let mut variants = Vec::from([format!("lag {}", grouped(waiting)), grouped(waiting)].map(label));
         variants.retain(|label| label.width() + CELL_PADDING <= strip.pitch.room);
         variants.push(label(compact_down(waiting)));

@@ -140,7 +140,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Draws the followed records that leave the log `partition` along `line`, from their cells in `strip`.
+    /// Draws the followed records that leave the log `partition` along `line`, from their cells in `strip`. A leg is
+    /// one part of such a record's way.
     pub(crate) fn follow_to_consumer(
         &mut self,
         partition: PartitionId,
@@ -156,6 +157,7 @@ impl Sheet<'_> {
             let cell = strip.cell(leg.offset);
             // The line begins at the cursor, which is beside the cell.
             let route = [cell.centre()].into_iter().chain(line.points().skip(1)).collect();
+            // The 0 names the log in which a record lands. It is unused, because this leg ends at a consumer.
             self.follow(leg, route, around(line.end(), cell.w, cell.h), 0, shows_key);
         }
     }
@@ -169,26 +171,22 @@ impl Sheet<'_> {
             return self.stream(part, &line.courses, width, read.since(from_us));
         }
 
-        // A clip begins and ends with all its tiles at rest.
         let side = (0.6 * line.lane.h).min(MAX_COPY_SIDE);
         let origin = Point::new(line.x - 0.5 * side, line.lane.centre().y);
         let route = Rc::new(Route::new([origin].into_iter().chain(line.points())));
         for (at_us, id) in read.since(from_us) {
-            let share = self.age_ms(at_us) / COPY_MS;
+            let progress = self.age_ms(at_us) / COPY_MS;
             let predates_clip = self.style.clip_start_us.is_some_and(|start_us| at_us <= start_us);
-            if share >= 1.0 || predates_clip || self.style.is_at_rest {
+            // The records come newest first, so once one has arrived, all the rest have. Also, a lesson's clip begins
+            // and ends with all its tiles at rest.
+            if progress >= 1.0 || predates_clip || self.style.is_at_rest {
                 break;
             }
             // A followed record has a tile of its own on the line of the first reader.
             if reader > 0 || !self.is_followed(id) {
-                self.pass(
-                    part,
-                    id,
-                    &route,
-                    share * route.length(),
-                    around(origin, side, side),
-                    true,
-                );
+                let distance = progress * route.length();
+                let shows_key = true;
+                self.pass(part, id, &route, distance, around(origin, side, side), shows_key);
             }
         }
     }

@@ -147,7 +147,8 @@ impl Sheet<'_> {
             self.band(picture)
         };
         let records = Shape::group(0, Placement::Strip(strip.scale(picture.end)), shapes);
-        // The last record of a log that is out of view docks, so that the log does not look empty.
+        // If all records have scrolled out of view, the last one stays at the left edge, so that the log does not look
+        // empty. With `shows_last`, it also keeps a full cell on a band, so that it can be clicked.
         let has_last = picture.is_out_of_view() || (picture.shows_last && !strip.has_cells());
         let last_offset = if has_last { picture.end.checked_sub(1) } else { None };
         let last = last_offset.and_then(|offset| picture.record_at(offset)).map(|record| {
@@ -180,6 +181,7 @@ impl Sheet<'_> {
         let mut shapes = Vec::new();
         for (offset, rect) in picture.strip.records(picture.end) {
             let Some(record) = picture.record_at(offset) else {
+                // The log has this offset, but no record there: a marker, or a gap that compaction has left.
                 if let Some(log_offset) = (picture.own_offset)(offset) {
                     shapes.push(Shape::group(
                         offset,
@@ -194,6 +196,7 @@ impl Sheet<'_> {
             // In a zoomed-out strip, `named_records` gives a named record a tile of the full size.
             let gets_larger_tile = tile.is_named() && picture.strip.is_zoomed_out();
             if picture.strip.shows(offset) && !gets_larger_tile {
+                // A lesson step can point at the records that are noted.
                 self.note_stored(&tile, record);
                 if tile.is_named() {
                     self.add_named(&record, tile);
@@ -220,7 +223,8 @@ impl Sheet<'_> {
         sort(&mut offsets);
         let out_of_view = offsets.iter().filter(|offset| !strip.shows(**offset)).count();
 
-        // Of the records that are out of view, only the newest dock. Each tile moves right of the one before it.
+        // Of the records that are out of view, only the newest stay at the left edge. Each tile moves right of the one
+        // before it.
         let mut free_x = f64::NEG_INFINITY;
         for &offset in &offsets[out_of_view.saturating_sub(MAX_DOCKED)..] {
             let Some(record) = picture.record_at(offset) else {
@@ -279,11 +283,12 @@ impl Sheet<'_> {
             tile.title = None;
         }
         tile.look = match (picture.look)(record) {
+            // A record that the lesson names does not turn pale once it is read.
             RecordLook::Read if tile.is_named() => RecordLook::Plain,
             look => look,
         };
 
-        // A part of an offset is worse than none.
+        // A part of an offset is worse than none, so offsets are shown only if the log's highest one fits.
         let has_space = tile.has_two_lines() || tile.mark.letters.is_empty();
         let fits = Tile::width_for(&picture.log.end().saturating_sub(1).to_string(), tile.min_font) <= rect.w;
         tile.offset = (has_space && fits).then_some(record.offset);
@@ -297,7 +302,8 @@ impl Sheet<'_> {
         self.with_key(self.tile(id, instance, rect), id.0, shows_key)
     }
 
-    /// Replaces the letters of `tile` as [`Self::keyed_tile`] describes.
+    /// Labels `tile` with the name of its key if `shows_key`. If the names do not fit, it gets the initial of a key
+    /// that the picture lists, or no text. The tile is never dimmed, because a pale tile is one that was read.
     fn with_key(&self, tile: Tile, subject: KeyId, shows_key: bool) -> Tile {
         let mut tile = tile.quiet_if(false);
         let letters = take(&mut tile.mark.letters);

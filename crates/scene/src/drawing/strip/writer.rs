@@ -69,6 +69,7 @@ impl ProducerCard {
             "producers"
         };
         let own_name = producer_names(focus).or_else(|| sheet.run.scenario().producer_name.clone());
+        // A card with a name of its own shows the role below it, if it is high enough for two lines.
         let note = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
         let mut card = Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), note);
         card.is_down = sheet
@@ -112,6 +113,7 @@ impl ProducerCard {
         let mut shapes = symbols::card(rect, self.is_down, symptom);
         let name = text_at(0.0, 0.0, font, &self.name).strong();
         let is_narrow = name.width() + Self::MARGIN_EMS * font > rect.w + 1.0;
+        // Without room for the symbol beside the name, a card that is two lines high has it on top.
         if is_narrow && rect.h >= Self::height(font, true) {
             shapes.extend(self.upright_content());
             return shapes;
@@ -167,6 +169,8 @@ impl Sheet<'_> {
 
     /// Draws the records that `writer` sends to `partition`, on the thin ribbon that ends in `slot`.
     pub(crate) fn records_on_ribbon(&mut self, writer: Party, partition: PartitionId, courses: &[Course], slot: Rect) {
+        // For the shown topic, the lookahead knows the records that are about to be stored. Without it, the records
+        // that were already written are drawn.
         let is_shown = Some(partition.topic) == self.focus.topic_id();
         if is_shown && let Some(arrivals) = self.run.arrivals() {
             let of_partition = Vec::from_iter(
@@ -175,6 +179,7 @@ impl Sheet<'_> {
                     .filter(|arrival| arrival.partition == partition.index)
                     .copied(),
             );
+            // With a slot, the records land there as tiles, and `true` names their keys. Otherwise they are dots.
             let slot = self.follows_each_record.then_some((slot, true));
             self.arrivals(partition, courses, THIN_WIDTH, &of_partition, slot);
         } else if let Some(written) = record_flow(self.run, writer, partition) {
@@ -199,6 +204,7 @@ impl Sheet<'_> {
             is_closed,
             ink,
         } = records;
+        // The pile grows to the left from the barrier, which has a no-entry sign if the way is closed.
         let radius = (0.5 * tier.h).clamp(4.0, 11.0);
         let barrier = Point::new(slot.centre().x, tier.centre().y);
         let front = barrier.x - radius - 2.0;
@@ -223,6 +229,7 @@ impl Sheet<'_> {
         let long = format!("{count} in the producer");
         let texts = [if self.is_narrow() { short.clone() } else { long }, short];
         let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
+        // The first variant that covers no other text is drawn. The last two lie at the start of the ribbon.
         let left_of_pile = texts.iter().map(|text| label(front - length - 6.0, text).end());
         let mut variants = Vec::from_iter(left_of_pile.filter(|label| label.bounds().x >= tier.x));
         let right_of_barrier = texts.iter().map(|text| label(barrier.x + radius + 6.0, text));

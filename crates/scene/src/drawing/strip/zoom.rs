@@ -47,6 +47,7 @@ impl Sheet<'_> {
         }
 
         let goal = self.goal(part, cells, contents, forecast);
+        // A strip keeps its full cells until a log no longer fits.
         let all_fit = contents
             .iter()
             .all(|log| cells.fits(log.offsets.end.saturating_sub(log.offsets.start)));
@@ -67,10 +68,12 @@ impl Sheet<'_> {
         *pitch
     }
 
-    /// Returns the pitch that a zoom leads to.
+    /// Returns the pitch that a zoom leads to: the pixels per record, or `FULL` (infinity) for no zoom. `forecast` is
+    /// the highest load in the open clip.
     fn goal(&mut self, part: u64, cells: Pitch, contents: &[StripContent], forecast: Option<LogLoad>) -> f64 {
+        // In a lesson, a short backlog is no reason to zoom out, which would hide the names on the cells.
         let short_backlog = if self.style.is_simplified { SHORT_BACKLOG } else { 0 };
-        let for_backlog = |records: u64| {
+        let pitch_to_show = |records: u64| {
             if records > short_backlog {
                 cells.room / records as f64
             } else {
@@ -85,13 +88,13 @@ impl Sheet<'_> {
         };
 
         // The largest pitches at which the backlog is in view, and at which the strip scrolls slowly enough.
-        let backlog_limit = for_backlog(contents.iter().map(backlog).max().unwrap_or(0));
+        let backlog_limit = pitch_to_show(contents.iter().map(backlog).max().unwrap_or(0));
         let per_s = contents.iter().map(|log| log.per_s).fold(0.0, f64::max) * self.speed;
         let scroll_limit = if forecast.is_some() { FULL } else { MAX_SCROLL / per_s };
 
         // The pitch for the whole clip, and the pitch for this moment. Each leaves some headroom.
         let planned = forecast.map_or(FULL, |load| {
-            FORECAST_HEADROOM * for_backlog(load.backlog).min(MAX_SCROLL / load.per_s)
+            FORECAST_HEADROOM * pitch_to_show(load.backlog).min(MAX_SCROLL / load.per_s)
         });
         let wanted = (SCROLL_HEADROOM * scroll_limit)
             .min(BACKLOG_HEADROOM * backlog_limit)
@@ -102,12 +105,13 @@ impl Sheet<'_> {
         let has_new_plan = std::mem::replace(self.state.value(part, "planned", planned), planned) != planned;
         let goal = *self.state.value(part, "goal", initial);
         let has_space = forecast.is_none() && wanted >= (ZOOM_IN_FACTOR * goal).min(cells.cell);
-        let has_had_space = !self.state.has_held((part, "is tight"), !has_space, ZOOM_IN_AFTER_MS);
+        // The strip zooms in only if it has had the space for that during all of the last `ZOOM_IN_AFTER_MS`.
+        let zooms_in = !self.state.has_held((part, "is tight"), !has_space, ZOOM_IN_AFTER_MS);
 
         // The goal stays until there is a new forecast, it breaks a limit, or it has long been too small.
         let goal = if has_new_plan && forecast.is_some() {
             initial
-        } else if !fits(goal) || has_had_space {
+        } else if !fits(goal) || zooms_in {
             wanted
         } else {
             goal

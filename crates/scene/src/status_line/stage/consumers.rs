@@ -20,7 +20,8 @@ pub(super) enum ConsumerClaim {
 }
 
 impl ConsumerClaim {
-    /// `all` is the number of consumers that the action has asked for.
+    /// Chooses what to say after the number of consumers was set to `all`. A single new consumer that has joined either
+    /// gets a share of the partitions, or is idle because there already was a consumer for each.
     pub(super) fn new(after: &Aftermath, all: u8) -> Self {
         let focus = after.focus;
         let before = after.action.before.consumers;

@@ -72,7 +72,7 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
     let focus = after.focus;
     let view = focus.view();
     if !focus.controllers_have_majority() {
-        // A broker without a controller takes none with it.
+        // The outage has cost the majority only if there was one before, and this broker also runs a controller.
         let has_controller = view
             .brokers
             .iter()
@@ -229,6 +229,7 @@ fn has_missed_records(after: &Aftermath, partition: &PartitionView, broker: Brok
 
 impl Claim for RestartClaim {
     fn words(&self) -> (HeadlineTone, String) {
+        // `numbers` has the slowest of the started brokers. Unless a pair is named, only the first one is.
         if let [first, second] = self.numbers[..] {
             let both = format!("Brokers {first} and {second}");
             match self.progress {

@@ -60,18 +60,20 @@ impl KeyClaim {
         let KeyDistribution::Hot { percent } = after.focus.distribution() else {
             return None;
         };
-        // The distribution is one of subjects. With another rule, the hot one is no key.
+        // The distribution picks subjects, such as customers. With another rule, the hot one is not a key.
         if *after.focus.key_rule() != KeyRule::Subject {
             return None;
         }
         let since = &after.action.since;
-        let mut routes = since.plain.iter();
-        let majority = routes.find(|(_, records)| **records >= MIN_RECORDS && 2 * **records > since.sent);
+        // Find the partition that has got more than half of all records since the action, counting only the hot key's.
+        let mut key_records = since.plain.iter();
+        let majority = key_records.find(|(_, records)| **records >= MIN_RECORDS && 2 * **records > since.sent);
         let Some((&partition, &records)) = majority else {
             return Self::new(after, KeyState::Skewed { percent });
         };
 
         let seconds = (after.focus.now() - after.action.at_us) as f64 / 1e6;
+        // The key is to blame for a lag only if it alone is too much for the consumer, and there is no other fault.
         let is_cause =
             overloads_owner(after.focus, partition, records as f64 / seconds) && !is_held_up(after, partition);
         if is_cause && seconds >= MIN_SECONDS && after.has(partition, SymptomKind::LagGrows) {
@@ -89,11 +91,13 @@ impl KeyClaim {
         }
     }
 
+    /// Returns how far a new salt has spread the key, or `None` if the salt is not in effect.
     pub(super) fn salt(after: &Aftermath) -> Option<Self> {
         // The engine refuses a rule with too many keys.
         if !matches!(after.focus.key_rule(), KeyRule::Salt { .. }) {
             return None;
         }
+        // The number of partitions that have got the salted key since the action.
         let partitions = after.action.since.salted.len();
         if partitions < 2 {
             return Self::new(after, KeyState::Salted);

@@ -61,6 +61,7 @@ impl StatusLine {
         let claim = after.claim()?;
         let (mut tone, text) = claim.words();
         let badges = badges(symptoms, &*claim);
+        // The headline must not look like a success while other faults remain.
         if tone == HeadlineTone::Good && !badges.is_empty() {
             tone = HeadlineTone::Plain;
         }
@@ -137,10 +138,11 @@ fn badges(symptoms: &Symptoms, claim: &dyn Claim) -> Vec<SymptomMark> {
             .filter(needs_badge)
             .filter(|one| !repeats_another(one, symptoms)),
     );
+    // Faults of one kind share a badge, which leaves out the number of records.
     let badge = |alike: &[&Symptom]| SymptomMark {
         label: match alike {
             [only] => only.without_count(),
-            // A count must include the one that the headline is about.
+            // This sums up all symptoms of the kind, including the one that the headline is about.
             _ => symptoms.without_count(alike[0]),
         },
         ..alike[0].into()

@@ -56,6 +56,7 @@ impl BrokerLook {
             ProcessStatus::Starting | ProcessStatus::Fenced | ProcessStatus::Removed
         );
         let mentions_fencing = !broker.unfenced && shows_fencing && !status_implies_fencing;
+        // The variants of the text, the longest first: with the version or the fencing, then without.
         let faults = fault.map_or_else(Vec::new, |fault| {
             let short = [fault, status.simple_label()];
             let long = match version {
@@ -71,6 +72,7 @@ impl BrokerLook {
             status,
             ink: match status {
                 ProcessStatus::Running => disk_severity.map(severity_ink),
+                // A stop that is intended is not shown as a fault.
                 ProcessStatus::Stopped if sheet.shown.intended.has(IntendedSymptom::Stopped) => Some(Ink::Soft),
                 status => Some(status.ink()),
             },
@@ -101,6 +103,7 @@ impl BrokerLook {
         let shows_countdown =
             session.state == SessionState::Expiring && sheet.style.details.has(Detail::Countdown) && !has_open_question;
         let mut shapes = if shows_countdown {
+            // The ring has the same size as that of `symbols::session`.
             symbols::ring(centre, 0.87 * radius, session.left, Ink::Bad).to_vec()
         } else {
             symbols::session(centre, radius, session.left, session.state, None)

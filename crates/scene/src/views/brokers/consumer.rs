@@ -19,6 +19,7 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
     let group_fault = symptoms
         .iter()
         .find(|symptom| symptom.is_of_group && symptom.is_fault());
+    // Its partitions may all be in topics other than the one shown.
     let has_partitions = !consumer.owned.is_empty() || consumer.owned_elsewhere > 0;
 
     let mut look = ConsumerLook {
@@ -37,6 +38,7 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
             has_partitions,
         )
     };
+    // A close-up names the card after its service, which is its group, and shows no figures.
     if sheet.style.details.is_close_up() {
         look = look.named_after(&consumer.group);
         look.busy = None;

@@ -38,6 +38,7 @@ pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Cours
     let sent_us = *broker.heartbeats_us.first()?;
     // The heartbeat has arrived if the controller last heard from the broker after it was sent.
     let has_arrived = session.silence_us.is_some_and(|silence| sent_us + silence <= sheet.now);
+    // The share of the wire that the heartbeat travels. A lost one disappears on the way.
     let reach = if session.is_heard || has_arrived {
         1.0
     } else {
@@ -103,7 +104,9 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
     let [name, short, shortest] =
         [full_name, short_name, shortest].map(|name| line(name_offset_ems, ink, name).strong());
 
+    // The card is drawn as down while no leaders can be elected.
     let mut shapes = symbols::card(rect, active.is_none() || !has_majority, None);
+    // Use the longest name that fits.
     shapes.push(Shape::Text(name.or(short.or(shortest, rect.w), rect.w)));
     if has_subtitle {
         shapes.push(Shape::Text(subtitle));

@@ -47,6 +47,7 @@ pub(super) fn describe(sheet: &mut Sheet, rows: &[PartitionRow], rolling: Option
     sentences.push(of_producers(sheet));
     if has_consumers {
         sentences.push(of_group(view));
+        // To keep the text short, it describes only a few more consumers than there are partitions.
         sentences.extend(
             view.consumers
                 .iter()
@@ -193,6 +194,7 @@ pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica:
         replica.partition,
         view.broker_ids.of(replica.broker)
     );
+    // The crown marks the replica that the controller considers the leader.
     if role.has_crown() {
         text += &format!(", epoch {}", partition.leader_epoch);
     }

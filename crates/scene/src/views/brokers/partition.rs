@@ -59,7 +59,8 @@ impl<'v> RowCandidates<'v> {
     /// some.
     pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
         let shown = sheet.shown;
-        // The rows of a step are the same before and after its question.
+        // Pinned partitions get a row before all others. These include all that a step highlights, so that its rows are
+        // the same before and after its question.
         let mut pinned = resolve_highlights(
             sheet.style.highlights,
             &shown.view,
@@ -71,6 +72,8 @@ impl<'v> RowCandidates<'v> {
 
         let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
         let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
+        // The user can open one partition to see its replicas, and it is then the only candidate. A beginner's picture
+        // does not offer that.
         let opened = if sheet.style.is_simplified {
             None
         } else {
@@ -126,6 +129,7 @@ impl<'v> RowCandidates<'v> {
             let in_flight = ledger
                 .sent
                 .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
+            // The records that are stuck in the producers. This is 0 while writes succeed in time.
             let stuck = sheet.shown.symptoms.waiting_for(partition.index);
             // Search the end of the log first, which is cheap. The ledger then confirms that a write was duplicated.
             let repeats = duplicates(sheet.focus, partition.index);

@@ -79,7 +79,7 @@ impl<'v> Replica<'v> {
         shows_keys: bool,
     ) -> Strip {
         let views = || replicas.iter().map(|replica| replica.view);
-        // A named record keeps its place, also if no replica has it any more.
+        // A record that the picture labels by name keeps its place, also if no replica has it any more.
         let named_ends = named_offsets(sheet, row).into_iter().map(|offset| offset + 1);
         let end = views().map(|view| view.log_end).chain(named_ends).max().unwrap_or(0);
         // A dead replica falls behind without end, which is no reason to zoom out.
@@ -97,6 +97,7 @@ impl<'v> Replica<'v> {
             per_s: stored_per_s(row.partition),
         };
 
+        // The forecast is the most that the strip has to show during the clip, which the zoom takes into account.
         let index = row.partition.index;
         let forecast = sheet
             .style
@@ -172,7 +173,8 @@ impl<'v> Replica<'v> {
             false => offset >= view.high_watermark,
         };
         let look = |record: &StoredRecord| match record.offset {
-            // The record is not lost if the new leader has acknowledged its retry.
+            // From `diverges_at` on, the leader does not have the records. An acknowledged one is lost, unless the new
+            // leader has acknowledged its retry: then `row.lost` is 0.
             offset if offset >= view.diverges_at && row.lost > 0 && is_acknowledged(offset) => RecordLook::Lost,
             offset if offset >= view.diverges_at => RecordLook::Void,
             offset if row.duplicates.contains(&offset) => RecordLook::Again,
@@ -197,6 +199,8 @@ impl<'v> Replica<'v> {
     /// Draws the records of a recent truncation as they fall out of the strip.
     fn draw_fallen(&self, sheet: &mut Sheet, strip: &Strip) {
         let truncation = self.view.truncated.as_ref();
+        // The animation starts when the time differs from that of the last drawing, so it must be given even before the
+        // first truncation.
         let progress = sheet.progress(
             (self.view.partition, self.broker.id),
             truncation.map_or(0, |truncation| truncation.at_us),
@@ -205,6 +209,7 @@ impl<'v> Replica<'v> {
         let Some(truncation) = truncation else { return };
 
         let is_falling = progress < 1.0;
+        // `first` has the first few of the removed records.
         let slots = (0..truncation.first.len())
             .map(|index| strip.slot(strip.border(truncation.to) + strip.pitch.cell * index as f64));
         let tiles = slots
@@ -223,6 +228,7 @@ impl<'v> Replica<'v> {
     /// Returns the x of the leader's high watermark if the step draws it, and lets a step point at it in any case.
     pub(super) fn watermark(&self, sheet: &mut Sheet, strip: &Strip) -> Option<f64> {
         const TARGET_WIDTH: f64 = 8.0;
+        // The elected leader has the crown even while it is down. It is then a target, but gets no line.
         if !self.role.has_crown() {
             return None;
         }

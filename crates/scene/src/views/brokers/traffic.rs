@@ -57,7 +57,8 @@ impl TrafficRoute {
 /// Returns the line of a route of this kind, from the leader to a node. `None` if the picture does not have the node.
 pub(super) type CoursesOf<'a> = &'a dyn Fn(FlightKind, BrokerId, NodeId) -> Option<Vec<Course>>;
 
-/// Returns the routes of a partition.
+/// Returns the routes of a partition, each with the time up to which records have passed along it. That time is `None`
+/// while the route is blocked.
 pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -> Vec<TrafficRoute> {
     let view = &*sheet.shown.view;
     let partition = row.partition.index;
@@ -104,7 +105,8 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
             continue;
         }
 
-        // A follower that catches up gets old records. Its route is live all the same.
+        // A follower that catches up gets old records. Its route is live all the same, so its time is raised to
+        // just within the last `LIVE_US`.
         let replicas = replica(follower).zip(replica(leader));
         let is_behind =
             replicas.is_some_and(|(follower, leader)| !follower.in_sync && follower.log_end < leader.log_end);
@@ -122,6 +124,7 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
         );
     }
 
+    // Level 0 samples every record.
     let mut processed = sheet.run.projections().traffic.processed.newest(0);
     let read_us = processed
         .find(|sample| sample.partition == partition)
@@ -159,6 +162,7 @@ pub(super) fn draw_messages(sheet: &mut Sheet, routes: &[TrafficRoute], hearts: 
         };
         let points = Vec::from_iter(route.courses.iter().flat_map(|course| course.points()));
         let goal = around(points.last().copied().unwrap_or_default(), side, side);
+        // The node's number identifies the log that the record lands in. The tile does not show its key.
         sheet.follow(leg, points, goal, route.to.number().into(), false);
     }
 }
@@ -173,6 +177,7 @@ fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
     if let (FlightKind::Produce, Some(arrivals)) = (route.kind, sheet.run.arrivals()) {
         let is_own = |one: &&Arrival| (one.partition, one.leader.into()) == (route.partition, route.to);
         let coming = Vec::from_iter(arrivals.iter().filter(is_own).copied());
+        // The route is a line without width, and has no slot for tiles to land in.
         return sheet.arrivals("arriving", &route.courses, 0.0, &coming, None);
     }
     if !route.is_live(sheet.now) {
@@ -246,6 +251,7 @@ fn batches(sheet: &Sheet, routes: &[TrafficRoute], side: f64) -> Vec<Shape> {
     }
 
     let draw = |centre| match records.len() > MAX_TILES {
+        // Too many tiles become dots, of the normal kind rather than the faint one.
         true => vec![symbols::dot(centre, Colour::NONE, false)],
         false => Tile::new(TileId::default(), KeyMark::blank(), around(centre, side, side)).shapes(),
     };

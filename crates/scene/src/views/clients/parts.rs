@@ -57,10 +57,12 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
     let radius = 0.62 * sheet.font;
     let label = |text: String| text_at(0.0, centre.y, sheet.font + 1.0, text).strong();
     let label = label(name(sheet, node)).or(label(node.number().to_string()), width - 2.0 * radius - 8.0);
+    // The symbol stands 4 pixels to the left of the label, and the two are centred together.
     let symbol = Point::new(centre.x - label.width() / 2.0 - 2.0, centre.y);
     match node {
         NodeId::Producer(_) => sheet.front.extend(symbols::producer(symbol, radius, Ink::Soft)),
         _ => {
+            // The consumer is drawn as if it had partitions, so never as a spare.
             let status = ProcessStatus::of(node, sheet.focus.world()).consumer_status(true);
             sheet
                 .front
@@ -111,6 +113,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
         let distance = route.length() * age_us as f64 / travel_us as f64;
         travellers.push(Route::traveller(&route, sheet.now - age_us, distance, &draw));
     }
+    // The two ends of the route identify the layer.
     let id = format!("parcels-{:.0?}-{:.0?}", route.at(0.0), route.at(route.length()));
     sheet.layer(id, travellers);
 }

@@ -218,7 +218,8 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
     sort(&mut used_brokers);
     used_brokers.dedup();
 
-    // The gate is two posts, one above and one below its opening.
+    // The gate is two posts, one above and one below its opening. A quota of 0 means that there is none.
+    // The widest opening leaves room for the posts and for a label above and below them.
     let max_opening = (0.42 * rows_height).min(110.0).min(rows_height - 52.0);
     let opening = match gate.quota {
         0 => max_opening,
@@ -302,6 +303,7 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
         per_second(rate(sheet, client)),
     );
 
+    // The waiting records are a pile whose foot is level with the bottom of the card, unless it would leave the row.
     let pile_height = (columns.row_height - line_height - 16.0).min(126.0);
     let pile_top = (y + 1.5 * line_height + 6.0 - pile_height).max(y - columns.row_height / 2.0 + 4.0);
     let bounds = Rect::new(columns.pile.x, pile_top, columns.pile.width, pile_height);
@@ -346,9 +348,9 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
     let rates: Vec<(NodeId, NodeId, u64)> = rates.collect();
     let incoming = || rates.iter().filter(|(_, to, _)| *to == node);
     let total_rate: u64 = incoming().map(|(.., rate)| rate).sum();
-    let written = rates.iter().filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
+    let from_producers = rates.iter().filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
     let tank_size = capacity
-        .unwrap_or_else(|| written.map(|(.., rate)| rate).sum())
+        .unwrap_or_else(|| from_producers.map(|(.., rate)| rate).sum())
         .max(total_rate)
         .max(1);
     let percent = capacity.map(|_| 100 * total_rate / tank_size);

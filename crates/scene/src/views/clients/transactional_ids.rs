@@ -38,7 +38,8 @@ impl Lane {
     }
 }
 
-/// Draws a row for each transactional producer: its card, the lane of its transactions, and its key.
+/// Draws a row for each transactional producer: its card, the lane of its transactions, and a door key that stands for
+/// its transactional id.
 pub(super) fn draw(sheet: &mut Sheet) {
     let world = sheet.focus.world();
     let producers = (1..=u8::MAX).map_while(|number| Some((number, world.producer(number)?)));
@@ -51,6 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let rows = producers.len() as f64;
     let row_height = ((height - FOOT - MARGIN) / rows).clamp(MIN_ROW, MAX_ROW);
     sheet.grow_to(rows * row_height + FOOT + MARGIN);
+    // The rows are centred in the space above the time axis and the legend, which take `FOOT`.
     let top = (sheet.drawing.size.1 - FOOT - rows * row_height) / 2.0;
     let left_column = (0.18 * width).max(86.0);
     let key_column = (0.15 * width).max(72.0);
@@ -71,10 +73,10 @@ pub(super) fn draw(sheet: &mut Sheet) {
         sheet.back.push(Ink::Cell.fill().rect(lane.rect, 8.0));
         draw_transactions(sheet, lane);
     }
-    let holders = draw_id_lines(sheet, &lanes);
+    let id_holders = draw_id_lines(sheet, &lanes);
     for (lane, (_, producer)) in lanes.iter().zip(&producers) {
         let slot = Rect::new(MARGIN, lane.rect.y, left_column, lane.rect.h);
-        draw_producer(sheet, lane, producer, slot, holders.contains(&lane.producer));
+        draw_producer(sheet, lane, producer, slot, id_holders.contains(&lane.producer));
     }
     if let Some(last) = lanes.last() {
         draw_foot(sheet, last.rect);
@@ -90,6 +92,7 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
         let left = lane.x(span.from_us, now);
         let right = lane.x(span.end.map_or(now, |(at_us, _)| at_us), now);
         if right > rect.x {
+            // The block fills the lower part of the lane, and leaves a gap of one pixel before the next.
             let block = Rect::new(
                 left,
                 rect.y + 0.45 * rect.h,
@@ -185,8 +188,8 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     holders
 }
 
-/// Draws a producer's card in `bounds`, and its key at the end of its lane. `took_id_last` tells whether it has the
-/// newest epoch of its transactional id.
+/// Draws a producer's card in `bounds`, and a door key for its transactional id at the end of its lane. The key is
+/// dashed unless the producer holds the id. `took_id_last` tells whether it has the newest epoch of that id.
 fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Rect, took_id_last: bool) {
     let Some((id, state)) = producer.transaction() else {
         return;
@@ -260,9 +263,11 @@ fn draw_foot(sheet: &mut Sheet, lane: Rect) {
         (None, "open"),
     ];
     let entry_width = 8.0 * sheet.font + 16.0;
+    // The three entries are roughly centred below the axis.
     let mut x = sheet.drawing.size.0 / 2.0 - 1.4 * entry_width;
     for (outcome, word) in kinds {
         draw_block(sheet, around(Point::new(x, y + 24.0), 18.0, 18.0), outcome);
+        // `text` takes a centre, so estimate the width of the word, at 0.62 em per letter.
         let word_width = 0.62 * sheet.font * word.len() as f64;
         text(
             sheet,

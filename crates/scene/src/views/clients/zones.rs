@@ -44,6 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
 
     sheet.grow_to(MIN_HEIGHT);
     let (width, height) = sheet.drawing.size;
+    // The distance from one column to the next.
     let zone_pitch = (width - MARGIN) / zones.len() as f64;
     let mut boxes = Vec::new();
     for (zone, column) in zones.iter().zip(0..) {
@@ -103,7 +104,8 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     let consumer_height = consumer_lines(sheet) * line_height + 18.0;
     let padding = if is_low(sheet) { 4.0 } else { 12.0 };
 
-    // Each row has its nodes, the y of its centre, and its height.
+    // Each row has its nodes, the y of its centre, and its height. The producers are below the zone's name, the brokers
+    // near the middle, and the consumers at the bottom.
     let rows: [(Vec<NodeId>, f64, f64); 3] = [
         (
             producers.collect(),
@@ -151,6 +153,8 @@ fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64;
         .transfers()
         .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
     let rates = writes.map(|(_, _, transfers)| transfers.bytes_per_s(now));
+    // A band is `widest` at the highest write rate, which is at least the scenario's peak, so that a drop in throughput
+    // stays visible.
     let max_rate = rates.fold(highest_load(focus).max(1), u64::max) as f64;
     let box_of = |node| boxes.iter().find(|(own, _)| *own == node).map(|(_, rect)| *rect);
 
@@ -180,7 +184,8 @@ fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64;
         let width = (widest * rate as f64 / max_rate).clamp(2.5, 2.0 * widest);
         band(sheet, &[course(start, end)], width, ink, transfers);
     }
-    // A consumer keeps fetching even while no records arrive.
+    // A consumer keeps fetching even while no records arrive, so a dashed line joins it to each broker that it reads
+    // from.
     for (node, end) in boxes.iter().filter(|(node, _)| matches!(node, NodeId::Consumer(_))) {
         for start in read_replicas(sheet, node.number()).into_iter().filter_map(box_of) {
             let line = Ink::Soft.stroke(1.5).dashed().path(course(start, *end).path());
@@ -257,6 +262,7 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         sheet.front.push(crown);
     }
 
+    // The logs lie between the name at the top and the role at the bottom.
     let logs = Rect::new(
         rect.x + 6.0,
         rect.y + 1.4 * line_height,
@@ -283,16 +289,13 @@ fn draw_log(sheet: &mut Sheet, replica: &ReplicaView, rect: Rect) -> Option<()> 
     let id = sheet.focus.topic_id()?.partition_at(replica.partition);
     let logs = Vec::from_iter(world.brokers().filter_map(|broker| Some(broker.replica(id)?.log())));
     let content = StripContent::aligned(&logs, sheet.focus.rate().into());
-    let strip = sheet.strip(
-        replica.partition,
-        rect,
-        sheet.cell_width(rect, content.offsets.end, false),
-        &content,
-    );
+    let shows_keys = false;
+    let cell_width = sheet.cell_width(rect, content.offsets.end, shows_keys);
+    let strip = sheet.strip(replica.partition, rect, cell_width, &content);
     let name = format!("P{}-B{}", replica.partition, replica.broker.0);
     sheet.log(&LogPicture {
         instance: replica.broker.0.into(),
-        shows_keys: false,
+        shows_keys,
         look: &|record| match record.offset < replica.high_watermark {
             true => RecordLook::Plain,
             false => RecordLook::Uncommitted,
@@ -310,6 +313,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     let line_height = sheet.font + 4.0;
     let x = rect.centre().x;
     let unread = unread(sheet, number);
+    // A picture of little height (`is_low`) has a flat pile, and no line for the consumer's group.
     let pile_height = if is_low(sheet) { 14.0 } else { 50.0 };
     stack(
         sheet,
@@ -335,14 +339,14 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     if unread >= MIN_LAG {
         text(sheet, lag_ink, last_line, rect.w, format!("{} unread", grouped(unread)));
     } else if let Some(latency_us) = sheet.run.projections().clients.last_latency_us(number, sheet.now) {
-        let share = (latency_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
+        let bar_fraction = (latency_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
-        let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
+        let ink = if bar_fraction > 0.5 { Ink::Warn } else { Ink::Soft };
         let label = |text: String| sheet.text(last_line.x, last_line.y, ink, text).middle();
         let label = label(format!("latency {}", time_down(latency_us))).or(label(time_down(latency_us)), rect.w);
         sheet.front.push(Shape::Text(label));
         let bar = Rect {
-            w: (track.w * share).max(2.0),
+            w: (track.w * bar_fraction).max(2.0),
             ..track
         };
         sheet

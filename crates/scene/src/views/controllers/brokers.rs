@@ -33,6 +33,8 @@ pub(super) fn draw<'r>(
         let id = broker.id;
         // A broker's metadata image has the committed entries that it has applied, so none of them is hollow.
         let fetched = sheet.focus.broker_of(id).map_or(0, |own| own.image().offset);
+        // `strip` cuts a band from the card, between two fractions of its height. The header is at the top, and the
+        // metadata log below it.
         let replica_log = ReplicaLog {
             part: FIRST_PART + u32::from(id.0),
             rect: strip(rect, 0.36, 0.57),
@@ -108,6 +110,7 @@ fn wire(view: &ClusterView, is_heard: bool, rect: Rect, layout: &ControllersLayo
 
 /// Returns the header of a broker's card: the session ring, the name and the state.
 fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session, bounds: Rect) -> Vec<Shape> {
+    // The ring is on the left. The name is to its right, with the state on a second line if there is room.
     let radius = (bounds.h * 0.38).min(bounds.w * 0.13);
     let centre = Point::new(bounds.x + radius * 1.2, bounds.centre().y);
     let mut shapes = symbols::session(centre, 1.15 * radius, session.left, session.state, None);
@@ -122,6 +125,7 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     let name_offset_ems = if state.is_some() { -0.55 } else { 0.0 };
     let width = bounds.right() - left;
     let name = line(name_offset_ems, format!("Broker {id}")).strong();
+    // `or` falls back to the shorter label if the first is wider than `width`.
     shapes.push(Ink::Text.text(name.or(line(name_offset_ems, format!("B{id}")).strong(), width)));
     let state = state.map(|notice| line(0.55, status.broker_text(broker)).or(line(0.55, notice), width));
     shapes.extend(state.map(|label| if status.runs() { Ink::Warn } else { Ink::Bad }.text(label)));
@@ -134,7 +138,8 @@ fn crown_position(cell: Rect) -> (Point, f64) {
     (Point::new(cell.x + width * 0.7, cell.centre().y), width)
 }
 
-/// Draws the log of each broker that has a replica of the partition. A replica that is in sync is green.
+/// Draws the log of each broker that has a replica of the partition. A replica that is in sync is green. Returns `None`
+/// if the topic does not exist.
 fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLayout) -> Option<()> {
     let world = sheet.focus.world();
     let id = sheet.focus.topic_id()?.partition_at(partition.index);
@@ -148,18 +153,16 @@ fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLa
     for (broker, card, log) in replicas {
         let cell = replica_bounds(card);
         let (_, crown_width) = crown_position(cell);
+        // Leave room on the left for the leader's crown.
         let indent = 1.5 * crown_width;
         let bounds = Rect::new(cell.x + indent, cell.y, cell.w - indent - 2.0, cell.h);
-        let strip = sheet.strip(
-            "replicas",
-            bounds,
-            sheet.cell_width(bounds, content.offsets.end, false),
-            &content,
-        );
+        let shows_keys = false;
+        let cell_width = sheet.cell_width(bounds, content.offsets.end, shows_keys);
+        let strip = sheet.strip("replicas", bounds, cell_width, &content);
         sheet.log(&LogPicture {
             instance: broker.0.into(),
             symptom: partition.isr.contains(&broker).then_some(Ink::Ok),
-            shows_keys: false,
+            shows_keys,
             ..LogPicture::new(&format!("replica-{}", broker.0), log, &strip)
         });
     }

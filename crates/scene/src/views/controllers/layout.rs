@@ -30,6 +30,11 @@ const CLIENT_EMS: f64 = 8.2;
 impl ControllersLayout {
     /// Divides the picture into three rows: the quorum, the brokers, and the clients.
     pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView) -> Self {
+        const WIDEST_CONTROLLER: f64 = 320.0;
+        const WIDEST_BROKER: f64 = 260.0;
+
+        // The proportions are tuned by eye. From the top, the quorum takes 37 % of the height and the brokers 47 % to
+        // 83 %.
         let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
         let bounds = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
         let gap = (bounds.w * 0.022).clamp(4.0, 22.0);
@@ -44,7 +49,7 @@ impl ControllersLayout {
             bounds.w - 2.0 * gap,
             bounds.h * 0.245,
         );
-        let controllers = row(controllers_row, view.controllers.len(), gap, 320.0);
+        let controllers = row(controllers_row, view.controllers.len(), gap, WIDEST_CONTROLLER);
 
         // The brokers stay near the middle, so that an entry from the active controller has no long way.
         let indent = (bounds.w * 0.13).clamp(46.0, 130.0) + gap;
@@ -59,14 +64,16 @@ impl ControllersLayout {
         let max_brokers = ((brokers_row.w + gap) / (NARROWEST_BROKER + gap)) as usize;
         ids.truncate(max_brokers.max(1));
         sort(&mut ids);
-        let broker_cards = row(brokers_row, ids.len(), gap, 260.0);
+        let broker_cards = row(brokers_row, ids.len(), gap, WIDEST_BROKER);
 
+        // The clients' cards have one line of text, and stand in the bottom corners.
         let width = CLIENT_EMS * sheet.font;
         let height = ProducerCard::height(sheet.font, false);
         let client_at = |x: f64| Rect::new(x, bounds.bottom() - height, width, height);
         let narrowest = controllers.iter().map(|card| card.w).fold(bounds.w, f64::min);
         Self {
             quorum,
+            // Every log shows the same number of entries: as many as fit on the narrowest controller.
             slots: ((narrowest / SLOT_WIDTH) as usize).clamp(3, 6),
             controllers,
             brokers: ids.into_iter().zip(broker_cards).collect(),

@@ -74,6 +74,7 @@ impl<'r> MetadataLog<'r> {
             // A new entry flies in from the same slot of the replica that is fetched from, or else from above.
             let above = Point::new(slot.centre().x, slot.y - slot.h);
             let from = replica.source.map_or(above, |source| self.slot(source, index).centre());
+            // Older entries, and those of a replica that is down, are faded.
             let opacity = if replica.runs && is_fresh(sheet, entry) {
                 1.0
             } else {

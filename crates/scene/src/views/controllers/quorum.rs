@@ -52,6 +52,7 @@ pub(super) fn draw<'r>(
             } else {
                 controller_view.log_end
             },
+            // A follower fetches its entries from the log of the active controller.
             source: active.filter(|active| *active != rect).map(log_strip),
             runs: runs(controller_view),
         };
@@ -162,6 +163,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     let line = |offset_ems: f64, text: &str| text_at(left, centre.y + offset_ems * font, font, text);
     let name = line(if has_role { -0.55 } else { 0.0 }, &format!("Controller {number}")).strong();
     let name = name.clone().or(name.text(format!("Ctrl {number}")), width);
+    // The last word of the role replaces it if the whole does not fit, as the short name does above.
     let short_role = match status.runs() {
         true => role.rsplit(' ').next().unwrap_or_default(),
         false => "off",
@@ -190,6 +192,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
 
 /// Draws the crown on the winner of the latest election, and a hollow crown on the previous leader if it is still down.
 fn crowns(sheet: &mut Sheet, view: &ClusterView, layout: &ControllersLayout, log: &MetadataLog) {
+    // `leaders` lists the elected controllers, the most recent first.
     let Some(wearer) = view.active_controller.or(log.leaders().next()) else {
         return;
     };

@@ -43,6 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     }
     sheet.layer("way", shapes);
 
+    // The metric is that of the whole topic, not of one partition or key.
     let waiting = is_stuck.then(|| Metric::WAITING.read(sheet.focus, None, None));
     producers(sheet, layout.producer, index, waiting);
     consumers(sheet, view, layout.consumer, index);
@@ -65,6 +66,7 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
     }
 
     let width = (sheet.size.1 * 0.025).clamp(6.0, 14.0);
+    // The paths to and from the leader start at different places, which tells their dots apart.
     let stream_id = courses[0].at(0.0).x as u32;
     sheet.stream(
         stream_id,
@@ -79,6 +81,7 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
 fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
     let mut shapes = ProducerCard::filling(rect, "producer", sheet.font).shapes(waiting.map(|_| Ink::Bad));
     if let Some(waiting) = waiting {
+        // The pile is half as wide as the card once it has the records of `FULL_S` seconds, and then stops growing.
         let full_pile = (u64::from(sheet.focus.rate()) * FULL_S).max(waiting).max(1);
         let length = 0.5 * rect.w * waiting as f64 / full_pile as f64;
         let pile = Rect::new(rect.right() + 4.0, rect.y + 0.2 * rect.h, length, 0.6 * rect.h);

@@ -7,6 +7,7 @@ use partitura_format::{counted, grouped};
 impl DisksScene {
     /// Returns the legend: how many records a block represents, and how many partitions are not drawn.
     pub(super) fn legend(&self) -> String {
+        // A disk that shows only its fill level has no squares to explain.
         if self.machines.iter().any(Machine::has_only_level) {
             return "Each colour is a partition.".to_owned();
         }

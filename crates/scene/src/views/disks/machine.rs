@@ -81,16 +81,16 @@ pub(super) struct MachineScale {
     pub(super) stack: Stack,
 }
 
-/// Returns four offsets of a replica: the log start, the end of what is on disk, the log end, and the log end before
-/// a power cut whose loss is drawn.
+/// Returns four offsets of a replica: the log start, the end of what is on disk, the log end, and the log end before a
+/// power cut whose loss is drawn. Unless the picture draws the page cache (`has_memory`), all records count as on disk.
 pub(super) fn log_boundaries(focus: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
     let log = replica.log();
-    let is_off = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
+    let is_still_off = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
     // What no replica has any more stays in the picture until new records take its offsets.
     let is_gone = |to| to == log.end() && focus.ledger().outcomes.lost > 0;
     let truncation = replica
         .truncation()
-        .filter(|truncation| has_memory && (is_off(truncation.at_us) || is_gone(truncation.to)));
+        .filter(|truncation| has_memory && (is_still_off(truncation.at_us) || is_gone(truncation.to)));
     let on_disk = if has_memory {
         log.on_disk(focus.now())
     } else {
@@ -133,7 +133,8 @@ impl MachineLayout {
             };
         }
         let gap = (inner.h * 0.11).clamp(16.0, 44.0);
-        // The memory holds half as many blocks as the disk.
+        // The memory holds half as many blocks as the disk, so it gets a third of the height that is left without the
+        // paddings of the lanes: 8 pixels in the memory, and 6 on the disk.
         let memory_height = ((inner.h - gap - Self::FOOT - 14.0) / 3.0).max(0.0) + 8.0;
         Self {
             frame,
@@ -152,6 +153,7 @@ impl MachineLayout {
 
     /// Returns the bounds of lane `index` on the disk and, if the memory is drawn, in the memory.
     pub(super) fn lane(&self, index: usize, lanes: usize) -> (Rect, Option<Rect>) {
+        // The lanes share the width of the disk, within a margin of 3 pixels. `FOOT` is left free for their labels.
         let pitch = (self.disk.w - 6.0) / lanes as f64;
         let gap = (pitch * 0.06).min(3.0);
         let x = self.disk.x + 3.0 + index as f64 * pitch + gap;
@@ -271,12 +273,15 @@ fn replica_lane(
 ) -> ReplicaLane {
     let (rect, in_memory) = layout.lane(row.index.into(), scale.lanes);
     let replica = replica_of(&focus, broker.id, row.index);
+    // The records up to `on_disk` are on the disk, those up to `end` only in the memory, and those up to `lost_end`
+    // were lost in a power cut.
     let [start, on_disk, end, lost_end] = replica.map_or([0; 4], |replica| {
         log_boundaries(focus, broker, replica, in_memory.is_some())
     });
 
     let per_block = scale.records_per_block;
     let first_block = start / per_block;
+    // The number after the last block of a log that ends at `offset`. An empty log has no blocks.
     let blocks_end = |offset: Offset| {
         if offset > start {
             offset.div_ceil(per_block)
@@ -335,6 +340,7 @@ fn other_topics(focus: Focus, broker: BrokerId, layout: &MachineLayout, scale: &
     }
 
     let (rect, _) = layout.lane(scale.lanes - 1, scale.lanes);
+    // The blocks are sized for at least 20 replicas, so that their size stays the same while there are few.
     let stack = Stack::fitting(rect, replica_count.max(20), LARGEST);
     let block = |number| RecordBlock {
         number,

@@ -90,6 +90,7 @@ fn tile(block: &RecordBlock, lane_id: u16, colour: Colour) -> Tile {
         BlockState::Stored => RecordLook::Plain,
         BlockState::Lost => RecordLook::Lost,
     };
+    // A block is no single record, so it has no key. A new one flies in from `block.from`, the source of its records.
     Tile::new(
         id,
         KeyMark {
@@ -106,6 +107,7 @@ fn tile(block: &RecordBlock, lane_id: u16, colour: Colour) -> Tile {
 fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     let rect = receipts.rect;
     let y = receipts.rect.y + 11.0;
+    // A plain card, which is neither down nor marked by a symptom. Its icon and text scale with its height.
     let mut shapes = symbols::card(rect, false, None);
     shapes.extend(symbols::producer(
         Point::new(rect.x + 0.42 * rect.h, rect.centre().y),
@@ -126,6 +128,7 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     )
     .strong()
     .end();
+    // A lesson step hides the losses that belong to earlier steps.
     let shows_losses = !sheet.style.hides_losses;
     if shows_losses && receipts.lost > 0 {
         shapes.push(Ink::Bad.text(lost));
@@ -135,6 +138,7 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
         .blocks
         .iter()
         .filter(|block| shows_losses || block.state != BlockState::Lost);
+    // Brokers count from 1, so no lane of a machine has the id 0. The blocks have the colour of partition 0.
     let tiles = Vec::from_iter(blocks.map(|block| tile(block, 0, colour(Some(0)))));
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("receipts", shapes);
@@ -159,6 +163,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     let layout = machine.layout;
     let status = machine.status;
     let id = format!("machine-{}", machine.broker.0);
+    // A process that runs with a problem gets a border in the colour of its status.
     let mut shapes = match status {
         ProcessStatus::Running => symbols::card(layout.frame, false, None),
         ProcessStatus::Removed => vec![symbols::empty_card(layout.frame)],
@@ -188,6 +193,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
             Ink::Soft.stroke(1.5)
         };
         shapes.push(pen.path(outline));
+        // Without a memory chip, a fill level takes the place of the lanes.
         if !machine.has_only_level() {
             shapes.extend(machine.lanes.iter().flat_map(|replica| lane(replica, font)));
         }
@@ -250,6 +256,7 @@ fn head(machine: &Machine, font: f64) -> Vec<Shape> {
     });
     let space = notice.as_ref().map_or(right, |notice| notice.bounds().x) - bolt.x - 9.0;
     let name = text_at(bolt.x + 8.0, bolt.y, font.max(13.0), &machine.name).strong();
+    // "Broker 1" becomes "B1" if it does not fit.
     shapes.push(Ink::Text.text(name.clone().or(name.text(machine.name.replace("Broker ", "B")), space)));
     shapes.extend(notice.map(|notice| ink.text(notice)));
     shapes
@@ -329,6 +336,7 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool, font: f64) -> Vec<Shape>
         let inflow = PathData::lines(&[(x, disk.y - 6.0), (x, level.surface)]);
         shapes.push(Ink::Soft.stroke(7.0).flat().dashed().path(inflow));
     }
+    // A dashed line marks the level at which the alert fires.
     shapes.extend(level.limit.map(|y| {
         Ink::Text
             .stroke(2.0)
@@ -358,6 +366,8 @@ fn lane(lane: &ReplicaLane, font: f64) -> Vec<Shape> {
             CrownState::Active,
         ));
     }
+    // A narrow lane has room for the crown or the name, and a very narrow one not even for the name. The lane of all
+    // other topics has no partition.
     if fits_crown_and_name || (!leads && rect.w >= 20.0) {
         let name = lane.partition.map_or("…".to_owned(), |index| format!("P{index}"));
         shapes.push(Ink::Soft.text(text_at(if leads { x + 9.0 } else { x }, y, font, name).middle()));

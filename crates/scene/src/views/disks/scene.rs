@@ -14,6 +14,8 @@ use tiny_sort::stable::sort_by_key;
 
 /// The maximum number of partitions that are drawn.
 const MAX_PARTITIONS: usize = 12;
+/// The distance between a rack's frame and its machines, in pixels.
+const RACK_PADDING: f64 = 4.0;
 /// The maximum number of machines in a row per 100 pixels of width.
 const MACHINES_PER_100: f64 = 1.2;
 /// The height of a text line: the legend, or the name of a rack.
@@ -76,6 +78,7 @@ impl DisksScene {
         let has_memory = details.has(Detail::PageCache);
 
         let margin = (width * 0.02).clamp(6.0, 18.0);
+        // The receipts are the box of acknowledged records above the machines. A low picture has no space for it.
         let has_receipts = details.has(Detail::Acks) && height > 260.0;
         let lamps = Lamp::all(focus, view);
         let lamps_column = if lamps.is_empty() { 0.0 } else { lamps_width(width) };
@@ -95,6 +98,7 @@ impl DisksScene {
             .iter()
             .map(|frame| MachineLayout::new(*frame, has_memory).with_disk_of(focus))
             .collect();
+        // A lesson step that shows the page cache leaves out the lane for the data of other topics.
         let has_other_topics_lane = details.is_free() || !has_memory;
         let lanes = (partitions.len() + usize::from(has_other_topics_lane)).max(1);
         let scale = scale(focus, &brokers, partitions, &layouts[0], lanes);
@@ -149,10 +153,11 @@ impl DisksScene {
                     };
                 }
                 if lane.role == ReplicaRole::CatchingUp {
+                    // The arrow joins the two lanes, at the top of the memory if that is drawn.
                     let [from, to] =
                         [leader.top(), lane.top()].map(|end| Point::new(end.x, memory_top.unwrap_or(end.y)));
-                    // A curve rises half as far as its control point. Longer curves rise higher, so that they stay
-                    // apart.
+                    // A curve rises half as far as its control point, so it takes 65% to 100% of the space up to
+                    // `above`. Longer curves rise higher, so that they stay apart.
                     let rise = (to.y.min(from.y) - above) * (1.3 + 0.7 * (from.x - to.x).abs() / self.size.0);
                     let bend = Point::new(f64::midpoint(from.x, to.x), to.y.min(from.y) - rise);
                     self.catch_up_arrows.push((partition, [from, bend, to]));
@@ -167,8 +172,10 @@ impl Receipts {
     fn new(focus: Focus, rect: Rect, per_block: u64) -> Self {
         let acknowledged = focus.writes().acknowledged;
         let lost = focus.ledger().outcomes.lost;
-        // These counts cover all partitions and include deleted records, so they may need larger blocks.
+        // These counts cover all partitions and include deleted records, so the blocks may have to be larger for 150 of
+        // them to be enough.
         let per_block = per_block.max(records_per_block(acknowledged, 150));
+        // The producer's symbol is on the left, and a line of text at the top.
         let area = Rect::new(
             rect.x + 0.8 * rect.h,
             rect.y + LINE,
@@ -176,6 +183,7 @@ impl Receipts {
             rect.h - LINE - 4.0,
         );
         let block_count = acknowledged.div_ceil(per_block);
+        // The first 100 blocks keep their size as more arrive.
         let stack = Stack::fitting(area, block_count.max(100), LARGEST);
         let kept_blocks = block_count.saturating_sub(lost.div_ceil(per_block));
         let block = |number| RecordBlock {
@@ -205,7 +213,8 @@ fn frames(brokers: &[&BrokerView], area: Rect) -> Vec<Rect> {
 
     // A rack's frame needs space around its machines, and a line below them for its name.
     let has_racks = brokers.iter().any(|broker| broker.rack.is_some());
-    let (rack_padding, space_below) = if has_racks { (4.0, LINE) } else { (0.0, 4.0) };
+    let (rack_padding, space_below) = if has_racks { (RACK_PADDING, LINE) } else { (0.0, 4.0) };
+    // Rows that would be too low to read extend below `area` instead.
     let min_height = if rows > 1 { 190.0 } else { 100.0 };
     let width = area.w / columns as f64;
     let height = (area.h / rows as f64).max(min_height);
@@ -230,15 +239,16 @@ fn racks(brokers: &[&BrokerView], frames: &[Rect]) -> Vec<RackFrame> {
         .map(|broker| broker.rack.as_deref())
         .zip(frames)
         .collect();
+    // A frame that is not to the right of the one before begins a new row.
     let racks = placed.chunk_by(|(rack, frame), (next_rack, next_frame)| rack == next_rack && frame.x < next_frame.x);
     let frame = |machines: &[(Option<&str>, &Rect)]| {
         let (rack, first) = machines[0];
         let (_, last) = machines[machines.len() - 1];
-        let around = first.union(last).inset(-4.0);
+        let around = first.union(last).inset(-RACK_PADDING);
         Some(RackFrame {
             name: format!("rack {}", rack?),
             rect: Rect {
-                h: around.h + LINE - 4.0,
+                h: around.h + LINE - RACK_PADDING,
                 ..around
             },
         })
@@ -255,6 +265,7 @@ fn scale(
     layout: &MachineLayout,
     lanes: usize,
 ) -> MachineScale {
+    // The number of blocks that a lane must hold. More lanes are narrower, and hold fewer.
     let disk_blocks = if lanes <= 2 { 100 } else { 24 };
     let memory_blocks = disk_blocks / 2;
     let replicas = brokers
@@ -262,13 +273,15 @@ fn scale(
         .flat_map(|broker| partitions.iter().map(move |row| (*broker, row.index)));
     let block_sizes = replicas.filter_map(|(broker, partition)| {
         let replica = replica_of(&focus, broker.id, partition)?;
-        let [start, flushed, _, end] = log_boundaries(focus, broker, replica, layout.memory.is_some());
+        // `end` includes the records that a power cut has lost, while they are still drawn.
+        let [start, flushed, _log_end, end] = log_boundaries(focus, broker, replica, layout.memory.is_some());
         Some(records_per_block(end - start, disk_blocks).max(records_per_block(end - flushed, memory_blocks)))
     });
     let (disk, memory) = layout.lane(0, lanes);
     MachineScale {
         lanes,
         records_per_block: block_sizes.max().unwrap_or(1),
+        // Blocks have one size everywhere, so `memory_blocks` of them must fit in the memory and in half of the disk.
         stack: match memory {
             Some(memory) => Stack::fitting(
                 Rect {

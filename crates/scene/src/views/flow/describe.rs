@@ -97,6 +97,7 @@ pub(super) fn partition(row: &Row) -> String {
         row.partition.index,
         grouped(row.waiting)
     );
+    // The first cursor is the next offset that the shown group will process.
     match row.committed.zip(row.cursors[0]) {
         Some((committed, cursor)) if committed < cursor => {
             text += &format!(", {} processed but not committed", grouped(cursor - committed));
@@ -121,13 +122,14 @@ pub(super) fn partition(row: &Row) -> String {
 /// Makes records clickable if there is more to show: the attempts of named and failed records, or the content of records
 /// from real clients.
 fn add_record_hotspots(sheet: &mut Sheet) {
+    // Named records are those that a lesson step points at, or that the user follows.
     let named = sheet.drawing.tiles.iter().filter(|tile| tile.is_named());
     let named = named.filter_map(|tile| Some((record_of(tile)?, tile.rect)));
-    let is_live = sheet.run.is_live();
+    let has_real_clients = sheet.run.is_live();
     let stored = sheet
         .stored_records
         .iter()
-        .filter(|(record, _)| is_live || record.is_forwarded);
+        .filter(|(record, _)| has_real_clients || record.is_forwarded);
     let mut clickable: Vec<(RecordId, Rect)> = named.chain(stored.map(|(record, rect)| (record.id, *rect))).collect();
 
     // A record that is in several strips can be clicked in the lowest, which is the last on its way to the DLQ.

@@ -88,6 +88,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
 
     // Without a hash, show the rule that picks the partition instead. An empty chain keeps its line free.
     if chains.is_empty() {
+        // The first line is the rule, such as `no key: round-robin`. The second is an arrow and the partition.
         let lines = computation::lines(sheet.focus, &flow.view, None);
         let line = |index: usize| {
             lines
@@ -155,11 +156,13 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
         keys.push(subject);
     }
 
+    // The turns count from the start of the run.
     let turn = (sheet.age_ms(0) / EACH_MS) as usize;
     // A subject with very many keys has no route for each. The newest key of a turn then stays until the next.
     if keys.is_empty()
         && let Some(newest) = newest_key(flow)
     {
+        // `first` remembers the value from the first frame of this turn.
         let index = sheet.state.first(("explained key", turn), newest.index() as f64);
         keys.extend(sheet.focus.dictionary().key_at(index as usize));
     }
@@ -224,14 +227,14 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
         right = right.max(draw_chain(sheet, chain, line.inset((0.1 * pitch).floor()), &mut shapes));
     }
 
-    // A stem ties the calculation to the hash.
+    // A stem ties the calculation to the gate, which stands for the hash in the picture.
     let frame = Rect {
         w: (right + (0.1 * pitch).floor() - layout.hash.x).min(layout.hash.w),
         ..layout.hash
     };
     let x = layout.gate.centre().x;
     let stem = PathData::lines(&[(x, layout.gate.bottom() - 2.0), (x, frame.y)]);
-    // It would cross the rows of the side topics.
+    // The stem would cross the rows of the retry and dead-letter topics.
     if layout.side_rows.is_empty() {
         shapes.insert(0, Ink::Edge.stroke(1.5).path(stem));
     }

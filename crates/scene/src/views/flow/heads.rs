@@ -96,17 +96,19 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
         .map_or(0.0, |card| card.rect.right() + 2.0 * GAP);
     if flow.has_keys {
         let text = partitioner(sheet, flow);
-        let start = layout.gate.centre().x - sheet.text(0.0, 0.0, Ink::Faint, &text).width() / 2.0;
+        // The name of the partitioner is centred above the gate through which the keys pass.
+        let hash_left = layout.gate.centre().x - sheet.text(0.0, 0.0, Ink::Faint, &text).width() / 2.0;
         let keys = Head {
             leads: Some((ViewId::Keys, "Where any key goes, and your own keys")),
-            ..Head::new("keys", layout.keys.x, start - GAP, "Keys")
+            ..Head::new("keys", layout.keys.x, hash_left - GAP, "Keys")
         };
         keys.draw(sheet, layout.head, &mut shapes);
-        left = Head::new("hash", start, layout.cards.x, text).draw(sheet, layout.head, &mut shapes) + GAP;
+        left = Head::new("hash", hash_left, layout.cards.x, text).draw(sheet, layout.head, &mut shapes) + GAP;
     }
 
-    // The records that wait for `send()` take the place of the topic's heading.
+    // The group's heading gets at least five ems, even if its cards are narrower.
     let group_left = layout.cards.x.min(layout.cards.right() - 5.0 * sheet.font);
+    // The records that wait for `send()` take the place of the topic's heading.
     if flow.send_backlog() == 0 {
         let kind = if flow.is_close_up && flow.view.partitions.len() == 1 {
             "Log"
@@ -163,6 +165,7 @@ fn draw_symptom(sheet: &mut Sheet, flow: &Flow, left: Point, width: f64) {
     };
     if let Some(mark) = flow.symptoms.iter().find(has_no_shape).map(SymptomMark::from) {
         let badge = mark.badge_within(width, sheet.font);
+        // A badge that is too wide moves to the left, and one that would cross the top edge moves down.
         let left = Point::new(
             left.x + (width - badge.width()).min(0.0),
             left.y.max(badge.frame(left).h / 2.0),

@@ -132,6 +132,7 @@ impl Layout {
         let around_rows = 2.0 * margin + head_height + hash_height;
         let min_side_pitch = 2.0 * sheet.font;
         let sides_height = parts.side_topics as f64 * min_side_pitch;
+        // There is always space for three rows of partitions.
         let min_height = flow.view.partitions.len().min(3) as f64 * min_pitch(sheet) + sides_height;
         let rows_height = (height - around_rows).max(min_height);
         sheet.grow_to(around_rows + rows_height);
@@ -145,6 +146,7 @@ impl Layout {
         let main_height = pitches[..main_rows].iter().sum();
 
         let mut layout = Self::columns(sheet, flow, parts, &spacing, head, main_height);
+        // The output column also reaches down beside the side topics.
         layout.output.h += pitches[main_rows..].iter().sum::<f64>();
         layout.hash = Rect::new(
             spacing.margin,
@@ -181,6 +183,7 @@ impl Layout {
         let font = sheet.font;
         let column = |left: f64, right: f64| Rect::new(left, head.bottom(), right - left, height);
 
+        // The rail, right of the consumers, takes failed records down to the retry topics and the DLQ.
         let rail = if parts.side_topics == 0 { 0.0 } else { spacing.rail };
         let right = width - spacing.margin;
         let output = column(right - if parts.has_output { Output::width(sheet) } else { 0.0 }, right);
@@ -194,6 +197,7 @@ impl Layout {
         };
         let cards = column(output.x - rail - card_width, output.x - rail);
 
+        // The gate stands for the hash, between the keys and the partitions' names.
         let (keys, gate, names_x) = if flow.has_keys {
             let keys_width = sources::names_width(sheet, flow).min(spacing.max_keys_share * width);
             // Keys that stand close together fan out gracefully.
@@ -274,6 +278,8 @@ fn pitches(sheet: &Sheet, chosen: &[ChosenRow], has_overview: bool, side_topics:
     let count = chosen.len() + usize::from(has_overview) + side_topics;
     let is_tight = free / (count as f64) < comfortable_pitch(sheet);
     let large_weight = if is_tight { TIGHT_WEIGHT } else { 1.0 };
+    // A weight is a multiple of the height of a plain row. A row matters if it is highlighted, or has a symptom that
+    // most others lack.
     let weight = |row: &ChosenRow| {
         if !row.matters {
             1.0

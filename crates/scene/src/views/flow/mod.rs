@@ -67,6 +67,7 @@ impl<'r> Flow<'r> {
     fn new(sheet: &Sheet<'r>, topic: TopicId) -> Self {
         let shown = sheet.shown;
         let focus = sheet.focus;
+        // `shown.view` may be that of a retry topic's group, but this picture needs the run's own group.
         let view = shown.own_view(sheet.run);
         let share_group = chosen_share_group(sheet);
         // A close-up of the brokers says nothing about how to draw this view.
@@ -84,9 +85,11 @@ impl<'r> Flow<'r> {
                 .map_or(Party::Group(focus.group), |(party, _)| *party),
         }];
         // The other groups that read the topic get cursors too, if the picture is small enough.
+        // A lesson step that restricts the details leaves them out, unless it is a close-up.
         let has_space = view.partitions.len() <= MAX_PARTITIONS_FOR_GROUPS && focus.groups().count() <= MAX_GROUPS;
         if has_space && share_group.is_none() && (is_close_up || sheet.style.details.is_free()) {
             let others = focus.groups().filter(|other| other.group != focus.group);
+            // A group needs consumers: simulated ones, or real clients that have connected.
             let running = others.filter(|other| other.own_apps().next().is_some() || other.is_real_group());
             groups.extend(running.map(|other| Group {
                 focus: other,
@@ -132,12 +135,14 @@ fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
 
 /// Draws the view *Flow*.
 pub(super) fn draw(sheet: &mut Sheet) {
+    // Use large text, and let each record travel if the rate is low enough.
     sheet.focus_on_logs();
     let topic = match sheet.focus.topic_id() {
         Some(topic) if !sheet.shown.view.partitions.is_empty() => topic,
         _ => return sheet.nothing_to_show("The topic does not exist."),
     };
     let flow = Flow::new(sheet, topic);
+    // Choose the records that get a name, and the keys that are highlighted.
     names::choose(sheet, &flow);
     sheet.max_dots = MAX_DOTS;
     sheet.lists_keys = flow.has_keys;
@@ -145,6 +150,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     // The optional parts determine the columns, and the space limits the rows.
     let output = Output::new(sheet, &flow);
     let side_topics = retries::side_topics(sheet, &flow);
+    // A chain is one line that shows how a key leads to its partition.
     let chains = hash::chains(sheet, &flow);
     let parts = Parts {
         has_output: output.is_some(),

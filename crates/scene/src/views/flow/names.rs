@@ -79,6 +79,7 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
         let since_us = control_used_us.or(sheet.style.clip_start_us);
         let since_us = since_us.unwrap_or(sheet.now.saturating_sub(RECENT_US));
         let recent = flow.traffic.named.all().iter().rev();
+        // Name the records that are not handled yet or were sent lately, if they have a text value and no name.
         let recent = recent
             .filter(|record| record.handled.is_none() || record.sent_us >= since_us)
             .filter(|record| !is_skipped(flow, record) && names.iter().all(|(id, _)| *id != record.id))
@@ -88,7 +89,8 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
         names.extend(recent);
     }
 
-    // A followed record sets off before the run knows its value, and a wrong answer has none of the step's labels.
+    // A followed record takes its label from its leg, the part of its way that is animated. It sets off before the run
+    // knows its value, and a wrong answer has none of the step's labels.
     for leg in sheet.legs() {
         let is_pointed_at = !of_step.is_empty() && control_used_us.is_none();
         if (leg.time.end > sheet.now || is_pointed_at) && names.iter().all(|(id, _)| *id != leg.record) {

@@ -133,6 +133,7 @@ pub(crate) fn of_members(history: &ChartHistory, axis: &Axis, top: f64) -> Vec<C
             let spans = history.spans.iter();
             let spans = spans.filter(|span| (span.consumer, span.partition) == (member.consumer, *partition));
             let name = name_of(history, *partition);
+            // Each bar has the colour and the name of its partition.
             row(&mut bars, spans, axis, (row_y, height), |_| {
                 (partition.index, name.to_owned())
             });
@@ -142,24 +143,27 @@ pub(crate) fn of_members(history: &ChartHistory, axis: &Axis, top: f64) -> Vec<C
         let mut notes = Vec::new();
         notes.extend(member.instance.clone());
         // For a member that is not working, the symptom would only repeat its state.
-        let mark = if member.does == MemberActivity::Working {
+        let symptom = if member.does == MemberActivity::Working {
             member.mark.clone()
         } else {
             None
         };
+        // A symptom replaces the plain state of a working member.
         let (working, _) = member_state(MemberActivity::Working);
-        if mark.is_none() || member.state != working {
+        if symptom.is_none() || member.state != working {
             notes.push(member.state.clone());
         }
 
-        let lines = notes.len() + usize::from(mark.is_some());
+        let lines = notes.len() + usize::from(symptom.is_some());
+        // The lane fits its bars and its text: `NAME` has room for the name and one line, and each further line takes
+        // 12 pixels.
         let h = (ABOVE_BARS + f64::from(rows) * (height + ROW_GAP)).max(NAME + 12.0 * (lines as f64 - 1.0));
         let lane = ChartLane {
             id: format!("c{}", member.consumer),
             consumer: Some(member.consumer),
             title: format!("consumer {}", member.consumer),
             notes,
-            mark,
+            mark: symptom,
             does: Some(member.does),
             is_crashed: member.is_crashed,
             y,
@@ -199,6 +203,7 @@ pub(crate) fn of_partitions(history: &ChartHistory, axis: &Axis, top: f64) -> Ve
 
         for (index, spans) in rows.iter().enumerate() {
             let row_y = y + index as f64 * (height + ROW_GAP);
+            // Consumers count from 1, and colours from 0.
             let ink_and_name =
                 |span: &OwnershipSpan| (u16::from(span.consumer).wrapping_sub(1), format!("c{}", span.consumer));
             row(&mut bars, spans.iter().copied(), axis, (row_y, height), ink_and_name);

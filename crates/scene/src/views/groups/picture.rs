@@ -73,6 +73,7 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
             Ink::Text.text(line(7.0, &label.first)),
             Ink::Soft.text(line(21.0, &label.second)),
         ]);
+        // The label takes the clicks in place of the band.
         bounds = Rect { h: ROW, ..frame };
     }
     let id = format!("rebalance-{}", sheet.drawing.hotspots.len());

@@ -50,14 +50,14 @@ impl GroupsScene {
             topic: focus.topic_id(),
         };
         let chart = ChartHistory::from_run(run, view, symptoms, ChartWindow::default());
-        let is_of_topic = group.id == focus.group().name();
+        let reads_shown_topic = group.id == focus.group().name();
         Self {
             mark: SymptomMark::from_worst(symptoms),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
             metrics: head::metrics(group, history, run, &chart.partitions, view.now_us),
-            offsets: is_of_topic.then(|| described::offsets(group, topic)),
+            offsets: reads_shown_topic.then(|| described::offsets(group, topic)),
             lags: described::lags(group),
-            members: if is_of_topic {
+            members: if reads_shown_topic {
                 described::members(group, topic)
             } else {
                 members_elsewhere(group, &chart, &naming)
@@ -87,6 +87,7 @@ fn members_elsewhere(group: &GroupView, history: &ChartHistory, naming: &Labels)
 /// Builds the member `consumer` of the chart, without its symptom. `view` is `None` if the snapshot does not have it.
 fn chart_member(consumer: u8, activity: MemberActivity, view: Option<&ConsumerView>, group: &GroupView) -> ChartMember {
     let member = group.member_list.iter().find(|member| member.consumer == consumer);
+    // A notice about the process, such as a crash, replaces the name of the member's activity. Joining does not.
     let status = view
         .map(ProcessStatus::from_consumer)
         .filter(|status| !matches!(status, ProcessStatus::Joining(_)));
@@ -217,6 +218,7 @@ impl ChartHistory {
         let mut rows = Vec::new();
         let mut spans: Vec<OwnershipSpan> = Vec::new();
         for span in history.spans() {
+            // Both lists stay sorted and free of duplicates.
             insert(&mut partitions, span.partition);
             insert(&mut rows, (span.consumer, span.partition));
             let until_us = if span.end == SpanEnd::Open {
@@ -241,6 +243,7 @@ impl ChartHistory {
         Self {
             now_us,
             window,
+            // `from_run` fills in the protocol and the marks.
             is_modern: false,
             partitions: partitions
                 .into_iter()

@@ -89,44 +89,47 @@ fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<
     let line = placed.rect;
     let count = placed.line.count;
     let palette = &sheet.shown.palette;
-    let is_quiet = sheet.is_quiet(placed.key);
+    // A key is dimmed while other keys are highlighted.
+    let is_dimmed = sheet.is_quiet(placed.key);
     let is_partial = count < total;
 
     let mut path = PathData::default();
     let unit_cell = bars.part(line, 0, 1);
+    // Each record is a cell of its own if a cell is wide enough to be seen as one.
     if unit_cell.w >= 7.0 {
         (0..count).for_each(|index| path.add_record(bars.part(line, index, index + 1).inset(1.0)));
     } else {
         path.add_box(bars.part(line, 0, count), 2.0);
     }
     let colour = Ink::without_letters(palette.colour(placed.key));
-    let mut shapes = vec![colour.fill().faded(if is_quiet { 0.45 } else { 1.0 }).path(path)];
+    let mut shapes = vec![colour.fill().faded(if is_dimmed { 0.45 } else { 1.0 }).path(path)];
 
+    // From left to right, the line has the key's name, the bar, the count, and a tick or a cross.
     let y = line.centre().y;
     let font = sheet.font.min(line.h).max(sheet.min_font);
     let radius = (0.4 * line.h).min(0.035 * line.w).max(6.0);
     let symbol_centre = Point::new(line.right() - radius, y);
-    if is_partial && !is_quiet {
+    if is_partial && !is_dimmed {
         let missing = bars.part(line, count, total).inset(1.0_f64.min(unit_cell.w / 4.0));
         shapes.extend([
             Ink::Bad.fill().faded(0.1).rect(missing, 4.0),
             Ink::Bad.stroke(1.5).dashed().rect(missing, 4.0),
         ]);
         shapes.extend(cross_symbol(symbol_centre, radius, Ink::Bad));
-    } else if !is_quiet {
+    } else if !is_dimmed {
         shapes.extend(tick_symbol(symbol_centre, radius));
     }
 
-    let ink = if is_quiet { Ink::Soft } else { Ink::Text };
-    let name = text_at(unit_cell.x - 6.0, y, font, palette.text(placed.key)).strong_if(!is_quiet);
+    let ink = if is_dimmed { Ink::Soft } else { Ink::Text };
+    let name = text_at(unit_cell.x - 6.0, y, font, palette.text(placed.key)).strong_if(!is_dimmed);
     shapes.push(ink.text(name.end().fit(unit_cell.x - line.x - 6.0)));
-    let x = bars.part(line, 0, if is_quiet { count } else { total }).right() + 5.0;
-    let count_text = if is_partial && !is_quiet {
+    let x = bars.part(line, 0, if is_dimmed { count } else { total }).right() + 5.0;
+    let count_text = if is_partial && !is_dimmed {
         format!("{count} of {total}")
     } else {
         count.to_string()
     };
-    let number = |text: String| text_at(x, y, font, text).strong_if(!is_quiet);
+    let number = |text: String| text_at(x, y, font, text).strong_if(!is_dimmed);
     shapes.push(ink.text(number(count_text).or(number(compact_down(count)), symbol_centre.x - radius - x)));
     shapes
 }

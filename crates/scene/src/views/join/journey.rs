@@ -74,6 +74,8 @@ type Seen = ShortMap<(bool, RecordId), Sightings>;
 
 impl Journeys {
     pub(super) fn new(sheet: &Sheet, topology: &Topology) -> Self {
+        // Collects the stops of each record, keyed by whether it is a row of the table, and by its id. A record that is
+        // processed in the origin topic goes on to the repartition, and any other ends at its task.
         let mut seen = Seen::new();
         for (role, topic) in topology.topics() {
             read_logs(&mut seen, role, topic);
@@ -93,6 +95,7 @@ impl Journeys {
 
         let rate: u64 = topology.topics().map(|(_, topic)| u64::from(topic.rate())).sum();
         let animated_leg_us = (LEG_US * sheet.speed) as Micros;
+        // At a high rate, records are not animated, and appear at their stops at once.
         let leg_us = if rate as f64 * sheet.speed > MAX_PER_S {
             0
         } else {

@@ -29,10 +29,13 @@ pub(super) fn lay_out<'w>(
 ) -> Vec<Lane<'w>> {
     let mut lanes = Vec::new();
     for (role, topic) in topology.topics() {
+        // Each partition is drawn from its leader's log, or without a leader from the longest one.
         for (index, replica) in (0..).zip(topic.longest_logs()) {
             let Some(bounds) = layout.strip(role, index) else { break };
             let log = replica.log();
             let stop = Stop::Lane(role, index);
+            // Returns the offset of the first recent record whose journey, its way through the picture, is wanted, or
+            // else the log's end.
             let first_offset = |is_wanted: &dyn Fn(&Journey) -> bool| {
                 let journey = |record: &StoredRecord| journeys.of(role == TopicRole::Table, record.id);
                 let found = newest(log).find(|record| journey(record).is_some_and(is_wanted));

@@ -31,6 +31,8 @@ pub(super) struct JoinLayout {
 }
 
 impl JoinLayout {
+    /// Divides the sheet into columns, and into one horizontal band for each task that fits. Makes the sheet taller
+    /// if it is too short for the minimum number of bands.
     pub(super) fn new(sheet: &mut Sheet, topology: &Topology) -> Self {
         let heading_height = if sheet.size.1 > 400.0 {
             2.0 * sheet.font
@@ -62,10 +64,12 @@ impl JoinLayout {
         } else {
             [0.3, 0.0, 0.0]
         };
+        // From left to right. The repartition and the table get no width if the topology has none.
         let shares = [
             fan, before[0], before[1], lane, link, card, after[0], after[1], after[2],
         ];
         let unit = body.w / shares.iter().sum::<f64>();
+        // Each column is its left edge and its width.
         let mut columns = [(0.0, 0.0); 9];
         let mut x = body.x;
         for (column, share) in columns.iter_mut().zip(shares) {
@@ -87,6 +91,7 @@ impl JoinLayout {
             topics: topics.collect(),
             card,
             tasks,
+            // The centre and the side length of the symbol.
             repartition: (cross.0 + cross.1 / 2.0, (0.36 * cross.1).min(64.0)),
             tile: (0.24 * height / f64::from(tasks.max(3)))
                 .min(0.42 * input.1)
@@ -120,6 +125,7 @@ impl JoinLayout {
     /// task.
     pub(super) fn bounds(&self, stop: Stop) -> Option<Rect> {
         match stop {
+            // A topic's producer is a point on the picture's edge: on the right for the table, otherwise on the left.
             Stop::Source(role) => {
                 let x = if role == TopicRole::Table {
                     self.body.right()

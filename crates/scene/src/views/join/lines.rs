@@ -53,6 +53,8 @@ pub(super) fn lines<'j>(store: Option<&StateStore>, state: LineKind, processed: 
     for (journey, has_arrived) in processed.iter().copied() {
         let Some(kind) = kind_of(journey) else { continue };
         let key = journey.id.0;
+        // A table row or a counted record has changed the store. Take that back until it arrives, unless an earlier row
+        // of its key is already shown.
         if journey.is_row || kind == LineKind::Count {
             match lines.get_mut(&(kind, key)) {
                 Some(line) if has_arrived && journey.is_row => line.row = Some(journey),
@@ -67,6 +69,7 @@ pub(super) fn lines<'j>(store: Option<&StateStore>, state: LineKind, processed: 
             line.record = Some(journey);
         }
         if has_arrived && kind == LineKind::Row {
+            // The key has found its row now, so its earlier miss is no longer shown.
             lines.remove(&(LineKind::Miss, key));
         }
     }

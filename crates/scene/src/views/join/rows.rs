@@ -18,6 +18,8 @@ pub(super) struct LineLayout {
 }
 
 impl LineLayout {
+    /// Divides a line into a symbol, the record and the table row, from left to right. On a narrow line the record
+    /// gives up space to the row.
     pub(super) fn new(line: Rect) -> Self {
         let symbol = (0.62 * line.h).clamp(13.0, 0.12 * line.w.max(110.0));
         let rest = line.w - symbol - 10.0;
@@ -54,7 +56,8 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
         sheet.layer(format!("rows-{}", task.index), shapes);
     }
 
-    // Connect at most two records that have found no row to that row in another task.
+    // Connect at most two records that have found no row to that row in another task. Skip the keys that are dimmed
+    // (quiet), and rows that are still on their way (count 0).
     let misses = tasks.iter().flat_map(|task| &task.lines);
     let misses = misses.filter(|miss| miss.kind == LineKind::Miss && miss.line.record.is_some());
     let pairs = misses.filter(|miss| !sheet.is_quiet(miss.key)).filter_map(|miss| {
@@ -84,6 +87,8 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
     match (placed.kind, line.record) {
+        // A table row shows once it, or a record that was joined with it, has arrived at the task. Such a record gets a
+        // tick.
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
             shapes.push(colour.fill().record(row));
             shapes.push(Ink::OnKey.text(label(reading(sheet, placed.key, line.row))));

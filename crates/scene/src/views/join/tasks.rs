@@ -47,7 +47,7 @@ impl<'j> Task<'j> {
 
 /// The tasks that are drawn.
 pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
-    let state = if scene.topology.table.is_some() {
+    let stored_kind = if scene.topology.table.is_some() {
         LineKind::Row
     } else {
         LineKind::Count
@@ -62,18 +62,20 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
         } else {
             Vec::new()
         };
-        let mut task_lines: Vec<_> = lines(store, state, &processed).into_iter().collect();
+        let mut task_lines: Vec<_> = lines(store, stored_kind, &processed).into_iter().collect();
 
         let top = sheet.font + (0.06 * rect.h).clamp(5.0, 12.0);
         let margin = (0.03 * rect.w).min(12.0);
         let bounds = Rect::new(rect.x + margin, rect.y + top, rect.w - 2.0 * margin, rect.h - top - 2.0);
 
-        // Keep the most interesting lines that fit, and then restore their order, so that they do not jump.
+        // Keep the most interesting lines that fit, and then restore their order, so that they do not jump. Highlighted
+        // keys come first, then lines with a stream record, and among those the ones that found no row.
         sort_by_key(&mut task_lines, |((kind, key), line)| {
             (sheet.is_quiet(*key), line.record.is_none(), *kind != LineKind::Miss)
         });
         task_lines.truncate(((bounds.h / MIN_LINE_HEIGHT) as usize).clamp(1, 8));
         sort_by_key(&mut task_lines, |(id, _)| *id);
+        // A line takes at most a third of the card, and the gaps shrink to leave space for its text.
         let height = (bounds.h / task_lines.len().max(3) as f64).clamp(MIN_LINE_HEIGHT, MAX_LINE_HEIGHT);
         let gap = (0.2 * height).min(height - sheet.min_font - 2.0).max(1.5);
         let placed = task_lines
@@ -140,6 +142,8 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
     counts::draw(sheet, app, tasks);
 }
 
+/// Draws the card of a task. `is_refused` says that the application has refused its topics, so that a task without a
+/// consumer is drawn as down.
 fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     let rect = task.rect;
     let font = sheet.font;
@@ -158,14 +162,17 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     };
     let radius = 0.56 * font;
     shapes.extend(ConsumerSymbol::new(status).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
-    let left = 13.0 + 2.0 * radius;
-    let title = text_at(rect.x + left, y, font, &name).strong().fit(rect.w - left - 6.0);
+    let indent = 13.0 + 2.0 * radius;
+    let title = text_at(rect.x + indent, y, font, &name)
+        .strong()
+        .fit(rect.w - indent - 6.0);
     let keys = counted(task.keys as u64, if is_join { "row" } else { "count" });
+    // If not all keys of the state store have a line, the heading counts the others, as in `+3`.
     let is_stored = |line: &&PlacedLine| matches!(line.kind, LineKind::Row | LineKind::Count);
     let drawn = task.lines.iter().filter(is_stored).count();
     if drawn < task.keys {
         let more = text_at(rect.right() - 10.0, y, font, format!("+{}", task.keys - drawn)).end();
-        shapes.push(Ink::Soft.text(more.fit(rect.w - left - 16.0 - title.width())));
+        shapes.push(Ink::Soft.text(more.fit(rect.w - indent - 16.0 - title.width())));
     }
     shapes.push(Ink::Text.text(title));
     sheet.layer(format!("task-{}", task.index), shapes);

@@ -16,6 +16,8 @@ pub(super) fn is_named(sheet: &Sheet, journey: &Journey) -> bool {
     !journey.is_row && sheet.named.iter().any(|(id, _)| *id == journey.id)
 }
 
+/// Draws an edge into each partition and out of it. An edge is wider the more records are moving along it, and dashed
+/// if there are none.
 pub(super) fn draw_edges(sheet: &mut Sheet, scene: &Scene) {
     let traffic = scene.journeys.traffic();
     let mut shapes = Vec::new();
@@ -25,6 +27,7 @@ pub(super) fn draw_edges(sheet: &mut Sheet, scene: &Scene) {
             _ => Stop::Source(role),
         };
         for index in 0..scene.layout.lanes(role) {
+            // The repartition step reads the origin topic, and writes the input topic.
             let to = if role == TopicRole::Origin {
                 Stop::Repartition
             } else {
@@ -50,7 +53,9 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
     }
     if let Some((app, rect)) = scene.topology.repartition.zip(scene.layout.bounds(Stop::Repartition)) {
         let name = app.group().name();
-        sheet.layer("repartition", [card(rect, false, None), vec![crossing(rect)]].concat());
+        let (is_down, symptom) = (false, None);
+        let shapes = [card(rect, is_down, symptom), vec![crossing(rect)]].concat();
+        sheet.layer("repartition", shapes);
         let from = &app.topic().name;
         let to = &scene.topology.app.topic().name;
         let description = format!("{name} writes each record of {from} to {to}, by its key.");
@@ -72,6 +77,7 @@ fn crossing(rect: Rect) -> Shape {
     Ink::Text.stroke((0.045 * rect.w).max(1.4)).path(path)
 }
 
+/// Draws the frame of a topic, with its name and a label for each partition that is shown.
 fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, frame: Rect) {
     let name = &topic.topic().name;
     let all = partitions(topic);
@@ -99,6 +105,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     } else {
         counted(all.into(), "partition")
     };
+    // The heading may be a little wider than the frame.
     let max_width = frame.w + if sheet.is_narrow() { 40.0 } else { 50.0 };
     shapes.extend(heading(sheet, scene, (frame.centre().x, max_width), name, &count));
     sheet.layer(format!("topic-{role:?}"), shapes);
@@ -118,6 +125,7 @@ pub(super) fn heading(sheet: &Sheet, scene: &Scene, column: (f64, f64), name: &s
             .strong_if(is_name)
             .middle()
             .fit(width);
+        // Centre the text above the column, but keep it inside the picture.
         let half = label.width() / 2.0 + 1.0;
         let label = label.at(centre_x.min(sheet.size.0 - half).max(half), y);
         if is_name { Ink::Text } else { Ink::Soft }.text(label)

@@ -45,7 +45,7 @@ impl<'w> Topology<'w> {
             stream.operation == StreamOperation::Join && stream.table == app.topic().name
         };
         let inputs = || all().filter(|app| app.group == group);
-        // Of several streams, prefer the topic that is shown.
+        // Of several streams, prefer the topic that is shown (`false` sorts first).
         let app = inputs()
             .filter(|app| !is_table(app))
             .min_by_key(|app| app.topic != shown.topic)?;

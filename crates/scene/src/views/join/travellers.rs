@@ -15,21 +15,22 @@ use partitura_engine::base::ShortMap;
 /// The maximum number of records drawn in flight at once, not counting highlighted records.
 const MAX: usize = 40;
 
+/// Draws each record that travels, rests in a task or is pointed at, at its place on its latest leg.
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
     let bars = CountScale::new(scene.topology.app, tasks);
-    let mut remaining = MAX;
+    let mut travellers_left = MAX;
     for journey in &scene.journeys.all {
         let Some(&(from, to, progress)) = scene.journeys.legs(journey).last() else {
             continue;
         };
         let mut lines = tasks.iter().flat_map(|task| &task.lines);
         let rests_in_task = lines.any(|placed| placed.line.record.is_some_and(|own| std::ptr::eq(own, journey)));
-        let travels = !scene.journeys.is_at_rest(journey) && remaining > 0;
+        let travels = !scene.journeys.is_at_rest(journey) && travellers_left > 0;
         if !(rests_in_task || travels || is_named(sheet, journey)) {
             continue;
         }
         if travels {
-            remaining -= 1;
+            travellers_left -= 1;
         }
 
         let [start, end] = [from, to].map(|stop| bounds_at(scene, tasks, bars, journey, stop));
@@ -87,7 +88,9 @@ fn bounds_at(scene: &Scene, tasks: &[Task], bars: CountScale, journey: &Journey,
             };
             let count = placed.line.count;
             Some(match placed.kind {
+                // The record lands on the next unit of the bar that shows its count.
                 LineKind::Count => small(bars.part(placed.rect, count, count + 1).centre()),
+                // A line of a join has one place for the table's row, and one for the stream's record.
                 _ if journey.is_row => LineLayout::new(placed.rect).row,
                 _ => LineLayout::new(placed.rect).record,
             })
@@ -102,6 +105,7 @@ pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
     let featured_keys = sheet.shown.palette.highlighted_keys();
     let is_highlighted = |journey: &&Journey| {
         let key = journey.id.0;
+        // A simplified picture has trails for its highlighted keys, unless others are pointed at, which dims them.
         let is_featured = !sheet.is_quiet(key) && sheet.style.is_simplified && featured_keys.contains(&key);
         is_featured || is_named(sheet, journey)
     };
@@ -111,6 +115,7 @@ pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
             *furthest = furthest.max(progress);
         }
     }
+    // An edge counts as taken once a record is more than halfway along it.
     taken.retain(|_, progress| *progress > 0.5);
 
     let trail = |((key, from, to), _)| {

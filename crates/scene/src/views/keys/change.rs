@@ -46,6 +46,7 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) ->
     let moved = moved(keys, from, to);
     let key_count = keys.len() as u64;
     let total_weight = keys.total().weight.max(1);
+    // A row for a key that moves. `part` formats a share, and its flag keeps a tiny one from being shown as zero.
     let row = |(rank, key): (usize, KeyIndex)| {
         let before = keys.partition(key, from);
         let after = keys.partition(key, to);

@@ -106,6 +106,7 @@ pub fn metrics(
         .collect();
 
     let top = keys.top(MAX_SEARCHED_KEYS);
+    // Each partition's row names its heaviest keys, up to `NAMED`.
     for (rank, key) in top.iter().enumerate() {
         for partition in partitions_of_key(*key) {
             if let Some(row) = rows.get_mut(partition as usize).filter(|row| row.tiles.len() < NAMED) {
@@ -129,6 +130,7 @@ pub fn metrics(
     let busiest = shares.busiest().filter(|(_, share)| share.tally.weight > 0);
     LoadMetrics {
         rows,
+        // The length of the bar of a fair share, in percent.
         fair_at: (total_weight * 100 / partition_count / full_bar_weight) as u64,
         fair: percent_exact((1000 / partition_count) as u64),
         top: top.iter().take(LISTED).enumerate().map(top_key).collect(),
@@ -148,6 +150,7 @@ pub fn metrics(
     }
 }
 
+/// Builds the row of a partition, without its keys. A partition with `full_bar_weight` gets a bar of 100 %.
 fn row(
     share: &partitura_keys::PartitionShare,
     total_weight: u128,
@@ -155,6 +158,7 @@ fn row(
     full_bar_weight: u128,
 ) -> PartitionLoad {
     let weight = share.tally.weight;
+    // The partition's load relative to an even split, where 1000 is exactly a fair share.
     let over_fair_permille = (weight * 1000 * partition_count / total_weight) as u64;
     let mut over_text = String::from("×");
     over_text.push_str(&ratio_rounded(over_fair_permille));

@@ -96,7 +96,8 @@ fn note(key: &str, partitioner: &str) -> Option<String> {
     }
 }
 
-/// The weights of `count` keys for a value of the setting `keys`, as in the engine's sampler.
+/// The weights of `count` keys for a value of the setting `keys`, such as `zipf:1.5` or `hot:60`, as in the engine's
+/// sampler. `own` lists the weights for the value `weights`, as in `3,1`.
 fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
     let (name, argument) = distribution.split_once(':').unwrap_or((distribution, ""));
     let ranks = 1..=count as Weight;
@@ -109,6 +110,8 @@ fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
                 "1.5" => 3,
                 _ => 4,
             };
+            // This is fixed-point arithmetic: the shift under the root keeps 16 binary places. It scales all weights
+            // alike.
             let weight = |rank: Weight| (ONE << 32) / (rank.pow(halves) << 32).isqrt().max(1);
             ranks.map(weight).collect()
         }

@@ -25,6 +25,7 @@ pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static Setti
         let class = NamedPartitioner::all().find(|class| class.by_key.hash() == Some(hash.key_hash()));
         settings.extend(class.map(|class| (Setting::PARTITIONER_CLASS, class.name.to_owned())));
     }
+    // `within` clamps a number to the setting's limits.
     if let Some(rate) = made.rows_per_s {
         settings.push((Setting::RATE, within(Setting::RATE, rate)));
     }

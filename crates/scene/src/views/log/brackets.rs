@@ -94,7 +94,7 @@ pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> V
         }
     }
 
-    // Each bracket goes into the lowest level that is free where it starts.
+    // Each bracket goes into the lowest level that is free where it starts, and is left out if there is none.
     let mut level_ends = [0; LEVELS];
     brackets.retain_mut(|bracket| {
         // An open transaction reaches to the end of the log.

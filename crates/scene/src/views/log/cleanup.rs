@@ -123,6 +123,7 @@ impl<'a> Cleanup<'a> {
         let log = self.replica.log();
         let config = log.config();
         let segment = &log.segments()[index];
+        // `due` is the number of segments that the next retention check deletes.
         if index < self.due {
             let label = if self.waits_for_upload(index) {
                 "not copied"
@@ -148,6 +149,7 @@ impl<'a> Cleanup<'a> {
             None
         };
         let left_us = expires_at.map(|at| (at - self.now.cast_signed()).max(0).cast_unsigned());
+        // The limits are a time and a size. `share_left` is the fraction of that time that the segment has left.
         let [retention_us, _] = config.disk_limits();
         let share_left = left_us
             .zip(retention_us)
@@ -174,10 +176,11 @@ impl<'a> Cleanup<'a> {
     /// Describes what retention or the cleaner does to the log next. Returns an empty string if nothing is due soon.
     pub(crate) fn next(&self) -> String {
         let log = self.replica.log();
+        // `due` is the number of segments that the next retention check deletes.
         if self.due > 0 && self.waits_for_upload(0) {
             return "A segment stays until it is copied.".to_owned();
         }
-        // The frames say which segments leave the disk. No record is deleted.
+        // With tiered storage, no record is deleted, and the segments' own labels say which leave the disk.
         if log.config().is_copy_enabled() {
             return String::new();
         }

@@ -18,6 +18,7 @@ pub const HEADS: [&str; 4] = [
 /// Returns the rows of the table of files, with the columns of [`HEADS`]: one for each segment that has its own frame
 /// in the picture.
 pub fn rows(log: &Log) -> Vec<[String; 4]> {
+    // Only the frames are needed, so the content of the columns does not matter.
     let strip = LogStrip::from_log(log, &|_| ColumnContent::More);
     let own_frames = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
     let row = |index: usize| {

@@ -53,6 +53,7 @@ pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<
         let created = entry.batch.create_time_at(index);
         let sent_us = entry.batch.sent_us(index);
         let expires_at = timestamp.saturating_add_unsigned(retention_us);
+        // A skewed timestamp can lie in the future, or be so old that the record had expired when it was sent.
         let is_future = timestamp > (now + TOLERANCE_US).cast_signed();
         let is_past = expires_at < sent_us.cast_signed();
         Some(Lifetime {

@@ -83,7 +83,8 @@ impl GroupReadProgress {
         let owned = members
             .flat_map(|member| &member.owned)
             .find(|owned| owned.partition == id.index);
-        // Without a position, the group stands where its lag is counted from.
+        // Without a position, the group stands where its lag is counted from: at its committed offset, or else where
+        // `auto.offset.reset` has put it.
         let start = focus.lag_start(&group.id, id, partition.committed);
         let position = owned.map_or(start, |owned| owned.processed.max(start));
 
@@ -104,6 +105,7 @@ impl GroupReadProgress {
         });
         Some(Self {
             group: group.id.clone(),
+            // The isolation level matters only with transactions, and is unknown for a group of real clients.
             level: match focus.transactions().next() {
                 None => "",
                 Some(_) if focus.is_real_group() => "",
@@ -111,9 +113,11 @@ impl GroupReadProgress {
                 Some(_) => "read_uncommitted",
             },
             owner: partition.owner,
+            // `true` says that the owner has a partition, namely this one.
             status: owner.map_or(ConsumerStatus::Spare, |owner| {
                 ProcessStatus::from_consumer(owner).consumer_status(true)
             }),
+            // The number of columns before the position.
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(is_processed).collect(),
             skipped: (0..strip.columns.len()).filter(is_skipped).collect(),

@@ -128,7 +128,7 @@ impl LogStrip {
     ) -> Self {
         let mut groups: Vec<Range<usize>> = (0..count).map(|index| index..index + 1).collect();
         if count > FRAMES {
-            // The two oldest segments and the newest ones keep their own frames.
+            // The two oldest segments and the `FRAMES - 3` newest keep their own frames. The rest share one.
             let middle = 2..count + 3 - FRAMES;
             groups.splice(middle.clone(), Some(middle));
         }
@@ -145,11 +145,12 @@ impl LogStrip {
             .chain(groups.into_iter().map(span))
             .collect();
 
-        // The newest segments get the space first.
+        // Each frame has at least `NARROWEST` columns. The newest segments get the spare ones first.
         let mut spare_columns = COLUMNS - groups.len() * NARROWEST;
         let mut parts = Vec::new();
         for (offsets, segments) in groups.into_iter().rev() {
             let end = offsets.end;
+            // A frame without segments is either deleted, or freed locally and only in the remote store.
             let is_freed = segments.is_empty() && offsets.end > start;
             let mut columns = match segments.len() {
                 0 if !is_freed => vec![column(offsets, ColumnContent::Deleted)],
@@ -223,6 +224,7 @@ pub(crate) fn describe(
         id: (record.subject, record.sequence),
         key: palette.record_mark((record.subject, record.sequence)),
         text: format!("{}: {value_text}", palette.text(record.subject)),
+        // The tile shows the last word of the value, unless that is a bare number, which looks like an offset.
         value: shown_value
             .and_then(|value| value.split_whitespace().next_back())
             .filter(|word| !word.bytes().all(|byte| byte.is_ascii_digit()))
@@ -255,6 +257,7 @@ fn last_columns(
     describe: Describe,
 ) -> Vec<StripColumn> {
     let base = offsets.start;
+    // Only the end of a long segment is searched for records.
     let from = searched_from(&offsets);
     let end = offsets.end;
     let mut columns = Vec::new();

@@ -68,6 +68,7 @@ pub fn writers(focus: Focus) -> Vec<LogWriter> {
                 name: id.to_string(),
                 commands: owner.map(|owner| calls(owner, focus)).unwrap_or_default(),
                 process,
+                // An id without a simulated process may belong to a real client, whose state is unknown.
                 is_gone: process.map_or(!focus.has_external_clients(), |(_, status)| status.is_gone()),
                 transaction: None,
                 topics: Vec::from_iter(
@@ -101,6 +102,7 @@ pub fn writers(focus: Focus) -> Vec<LogWriter> {
 
 /// Describes the transactional id `id` in sentences: its producer id, its coordinator, and its transaction.
 fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, focus: Focus) -> String {
+    // The only internal topic in a transaction is `__consumer_offsets`.
     let name = |partition: &PartitionId| match focus.names().partition(*partition) {
         name if name.starts_with("__") => "the group's offsets".to_owned(),
         name => name,
@@ -140,6 +142,7 @@ fn calls(owner: NodeId, focus: Focus) -> Vec<(String, Command)> {
     let NodeId::Producer(producer) = owner else {
         return Vec::new();
     };
+    // Without a transaction interval, the producer begins and ends no transaction by itself.
     let is_by_hand = focus
         .topics()
         .any(|topic| topic.shows(owner) && topic.topic().producer.transaction_interval_us == 0);

@@ -68,6 +68,7 @@ impl<'r> ComparedBroker<'r> {
             label: "DLQ".to_owned(),
             ink: Ink::Bad,
             look: RecordLook::Dead,
+            // Neither kind of job has a timeout to draw.
             jobs: Vec::from_iter(self.history.dead.iter().map(|id| (Job::from(*id), None))),
             count: metrics.dead,
             description: format!("{} has {}.", self.product.title(), counted(metrics.dead, "dead letter")),

@@ -80,6 +80,7 @@ impl Deliveries<'_> {
     pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow) {
         let mut consumers = Vec::from_iter(self.broker.model.consumers().iter().take(MAX_LANES).enumerate());
         let count = consumers.len();
+        // All consumers share one cursor, from which a line leads to each card.
         let mut lines = vec![self.line(None).cursor(Ink::Text)];
         for (index, consumer) in &consumers {
             let card = row.card(*index, count);
@@ -125,6 +126,7 @@ impl Deliveries<'_> {
         let onward = self.onward(card);
         for (jobs_ahead, job) in (0..).zip(jobs) {
             let centre = Point::new(card.x - 4.0 - (f64::from(jobs_ahead) + 0.5) * pitch, card.centre().y);
+            // A highlighted or followed job keeps its full size, even if the others are squeezed.
             let slot = row.slot(centre, if sheet.is_named(job.id) { row.cell() } else { pitch });
             let route = TileRoute {
                 entry: self.entry,
@@ -196,6 +198,7 @@ impl Deliveries<'_> {
         }
 
         let id = format!("{}-consumer-{}", product.name(), index + 1);
+        // Consumers are numbered from 1, and these are never drawn as blocked.
         let look = card_look(sheet, index as u8 + 1, status_of(sheet, index, consumer), false);
         sheet.consumer(&id, &look, rect);
         sheet.part_bounds(&format!("consumers of {}", product.name()), rect);

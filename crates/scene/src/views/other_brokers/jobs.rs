@@ -83,8 +83,10 @@ impl JobTiles {
         while self.taken.insert((job.id, instance), ()).is_some() {
             instance += 2;
         }
-        let tile = sheet.keyed_tile(job.id, self.first_instance() + instance, rect, true);
+        let shows_key = true;
+        let tile = sheet.keyed_tile(job.id, self.first_instance() + instance, rect, shows_key);
         let mut tile = if instance == 0 { tile } else { tile.without_name() };
+        // The tile does not travel if jobs come too fast for the eye to follow each.
         if !are_followed(sheet) {
             return tile;
         }

@@ -36,6 +36,7 @@ pub(super) fn members(view: &ClusterView) -> impl Iterator<Item = &ConsumerView>
     view.consumers.iter().filter(|one| *one.group == *view.group.id)
 }
 
+/// Draws Kafka's row: its title, a lane for each partition that fits, and the cards of the consumers.
 pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
     let view = sheet.shown.own_view(sheet.run);
     let lanes = shown_lanes(sheet, &view);
@@ -137,9 +138,10 @@ impl Lane<'_> {
         let slot = picture.next_slot();
         sheet.log(&picture);
 
+        // A ribbon leads from the producers to the free slot, and a line from the read position to the consumer.
         let ribbon = ribbon_from(row.source, bounds.ribbon_y(0.0), slot);
-        let door = card.map(|card| Point::new(card.x, card.centre().y));
-        let line = ReaderLine::new(strip.rect, strip.border(self.position), bounds.line_y(0, 1), door);
+        let line_end = card.map(|card| Point::new(card.x, card.centre().y));
+        let line = ReaderLine::new(strip.rect, strip.border(self.position), bounds.line_y(0, 1), line_end);
         let name = sheet.text(
             strip.rect.x - 5.0,
             strip.rect.centre().y,
@@ -147,6 +149,7 @@ impl Lane<'_> {
             format!("P{index}"),
         );
         let mut shapes = sheet.thin_ribbon(&ribbon, slot, sheet.focus.rate() > 0).to_vec();
+        // The line is dashed if no consumer reads the partition, or a failing record blocks it.
         shapes.push(line.thin(card.is_some() && !self.is_blocked));
         shapes.extend([line.cursor(Ink::Text), Shape::Text(name.end())]);
         sheet.layer(format!("{id}-lines"), shapes);

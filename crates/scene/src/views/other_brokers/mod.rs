@@ -43,14 +43,15 @@ pub(crate) fn applies(world: &World) -> bool {
         .any(|product| world.other_broker(product).is_some())
 }
 
+/// Draws a row for Kafka and for each other broker. A migration from RabbitMQ to Kafka replaces the rows of those two.
 pub(crate) fn draw(sheet: &mut Sheet) {
     let world = sheet.run.world();
-    let beside = world.beside_other_brokers();
+    let compared = world.beside_other_brokers();
     if !applies(world) {
         return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
     }
-    if beside.topic != sheet.focus.topic {
-        return sheet.nothing_to_show(&format!("Choose the topic “{}”.", beside.topic().name));
+    if compared.topic != sheet.focus.topic {
+        return sheet.nothing_to_show(&format!("Choose the topic “{}”.", compared.topic().name));
     }
     sheet.focus_on_logs();
     sheet.lists_keys = true;
@@ -91,10 +92,11 @@ fn chosen_brokers<'r>(sheet: &Sheet<'r>) -> Vec<ComparedBroker<'r>> {
 
 /// Draws the producer, and below it a row for each of `brokers`. `None` stands for Kafka.
 fn draw_rows(sheet: &mut Sheet, bounds: Rect, brokers: &[Option<&ComparedBroker>]) {
+    let has_two_lines = false;
     let producer = ProducerCard::new(
         sheet,
         Point::new(bounds.x, bounds.y),
-        ProducerCard::height(sheet.font, false),
+        ProducerCard::height(sheet.font, has_two_lines),
     );
     let lanes = |broker: &Option<&ComparedBroker>| match broker {
         Some(broker) => broker.lanes(),

@@ -18,8 +18,11 @@ const HELD_CELLS: f64 = 1.5;
 /// The maximum number of failed jobs that get a ring, and of the producer's buffered jobs that are drawn.
 const MAX_JOBS: usize = 32;
 
+/// Draws Pulsar's row: the log, the two brokers, the deliveries to the consumers, and the jobs that are buffered or
+/// lost.
 pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBroker) {
     let Some(topic) = broker.model.pulsar() else { return };
+    // Keep space at the right end for the jobs that the consumers hold.
     let held_width = HELD_CELLS * row.cell();
     row.reserve(held_width);
     let lane = row.lane(broker.main_lane());
@@ -32,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     let strip = Strip::new(lane.strip, pitch, topic.stored());
     let slot = strip.slot(strip.end());
 
-    // The two brokers take turns.
+    // The two brokers take turns at owning the topic. Jobs go from the producer through the owner to the free slot.
     let owner = broker.history.takeovers as usize % 2;
     let card = row.station(sheet, owner);
     let inlet = row.line_to(card);
@@ -71,6 +74,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     };
     deliveries.draw(sheet, row);
 
+    // The jobs that the producer still buffers, and those that are lost, lie in the lane below the log.
     let count = topic.unsent().len() as u64;
     let mut aside = Vec::new();
     if count > 0 {
@@ -100,16 +104,20 @@ fn note(sheet: &Sheet, broker: &ComparedBroker) -> String {
     }
 }
 
-/// Draws the jobs of the log. Each is acknowledged by itself, so a pale one can lie behind one that waits.
+/// Draws the jobs of the log, with the acknowledged ones pale. Each is acknowledged by itself, so a pale one can lie
+/// behind one that waits.
 fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip: &Strip) {
     let Some(topic) = broker.model.pulsar() else { return };
     let delay_us = sheet.run.world().setup().systems.others.negative_ack_delay_us;
+    // A job that was negatively acknowledged is hidden until its redelivery is due.
     let failed = Vec::from_iter(broker.model.hidden().take(MAX_JOBS));
     let stored = strip.records(strip.end_offset()).filter_map(|(offset, rect)| {
         let ((item, _), is_acked) = topic.message(offset)?;
         Some((offset, rect, Job::from(item), is_acked))
     });
     let mut cells = Vec::new();
+    // Each job is a tile that shows its key (`true`) if there is space. Otherwise it is a stripe, under a pale veil
+    // once it is acknowledged.
     if strip.has_cells() {
         for (offset, rect, job, is_acked) in stored {
             let mut tile = sheet.keyed_tile(job.id, row.jobs.first_instance(), rect, true);

@@ -17,8 +17,10 @@ const HELD_CELLS: f64 = 3.6;
 const MAX_HIDDEN: usize = 12;
 const SEARCHED: usize = 200;
 
+/// Draws the row: the way from the producers, the queue, the deliveries to the consumers, and the jobs set aside.
 pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBroker) {
     let is_sqs = broker.product == System::Sqs;
+    // The space in front of a consumer for the jobs that it holds. A consumer of SQS holds only one.
     let held_width = row.cell() * if is_sqs { 1.0 } else { HELD_CELLS };
     row.reserve(held_width);
     let lane = row.lane(broker.main_lane());
@@ -28,6 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
         cursor: Some(0),
         per_s: 0.0,
     };
+    // The queue is drawn like a log whose reader is at offset 0. `pitch` is the distance between two jobs.
     let pitch = sheet.zoom(row.id("queue"), row.cells(), &[content], None);
     let strip = Strip::new(lane.strip, pitch, 0..queued);
     let slot = strip.slot(strip.end());
@@ -47,6 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     let ribbon = ribbon_from(ribbon_start, lane.ribbon_y(0.0), slot);
     shapes.extend(sheet.thin_ribbon(&ribbon, slot, sheet.focus.rate() > 0));
     sheet.layer(row.id("queue"), shapes);
+    // The route along which a job travels from the producers into the queue.
     let entry = Vec::from_iter(courses.iter().chain(&ribbon).flat_map(|course| course.points()));
 
     let about = if is_sqs {
@@ -90,6 +94,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
 
 /// Draws the jobs in the queue. A long queue shows a sample of them.
 fn draw_queued(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBroker, strip: &Strip, entry: &[Point]) {
+    // The strip yields a cell only for the sampled places, in ascending order.
     let mut cells = strip.visible_records().peekable();
     for (place, job) in (0..).zip(broker.model.queued().map(Job::from)) {
         let cell = cells.next_if(|(offset, _)| *offset == place).map(|(_, rect)| rect);

@@ -48,6 +48,7 @@ impl ProductRow {
         ProducerCard::height(sheet.font, false)
     }
 
+    /// Lays out the row `number`, counted from 1. `source` is where the ribbon to its lanes leaves the producer's card.
     pub(super) fn new(sheet: &Sheet, number: u16, bounds: Rect, lane_height: f64, producer: &ProducerCard) -> Self {
         let source = Point::new(bounds.x + TRUNK_INDENT, producer.rect.bottom());
         let left = source.x + STRIP_INDENT_EMS * sheet.font;

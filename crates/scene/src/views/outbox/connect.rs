@@ -17,6 +17,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout, inlets: &[
     let rect = layout.connect;
     let runs = model.next.is_some();
     let mut shapes = Vec::new();
+    // A ribbon leads from Connect's card to the free slot of each partition.
     for inlet in inlets {
         let from = rect.centre().x;
         let to = inlet.slot.centre().x;
@@ -40,9 +41,9 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout, inlets: &[
     let stored = position(model, layout, model.stored);
     sheet.layer("connect-stored", commit_mark(stored, layout.outbox).to_vec());
     if let Some(next) = model.next {
-        let door = Point::new(rect.centre().x, rect.y);
-        let line = ReaderLine::downwards(layout.outbox, position(model, layout, next), door);
-        sheet.layer("connect-line", vec![line.thin(true), line.cursor(Ink::Text)]);
+        let top_of_card = Point::new(rect.centre().x, rect.y);
+        let line = ReaderLine::downwards(layout.outbox, position(model, layout, next), top_of_card);
+        sheet.layer("connect-line", vec![line.thin(runs), line.cursor(Ink::Text)]);
     }
     let menu = Click::on(Target::System(SystemPart::System(System::Connect), None));
     sheet.part("connect", rect, sentence(model, connect), menu);
@@ -56,6 +57,7 @@ fn position(model: &Model, layout: &Layout, lsn: u32) -> f64 {
     layout.border(layout.outbox, later.or(after_last).unwrap_or(model.columns.len()))
 }
 
+/// Describes Connect's state and its stored position. `model.next` is the entry that it reads next, if it runs.
 fn sentence(model: &Model, connect: &Connect) -> String {
     let state = match (connect.reassigns_at(), model.next) {
         _ if connect.has_failed() => "The task of Kafka Connect has failed".to_owned(),

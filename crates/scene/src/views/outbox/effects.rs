@@ -27,7 +27,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.consumer("consumer", &look, layout.consumer);
     draw_tiles(sheet, model, layout);
 
-    // A group may have the name of its topic.
+    // A part is identified by its name, so a group that has the name of its topic gets only the sentence.
     if name == group.topic().name {
         sheet.say(sentence(model));
     } else {
@@ -52,6 +52,7 @@ fn draw_tiles(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let mut shapes: Vec<Shape> = Vec::new();
     let mut index = 0;
     for column in shown {
+        // A request has no tile before it is processed, and two if it was processed again.
         let count = tile_count(model, column);
         let [first, second] = [index, index + 1].map(|index| layout.cell(layout.effects, index));
         index += count;

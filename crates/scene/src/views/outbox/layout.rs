@@ -47,8 +47,10 @@ impl Layout {
         let height = full_height.min(MAX_HEIGHT) - 2.0 * MARGIN;
         let top = (full_height - height) / 2.0;
         let right = sheet.size.0 - MARGIN;
+        // A part reaches from `left` to the right margin. Its top and its height are fractions of the picture's height.
         let part = |left: f64, (y, h): (f64, f64)| Rect::new(left, top + y * height, right - left, h * height);
 
+        // The service's ribbon runs down on the left of the database.
         let left = MARGIN + TRUNK_EMS * font;
         let database = part(left, DATABASE);
         let title = Rect::new(left + GAP, database.y, database.w - 2.0 * GAP, 0.27 * database.h);
@@ -57,6 +59,7 @@ impl Layout {
         let rows = Rect::new(x, title.bottom(), right - GAP - x, table_height);
         let card_width = CARD_EMS * font;
         let group = part(MARGIN, GROUP);
+        // A tile must have room for a short name.
         let narrowest = Tile::width_for("Anna", sheet.min_font) + 2.0 * GAP;
         Self {
             service: ProducerCard::named(sheet, Point::new(MARGIN, top), "service"),

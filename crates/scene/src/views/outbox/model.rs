@@ -49,6 +49,7 @@ impl<'r> Model<'r> {
         let mut model = Self {
             topic,
             requests,
+            // The latest setting, which the next request will use.
             writes: service.writes_at(Micros::MAX),
             columns: Vec::new(),
             is_too_fast: sheet.is_too_fast(service.rate()),
@@ -69,6 +70,7 @@ impl<'r> Model<'r> {
             columns.retain(|column| !column.has_hole() || column.request.taken_us >= start_us);
         }
 
+        // If requests come too fast to follow, the columns are an even sample of them.
         let stride = if model.is_too_fast {
             columns.len() / max_columns
         } else {
@@ -88,25 +90,29 @@ impl<'r> Model<'r> {
     ) -> Column<'r> {
         let id = request.id;
         let writes = service.writes_at(request.taken_us);
+        // The log sequence number (LSN) of the request's entry is its index in the outbox. Only recent entries are
+        // searched.
         let mut entries = database.outbox().enumerate().rev().take(ServiceRequests::KEPT);
         let lsn = entries.find(|(_, entry)| (entry.subject, entry.sequence) == id);
         let lsn = lsn.map(|(lsn, _)| lsn as u32);
-        let events = events.partition_point(|other| *other <= id) - events.partition_point(|other| *other < id);
+        let event_count = events.partition_point(|other| *other <= id) - events.partition_point(|other| *other < id);
 
         // A missing row or event counts only once the request has failed, or its grace period is over.
         let is_overdue = request.taken_us + DatabaseAgreement::GRACE_PERIOD_US <= self.topic.now();
         let is_over = request.was_killed || request.is_unsent || is_overdue;
         let (subject, sequence) = id;
-        let gap = if events > 0 {
+        let gap = if event_count > 0 {
             let lacks_row = !request.has_row && writes != ServiceWrites::KafkaOnly;
             (lacks_row && is_over).then_some(Gap::NoRow)
         } else if self.topic.has_expired(subject, sequence) {
+            // There was an event, which retention or compaction has deleted.
             None
         } else if let Some(lsn) = lsn {
             // Connect does not go back to an entry that it has passed or skipped.
             if lsn < self.stored.max(database.skipped_by_snapshot()) {
                 Some(Gap::NoEvent)
             } else {
+                // The entry is still ahead of Connect, which does not run or is slow.
                 (self.next.is_none() || is_overdue).then_some(Gap::Waits)
             }
         } else {
@@ -115,7 +121,7 @@ impl<'r> Model<'r> {
         Column {
             request,
             lsn,
-            events,
+            events: event_count,
             gap,
             follows_cut: false,
         }
@@ -154,6 +160,7 @@ fn chosen(all: Vec<Column>, max_columns: usize, stride: usize) -> Vec<Column> {
     let first = indexes.iter().copied().min().unwrap_or(0);
     let shown = all.into_iter().enumerate().filter(|(index, _)| indexes.contains(index));
     let marked = shown.map(|(index, column)| Column {
+        // A sample leaves out columns everywhere, so it marks no cuts.
         follows_cut: stride == 1 && index > first && !indexes.contains(&(index - 1)),
         ..column
     });

@@ -16,6 +16,7 @@ enum Destination {
     Topic,
 }
 
+/// Draws the service's card, and a ribbon to each place that it writes to, numbered in the order of the writes.
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout, inlets: &[Inlet]) {
     use Destination::{Database, Topic};
     let (writes, about): (&[Destination], _) = match model.writes {

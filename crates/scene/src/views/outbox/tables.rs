@@ -24,6 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.layer("rows", shapes);
 }
 
+/// Draws the card of the database, with its icon, its title and the names of its tables.
 fn draw_frame(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let Layout { database, title, .. } = *layout;
     let font = sheet.font;
@@ -65,6 +66,7 @@ fn draw_column(sheet: &mut Sheet, model: &Model, layout: &Layout, index: usize, 
         sheet.record(column.tile(sheet, RequestTile::Row, row).along(route.clone()));
     }
 
+    // The request has a row without an event, or an event without a row.
     if column.has_hole() {
         shapes.push(Ink::Bad.fill().faded(0.14).rect(both, 6.0));
         let (missing, text) = match column.gap {
@@ -84,6 +86,7 @@ fn draw_column(sheet: &mut Sheet, model: &Model, layout: &Layout, index: usize, 
             sheet.say(format!("The event of {} has no row.", column.name(sheet)));
         }
     } else if column.lsn.is_some() {
+        // The request has a log sequence number, so its outbox row is committed.
         // One frame stands for the transaction that has written both.
         shapes.push(Ink::Cell.fill().edged(Ink::Text, 1.2).rect(both, 6.0));
         let mut tile = column.tile(sheet, RequestTile::Outbox, event).along(route);

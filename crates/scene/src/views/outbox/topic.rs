@@ -20,10 +20,12 @@ pub(super) struct Inlet {
     pub(super) slot: Rect,
 }
 
+/// Draws the first partitions of the topic, and its title. Returns where the ribbon to each partition runs.
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Inlet> {
     let Some(topic) = model.topic.topic_id() else {
         return Vec::new();
     };
+    // One replica of each partition: the leader, or without a leader the one with the longest log.
     let replicas = Vec::from_iter(model.topic.longest_logs().take(MAX_STRIPS));
     let bounds = layout.topic;
     let height = bounds.h / replicas.len().max(1) as f64;
@@ -93,7 +95,8 @@ fn draw_strip(
     if model.has_consumer() {
         let door = Point::new(layout.consumer.centre().x, layout.consumer.y);
         let line = ReaderLine::downwards(rect, strip.border(next), door);
-        sheet.layer(format!("{id}-line"), vec![line.thin(true), line.cursor(Ink::Text)]);
+        let is_live = true;
+        sheet.layer(format!("{id}-line"), vec![line.thin(is_live), line.cursor(Ink::Text)]);
     }
     picture.next_slot()
 }

@@ -17,6 +17,7 @@ pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: b
         Client::Producer => {
             let mut card = ProducerCard::filling(rect, name, font);
             card.is_down = is_down;
+            // No symptom colours the border.
             card.shapes(None)
         }
         Client::Consumer => {

@@ -11,6 +11,7 @@ use partitura_draw::{Ink, Rect, Shape};
 use partitura_engine::base::System;
 use partitura_run::symptom::Severity;
 
+/// Draws the service: its card, the schema that it writes, and the schema id in its cache.
 pub(super) fn draw_service(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let rect = layout.service;
     let writer = &model.writer;
@@ -39,10 +40,12 @@ pub(super) fn draw_service(sheet: &mut Sheet, model: &SchemasModel, layout: &Sch
     sheet.part("service", rect, description, menu);
 }
 
+/// Draws the group as one card, with the schema that it reads and the schema ids in its cache.
 pub(super) fn draw_consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let rect = layout.consumer;
     let reader = &model.reader;
     let name = model.topic.group().name();
+    // The schema of the next record, if the consumer is stuck because its own schema is incompatible with it.
     let unreadable = if reader.halt == Some(Halt::Misfit) {
         reader.next
     } else {
@@ -81,7 +84,8 @@ pub(super) fn draw_consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &Sc
         String::new()
     };
     let description = format!("The group “{name}” reads {}.{state}", listed(reader.schema));
-    // A group may have the name of its topic.
+    // A group may have the name of its topic. The topic then keeps the part of that name, and the group is only
+    // described.
     if *name == model.topic.topic().name {
         return sheet.say(description);
     }

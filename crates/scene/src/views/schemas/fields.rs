@@ -23,6 +23,8 @@ impl FieldList {
                 y: first_line.y + first_line.h * f64::from(index),
                 ..first_line
             };
+            // `reads` is the schema of the records that this one must read. A misfit is a field for which they have no
+            // value.
             let is_misfit = self.reads.is_some_and(|writer| !field.is_resolved_by(writer));
             if is_misfit {
                 let bar = Rect::new(line.x - 3.0, line.y, line.w + 4.0, line.h);

@@ -21,24 +21,27 @@ pub(super) struct SchemasLayout {
 }
 
 impl SchemasLayout {
+    /// Lays out the columns and the topic, centred vertically. The sheet grows if they do not fit.
     pub(super) fn new(sheet: &mut Sheet) -> Self {
         let (width, height) = sheet.size;
+        // A title is as high as a producer's card with one line.
         let title = ProducerCard::height(sheet.font, false) + 2.0;
         let line = (height / 14.0).clamp(1.25 * sheet.font, 1.9 * sheet.font);
-        let columns = title + LINES * line + 6.0;
-        let topic = (height - columns - 2.0 * MARGIN).clamp(MIN_TOPIC_HEIGHT, MAX_TOPIC_HEIGHT);
-        let top = ((height - columns - topic) / 2.0).max(MARGIN);
-        sheet.grow_to((top + columns + topic).floor());
+        let columns_height = title + LINES * line + 6.0;
+        let topic_height = (height - columns_height - 2.0 * MARGIN).clamp(MIN_TOPIC_HEIGHT, MAX_TOPIC_HEIGHT);
+        let top = ((height - columns_height - topic_height) / 2.0).max(MARGIN);
+        sheet.grow_to((top + columns_height + topic_height).floor());
 
+        // The widths of an outer column and of the gap beside it, as shares of the whole width.
         let (side, gap) = if sheet.is_narrow() { (0.26, 0.027) } else { (0.21, 0.07) };
-        let column = |x: f64, w: f64| Rect::new(x, top, w, columns);
+        let column = |x: f64, w: f64| Rect::new(x, top, w, columns_height);
         let service = column(MARGIN, side * width);
         let left = service.right() + gap * width;
         Self {
             service,
             registry: column(left, width - 2.0 * left),
             consumer: column(width - service.right(), service.w),
-            topic: Rect::new(MARGIN, service.bottom(), width - 2.0 * MARGIN, topic),
+            topic: Rect::new(MARGIN, service.bottom(), width - 2.0 * MARGIN, topic_height),
             title,
             line,
         }

@@ -112,6 +112,7 @@ impl<'r> SchemasModel<'r> {
             .systems
             .compatibility
             .requirements(*before.last()?, new);
+        // `false` sorts first, so this finds a pair that fails if there is one.
         checks.min_by_key(|(reader, writer)| reader.can_read(*writer))
     }
 }
@@ -120,6 +121,7 @@ impl WriterState {
     fn new(sheet: &Sheet, (schema, id): (Schema, Option<u8>)) -> Self {
         let requests = &sheet.run.projections().requests;
         let since: Micros = sheet.style.clip_start_us.unwrap_or(0);
+        // `last()` yields the recent requests, the oldest first.
         let unsent = requests
             .last()
             .rev()
@@ -160,6 +162,7 @@ impl<'r> ReaderState<'r> {
             heads.extend(StoredRecord::at(log, from).map(|record| (record.sent_us, schema_id(topic, log, from))));
         }
         let oldest_id = heads.into_iter().min().and_then(|(_, id)| id);
+        // Schema ids count from 1.
         let next = oldest_id.and_then(|id| versions.get(usize::from(id).checked_sub(1)?).copied());
 
         let running = topic

@@ -19,6 +19,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     let is_down = model.is_down(System::Registry);
     let y = layout.line(rect, 1).y;
     let mut shapes = line(layout.service.right(), rect.x, y, model.writer.halt);
+    // A consumer whose schema does not fit is not held up by the registry, so its line stays intact.
     let waits = model.reader.halt.filter(|halt| *halt == Halt::Waits);
     shapes.extend(line(rect.right(), layout.consumer.x, y, waits));
     sheet.layer("lines", shapes);
@@ -45,6 +46,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     let max_lists = ((first_line.w / (LIST_EMS * sheet.font)) as usize).clamp(2, MAX_LISTS);
     let list_width = first_line.w / max_lists as f64;
     let lists = if is_down { Vec::new() } else { lists(model) };
+    // Only the newest schemas fit.
     for (place, list) in (0..).zip(&lists[lists.len().saturating_sub(max_lists)..]) {
         let line = Rect::new(
             first_line.x + list_width * f64::from(place),
@@ -68,6 +70,7 @@ fn lists(model: &SchemasModel) -> Vec<FieldList> {
         heading,
         ink,
         schema,
+        // If this schema failed as the reader, its list marks the fields that the writer gives no value for.
         reads: failed_check.and_then(|(reader, writer)| (reader == schema).then_some(writer)),
     };
     let registered = (1..).zip(model.versions);

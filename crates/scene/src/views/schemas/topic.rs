@@ -13,28 +13,31 @@ const MAX_STRIPS: usize = 3;
 /// The space at both ends of the strips, for the lines from and to the cards.
 const INDENT: f64 = 20.0;
 
+/// Draws a strip for each partition. The service's ribbon comes down to it on the left, and the consumer's line leaves
+/// it upwards on the right.
 pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
+    // One log per partition: the leader's, or the longest one if there is no leader.
     let replicas = Vec::from_iter(model.topic.longest_logs().take(MAX_STRIPS));
     let bounds = layout.topic;
     // The records that were not sent lie above the strips.
     let top = bounds.y + layout.line;
-    let h = (bounds.bottom() - top) / replicas.len().max(1) as f64;
-    let lane = |place: usize| {
+    let lane_height = (bounds.bottom() - top) / replicas.len().max(1) as f64;
+    let lane = |index: usize| {
         RowBounds::new(Rect::new(
             bounds.x + INDENT,
-            top + h * place as f64,
+            top + lane_height * index as f64,
             bounds.w - 2.0 * INDENT,
-            h,
+            lane_height,
         ))
     };
     let source = Point::new(bounds.x + 0.4 * INDENT, bounds.y);
     let halt = model.reader.halt;
 
-    for (place, replica) in replicas.iter().enumerate() {
-        let Some(partition) = model.topic.topic_id().map(|topic| topic.partition_at(place as u16)) else {
+    for (index, replica) in replicas.iter().enumerate() {
+        let Some(partition) = model.topic.topic_id().map(|topic| topic.partition_at(index as u16)) else {
             continue;
         };
-        let row = lane(place);
+        let row = lane(index);
         let log = replica.log();
         let next = sheet.group_position(partition.index, log);
         let content = StripContent {
@@ -42,19 +45,20 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
             cursor: Some(next),
             per_s: f64::from(model.topic.rate()) / f64::from(model.topic.partition_count()),
         };
+        let shows_keys = false;
         let strip = sheet.strip(
-            place,
+            index,
             row.strip,
-            sheet.cell_width(row.strip, log.end(), false),
+            sheet.cell_width(row.strip, log.end(), shows_keys),
             &content,
         );
         // The halt is the whole consumer's, but the next record of this partition may be readable.
         let writer =
             schema_id(model.topic, log, next).and_then(|id| model.versions.get(usize::from(id).checked_sub(1)?));
         let is_unreadable = writer.is_some_and(|writer| !model.reader.schema.can_read(*writer));
-        let id = format!("lane-{place}");
+        let id = format!("lane-{index}");
         let picture = LogPicture {
-            shows_keys: false,
+            shows_keys,
             symptom: halt.map(Halt::ink),
             text: &|record| Some(format!("#{}", schema_id(model.topic, log, record.offset)?)),
             look: &|record| {
@@ -69,9 +73,10 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
         let slot = picture.next_slot();
         sheet.log(&picture);
 
+        // Each lane has one ribbon of negligible width above its strip, and one line (index 0 of 1) below it.
         let ribbon = ribbon_from(source, row.ribbon_y(0.0), slot);
-        let door = Point::new(bounds.right() - 0.4 * INDENT, bounds.y);
-        let line = ReaderLine::upwards(row.strip, strip.border(next), row.line_y(0, 1), door);
+        let consumer_port = Point::new(bounds.right() - 0.4 * INDENT, bounds.y);
+        let line = ReaderLine::upwards(row.strip, strip.border(next), row.line_y(0, 1), consumer_port);
         let is_sending = model.writer.halt.is_none() && !model.is_down(System::Service);
         let mut shapes = sheet.thin_ribbon(&ribbon, slot, is_sending).to_vec();
         shapes.push(line.thin(halt.is_none() && model.reader.consumer.is_some()));
@@ -79,7 +84,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
         sheet.layer(format!("{id}-lines"), shapes);
         sheet.records_on_ribbon(Party::System(System::Service), partition, &ribbon, slot);
         sheet.records_on_line(model.topic.group, partition, &line);
-        let description = format!("P{place} has {} to read.", counted(log.end() - next, "record"));
+        let description = format!("P{index} has {} to read.", counted(log.end() - next, "record"));
         sheet.hotspot(id, row.strip, description, Click::NOTHING).value = Some(log.end() - next);
     }
 
@@ -108,6 +113,7 @@ fn draw_unsent(sheet: &mut Sheet, model: &SchemasModel, gate: Point, pitch: f64)
     }
     let mut x = gate.x + 1.3 * pitch;
     for id in &model.writer.unsent {
+        // An unsent record has only this one tile (instance 0), which does not show the name of its key.
         let tile = sheet.keyed_tile(*id, 0, around(Point::new(x, gate.y), 0.85 * pitch, 0.85 * pitch), false);
         sheet.record(tile.with_look(RecordLook::Failed).along([gate]));
         x += 1.1 * pitch;

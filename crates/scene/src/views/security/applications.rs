@@ -56,6 +56,7 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
             (RECORD_WIDTH * count as f64).min(rect.w),
             0.4 * layout.line,
         );
+        // Only the counts that point to a problem get a bar. The soft one is that of the records read normally.
         if ink != Ink::Soft && bar.bottom() <= bottom {
             shapes.extend(striped_records(bar, count, ink));
         }
@@ -119,6 +120,8 @@ fn exception(
         .text(row.card.x + 2.0, y, Ink::Bad, text.split(':').next().unwrap_or(text))
         .strong();
     let width = lane.resource.right() - row.card.x - 4.0;
+    // The text is the name of the exception, which a colon and details may follow. If it does not fit, only the name is
+    // drawn.
     let label = name.clone().text(text).strong_if(!text.contains(':')).or(name, width);
     let frame = label.bounds().inset(-2.0);
     sheet.say(format!("They get {text}."));

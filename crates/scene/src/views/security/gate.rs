@@ -50,6 +50,7 @@ pub(super) fn draw_verdicts(
     let mut shapes = Vec::new();
     for &(gate, x) in layout.gates.iter().filter(|(gate, _)| *gate != Gate::Acl) {
         let centre = Point::new(x, y);
+        // `closed` is the gate that refuses the application, if any.
         if application.closed == Some(gate) {
             shapes.extend(cross_symbol(centre, 1.15 * radius, Ink::Bad));
             let badge = sheet.badge(application.note, Ink::Bad);

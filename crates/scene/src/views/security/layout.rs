@@ -52,6 +52,8 @@ impl SecurityLayout {
         let needed_height = text_height + lane_height * lane_count as f64;
         sheet.grow_to((needed_height + MARGIN).floor());
 
+        // From left to right: the card, the gates for TLS and SASL if they matter, the ACL badge, and the resource.
+        // `pitch` is the distance between two gates.
         let card_width = if sheet.is_narrow() { 6.8 * font } else { 0.17 * width };
         let pitch = if sheet.is_narrow() { 3.0 * font } else { 0.12 * width };
         let mut x = MARGIN + card_width + 0.5 * pitch;
@@ -71,7 +73,8 @@ impl SecurityLayout {
         let mut rows = Vec::new();
         for application in applications {
             y += line;
-            let card_height = ProducerCard::height(font, false) + 4.0;
+            let has_two_lines = false;
+            let card_height = ProducerCard::height(font, has_two_lines) + 4.0;
             // A writer's strip lies below its line, and a reader's above it.
             let rise = if application.writes() {
                 0.5 * lane_height - 0.5 * card_height - 2.0

@@ -94,6 +94,7 @@ impl<'w> Application<'w> {
             let mut acls = setup.permissions_of_group(group);
             let read = |topic: TopicIndex| {
                 let focus = world.on(topic, group);
+                // A record that is processed again either repeats its effect, or the sink ignores it.
                 let again = focus.effects().repeated + focus.effects().ignored;
                 let once = focus.reads().processed.saturating_sub(again);
                 ReadTopic { focus, once, again }
@@ -136,6 +137,7 @@ impl<'w> Application<'w> {
             );
         }
 
+        // Each user with ACLs that no application above needs gets an entry too.
         for (index, acls) in unclaimed.chunk_by(|a, b| a.principal == b.principal).enumerate() {
             add(
                 format!("other clients {}", index + 1),
@@ -167,6 +169,7 @@ impl<'w> Application<'w> {
             permissions.push((index, PermissionStatus::new(acl.clone(), world)));
         }
 
+        // A client of the application that has lately failed to authenticate.
         let shut_out = refusals
             .unauthenticated(sheet.now)
             .find(|client| nodes.contains(client));
@@ -176,6 +179,8 @@ impl<'w> Application<'w> {
         };
         let mut denied = refusals.denied().filter(|(client, _)| nodes.contains(client));
         let is_denied = denied.any(|(_, permission)| !PermissionStatus::for_denied(permission, world).is_held);
+        // Which security check refuses the application, and why. `proof` is what the client authenticates with. A
+        // denial counts only while the permission is still missing.
         let (closed, note) = match shut_out.map(proof) {
             Some(Some(Proof::ExpiredCertificate)) => (Some(Gate::Tls), "expired"),
             Some(Some(Proof::NoPassword)) => (Some(Gate::Sasl), "no SASL"),

@@ -18,6 +18,7 @@ const MAX_STRIP_HEIGHT: f64 = 56.0;
 /// The distance between a strip and its line.
 const LINE_GAP: f64 = 9.0;
 
+/// Draws the resource of each permission that `application` needs, and the line to it.
 pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &ApplicationRow, layout: &SecurityLayout) {
     let world = sheet.focus.world();
     for ((index, permission), lane) in application.permissions.iter().zip(&row.lanes) {
@@ -33,6 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
             }
             _ => draw_other(sheet, &id, acl, application, lane),
         }
+        // A width of 0 gives a dashed line and an arrowhead. Only the line is drawn.
         let shapes = sheet.edge(&line, if is_live { 3.0 } else { 0.0 });
         sheet.back.extend(shapes.into_iter().take(1));
 
@@ -43,6 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
         {
             let start = line[0].at(0.0);
             let to_gate = [Course::Arc(start, Point::new(x, start.y), 0.0)];
+            // The first two courses of the line end at the permission's badge.
             let path = path_along(if gate == Gate::Acl { &line[..2] } else { &to_gate });
             sheet.layer(format!("{id}-refused"), vec![Ink::Bad.stroke(3.0).path(path)]);
         }
@@ -98,6 +101,7 @@ fn draw_topic(
     };
 
     let name = &topic.topic().name;
+    // One replica of each partition: the leader, or else the one with the longest log.
     let logs = Vec::from_iter((0..).zip(topic.longest_logs()));
     let shown = logs
         .iter()
@@ -119,7 +123,7 @@ fn draw_topic(
         } else {
             None
         };
-        let next = read.map_or(log.start(), RecordFlow::reached);
+        let next_unread = read.map_or(log.start(), RecordFlow::reached);
         let content = StripContent {
             offsets: log.start()..log.end(),
             cursor: None,
@@ -131,7 +135,7 @@ fn draw_topic(
             instance: topic.topic.0 as u16,
             shows_keys: false,
             shows_names: false,
-            look: &|record| RecordLook::read_if(record.offset < next),
+            look: &|record| RecordLook::read_if(record.offset < next_unread),
             ..LogPicture::new(&layer, log, &strip)
         };
         let slot = picture.next_slot();
@@ -143,7 +147,7 @@ fn draw_topic(
                 sheet.records_on_ribbon(Party::Producers, partition, line, slot);
             }
         } else {
-            let x = strip.border(next);
+            let x = strip.border(next_unread);
             line.extend(Course::through(
                 &[start, Point::new(x, y), Point::new(x, rect.bottom())],
                 LINE_GAP,
@@ -177,7 +181,7 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
     };
     let y = rect.centre().y;
     let mut shapes = card(rect, false, None);
-    let mut width = rect.w - 12.0;
+    let mut text_width = rect.w - 12.0;
     let group = sheet.focus.group_named(&acl.name).map(|(_, group)| group);
     let mut name = format!("{}{}", acl.name, if acl.is_prefixed { "*" } else { "" });
     let mut long = format!("{} {name}", acl.resource_type.option());
@@ -215,11 +219,11 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
                 state,
                 Some(&countdown),
             ));
-            width -= h - 6.0;
+            text_width -= h - 6.0;
         }
     }
 
     let [long, short] = [long, name].map(|text| sheet.text(rect.x + 6.0, y, Ink::Text, text));
-    shapes.push(Shape::Text(long.or(short, width)));
+    shapes.push(Shape::Text(long.or(short, text_width)));
     sheet.layer(id, shapes);
 }

@@ -46,6 +46,7 @@ impl Band {
 
         // Each column is first centred on y = 0.
         let mut band = Self::default();
+        // How far each column reaches below the centre line.
         let mut bottoms = Vec::new();
         for (column, nodes) in columns.iter().enumerate() {
             let mut y = (gap - nodes.iter().map(|node| heights[*node] + gap).sum::<f64>()) / 2.0;
@@ -99,7 +100,7 @@ fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
 }
 
 /// Returns the column of each node: to the right of all its predecessors, and for a writer, directly before the node
-/// that it writes to.
+/// that it writes to. The edges must have no cycle.
 fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
     let mut columns = vec![0; count];
     while let Some((from, to)) = edges.iter().find(|(from, to)| columns[*to] <= columns[*from]) {

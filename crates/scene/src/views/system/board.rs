@@ -19,6 +19,7 @@ impl<'w> Graph<'w> {
     /// Adds the parts of the board that the run has not shown yet.
     pub(super) fn add_board(&mut self, board: &Board, world: &'w World) {
         let groups = board.parts.iter().filter(|part| part.id.is_group());
+        // A part's `home` is its index in the setup, if it is in the run. A run with one region has only east.
         for group in groups.filter_map(|part| part.home).map(GroupIndex) {
             for topic in world.setup().topics_of(group) {
                 let focus = world.on(topic, group);
@@ -29,6 +30,7 @@ impl<'w> Graph<'w> {
         }
         self.part_ids = self.nodes.iter().map(|node| part_of(node, board).cloned()).collect();
 
+        // A loose part lacks the connection that it needs to be in the run.
         let loose = board
             .parts
             .iter()
@@ -72,6 +74,8 @@ impl<'w> Graph<'w> {
         let Some(source) = others.into_iter().find(|index| !is_fed(index)) else {
             return;
         };
+        // `end_of` follows the edges to the last node. Each waiting part is laid out as if `last` fed it, but no edge
+        // is drawn.
         let mut last = self.end_of(source);
         for index in waiting {
             // A part that already feeds the rest of the graph needs no extra position.
@@ -131,6 +135,7 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
         0.9 * side,
     );
     match id.kind {
+        // The database is not down, and the free space on its side is not needed.
         PartKind::Database => card.shapes.extend(symbols::cylinder(symbol, false).0),
         PartKind::Producers => card.shapes.extend(symbols::producers(body, 1)),
         PartKind::Service => card

@@ -113,6 +113,7 @@ impl<'c, 'w> Card<'c, 'w> {
         alike: &'c [&'c str],
     ) -> Self {
         let padding = (PADDING_SHARE * rect.w).min(0.07 * rect.h).clamp(3.0, 12.0);
+        // A card that is high enough has a note below its title. A line is 1.3 times as high as the font.
         let heading_lines = if rect.h >= 5.0 * sheet.font + 12.0 { 2.0 } else { 1.0 };
         let heading_height = 1.3 * heading_lines * sheet.font + 1.5 * padding;
         let body = Rect::new(
@@ -134,6 +135,7 @@ impl<'c, 'w> Card<'c, 'w> {
                 rect,
                 rows: Vec::new(),
                 is_down: false,
+                // A named record that is in no row sits on the right edge of the card.
                 tile_bounds: Rect::new(
                     rect.right() - 0.5 * tile_height,
                     rect.centre().y - tile_height / 2.0,
@@ -174,7 +176,9 @@ impl<'c, 'w> Card<'c, 'w> {
         let body = self.body;
         let font = self.sheet.font;
         self.ports.is_down = heading.is_down;
+        // The note needs a second line, and a line is 1.3 times as high as the font.
         let has_note = body.y - top > 2.6 * font;
+        // A narrow card gets a smaller font.
         let font = font.min(body.w / 6.6 + 1.0).max(self.sheet.badge_font());
         let min_font = self.sheet.min_font;
 
@@ -201,6 +205,7 @@ impl<'c, 'w> Card<'c, 'w> {
         match lines {
             Some(lines) => self.shapes.extend(lines.map(|line| Ink::Text.text(line))),
             None => {
+                // Shortening keeps the part that tells the title from those of similar cards.
                 let smaller = smaller.fit_among(body.w, self.alike);
                 self.shapes.push(Ink::Text.text(title.or(smaller, body.w)));
             }

@@ -46,6 +46,7 @@ pub(super) fn draw<'w>(
         .map(|node| usual_rate(node.focus))
         .chain(strands.iter().map(|strand| strand.per_s));
     let min_card_height = ports.iter().map(|ports| ports.rect.h).fold(f64::MAX, f64::min);
+    // The highest rate gets a width that fits both the smallest card and the gap between two columns.
     let width_per_rate = (0.4 * min_card_height).min(0.6 * layout.gap) / rates.fold(1.0, f64::max);
 
     for edge_strands in strands.chunk_by_mut(|a, b| a.edge == b.edge) {
@@ -123,12 +124,15 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
         stretches.iter_mut().for_each(|(_, passage)| *passage = None);
     }
     if stretches.is_empty() {
+        // An edge without traffic still gets one strand, from card to card.
         stretches.push(([None; 2], None));
     }
 
     let is_shared = graph.readers_of(from).len() > 1;
     let mut strands: Vec<Strand> = Vec::new();
     for ([left, right], passage) in stretches {
+        // A row that the card does not draw on its own maps to the one that stands in for it. Stretches between the
+        // same drawn rows share a strand.
         let drawn = |row: Option<RowKind>, card: usize| Some(ports[card].row(row?)?.of);
         // With several readers, a strand for each lane would clutter the map.
         let left = if is_shared { None } else { left };
@@ -176,17 +180,21 @@ pub(super) fn side_topic(group: Focus, role: ConsumerRole) -> Option<TopicId> {
 
 /// Returns the pairs of rows that records pass between on the edge from `from` to `to`, each with its flow.
 fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now: Micros) -> Vec<Stretch<'w>> {
+    // Returns one stretch for each partition that `party` has traffic with. `rows` gives the rows at both ends, where
+    // `None` is the card as a whole. `into_row` leads all partitions to the same row.
     let each_partition = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowKind>; 2]| -> Vec<Stretch> {
         let passages = topic.into_iter().flat_map(|topic| traffic.flows(party, topic));
         passages.map(|(index, passage)| (rows(index), Some(passage))).collect()
     };
     let into_row = |party, topic, row: Option<RowKind>| each_partition(party, topic, &|_| [None, row]);
     match (&from.part, &to.part) {
+        // No records reach a part that is not connected yet, or the producers.
         (Part::Loose(_), _) | (_, Part::Loose(_) | Part::Producers) => Vec::new(),
         (_, Part::Topic) => {
             let Some(topic) = to.focus.topic_id() else {
                 return Vec::new();
             };
+            // Records that a partition has not stored for this long are stuck, and no flow is drawn for them.
             let patience_us = STUCK_US + to.focus.topic().producer.linger_us;
             let is_stuck = |index| {
                 traffic
@@ -298,6 +306,7 @@ fn restore_of(from: &Node, to: &Node) -> Option<Restore> {
 fn restoring(courses: &[Course], kind: Restore, width: f64) -> Vec<Shape> {
     let mut band = PathData::default();
     let mut arrows = PathData::default();
+    // An arrow points from one spot on the course to another just beside it, so the sign gives its direction.
     let step = if kind == Restore::Changelog { -0.02 } else { 0.02 };
     for course in courses {
         course.add_to(&mut band);

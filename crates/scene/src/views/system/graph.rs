@@ -183,6 +183,7 @@ impl<'w> Graph<'w> {
         for topic in world.topics().filter(|topic| topic.framework().is_none()) {
             let name = &topic.topic().name;
             // Only one region is active at first. Skip the unused topics of the other, which would only be empty boxes.
+            // These are east's remote topic and west's own copy of the mirrored topic.
             let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_remote_topic(name);
             let is_empty = || topic.rate() == 0 && topic.longest_logs().all(|replica| replica.log().end() == 0);
             let is_east_only = region == Region::West && !regions.concerns(name);
@@ -200,6 +201,7 @@ impl<'w> Graph<'w> {
             }
         }
 
+        // The internal topics of frameworks, such as Connect and Kafka Streams, come last.
         for topic in world.topics().filter(|topic| topic.framework().is_some()) {
             let index = self.topic_node(topic, region);
             for group in topic.groups().filter(|group| is_used(*group)) {
@@ -235,6 +237,7 @@ impl<'w> Graph<'w> {
         let is_derived = is_served || is_output || setup.systems.regions.is_remote_topic(name);
         let has_own_records = !is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic);
         let has_simulated_producers = topic.topic().producers > 0 && has_own_records;
+        // `None` selects the real producers that write on behalf of no known group.
         if has_simulated_producers || topic.real_producers_for(None).next().is_some() {
             let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
             self.connect(producers, index);
@@ -243,12 +246,14 @@ impl<'w> Graph<'w> {
         // The service writes to the topic directly, or through its database and Connect.
         if is_served {
             let service = self.node(System::Service.name(), Part::System(System::Service), topic, region);
-            let mut system = |from, system: System| {
+            // Adds `system` after the node `from` if the run has it, and returns its index.
+            let mut add_after = |from, system: System| {
                 let exists = setup.systems.has(system);
                 exists.then(|| self.feed(from, system.name(), Part::System(system), topic))
             };
-            system(service, System::Registry);
-            let connect = system(service, System::Database).and_then(|database| system(database, System::Connect));
+            add_after(service, System::Registry);
+            let connect =
+                add_after(service, System::Database).and_then(|database| add_after(database, System::Connect));
             self.connect(connect.unwrap_or(service), index);
         }
         index

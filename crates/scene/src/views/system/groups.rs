@@ -44,6 +44,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         }
         let owned = positions.iter().filter(|(.., owner)| *owner == number);
         let lags = owned.filter_map(|(id, position, _)| {
+            // The end is that of the leader or, if there is none, of the replica with the longest log.
             let end = longest_log(group.world(), *id)?.high_watermark();
             Some(end.saturating_sub((*position)?))
         });
@@ -52,6 +53,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
 
     let member = |(number, app): (u8, &ConsumerApp)| {
         let node = NodeId::Consumer(number);
+        // The snapshot `view` covers only the shown cluster, which is that of the region East.
         let consumer_view = view
             .consumers
             .iter()
@@ -84,7 +86,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let mut bounds = card.body;
     let mut facts = vec![
         counted(count as u64, "consumer"),
-        // No broker knows what a real client has processed.
+        // The group has only real clients, and no broker knows what those have processed.
         if group.is_real_group() {
             format!("committed lag {}", grouped(committed_lag(group)))
         } else {
@@ -92,7 +94,8 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         },
     ];
     if card.node.has_counts() && card.max_rows > 1 {
-        // The members and the state store share the body, in proportion to their heights.
+        // An application that counts by key also shows its state store. That and the members, at 40 pixels each, share
+        // the body in proportion to their heights.
         let rows_height = 40.0 * count.clamp(1, card.max_rows) as f64;
         bounds.h *= rows_height / (rows_height + STORE);
         let top = bounds.bottom() + 6.0;
@@ -108,10 +111,11 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         card.sheet.target(Target::Group, card.ports.rect);
     }
 
-    let real = member_names(group);
+    let real_member_names = member_names(group);
     let note = match application.stream.operation {
+        // Real producers write to some topic on behalf of this group.
         _ if real_outputs(group).next().is_some() => "reads and writes",
-        _ if let Some(names) = &real => names,
+        _ if let Some(names) = &real_member_names => names,
         StreamOperation::None => "group",
         StreamOperation::Repartition => "repartitions",
         StreamOperation::Count if application.stream.window_us > 0 => "counts in windows",
@@ -121,6 +125,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         StreamOperation::Map => "stream step",
     };
     let mut mark = symptoms.of_group().map(SymptomMark::from);
+    // During a lesson's question, the reason for a standstill could give the answer away.
     if mark.is_none() && card.may_reveal_outcome() {
         mark = standstill(group);
     }
@@ -161,11 +166,11 @@ fn committed_lag(group: Focus) -> u64 {
     });
     let lags = ids.filter_map(|id| {
         let committed = group.committed_offset(group.group().name(), id).flatten();
-        Some(
-            longest_log(group.world(), id)?
-                .high_watermark()
-                .saturating_sub(group.lag_start(group.group().name(), id, committed)),
-        )
+        // The end is that of the leader or, if there is none, of the replica with the longest log.
+        let end = longest_log(group.world(), id)?.high_watermark();
+        // Without a commit, the lag counts from where `auto.offset.reset` has put the group, or from the log start.
+        let start = group.lag_start(group.group().name(), id, committed);
+        Some(end.saturating_sub(start))
     });
     lags.sum()
 }
@@ -202,10 +207,12 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
         } else {
             ProcessStatus::Crashed
         };
+        // Otherwise the consumer would be drawn as idle.
+        let has_partitions = true;
         let waiting = other.held_by(usize::from(number - 1));
         ConsumerLook {
             notes: Vec::from_iter((waiting >= MIN_BACKLOG).then(|| format!("holds {}", grouped(waiting)))),
-            ..ConsumerLook::new(Some(NodeId::Consumer(number)), status, true)
+            ..ConsumerLook::new(Some(NodeId::Consumer(number)), status, has_partitions)
         }
     };
     draw_members(card, (1..).zip(other.consumers()).map(member).collect(), card.body);
@@ -269,6 +276,7 @@ fn draw_as_discs(card: &mut Card, members: &[ConsumerLook], bounds: Rect) {
             None => card.shapes.push(Ink::Faint.stroke(1.0).dashed().circle(centre, radius)),
         }
     }
+    // Records flow to and from a card's rows. All discs share one.
     card.ports.rows.push(CardRow {
         of: RowKind::Rest,
         rect: bounds,

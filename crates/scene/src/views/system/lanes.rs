@@ -68,6 +68,7 @@ impl<'w> Card<'_, 'w> {
         let contents = Vec::from_iter(lanes.iter().map(CardLane::content));
         for (lane, row) in lanes.into_iter().zip(rows) {
             let label = self.small(Point::new(row.x, row.centre().y), &lane.label).strong();
+            // A label may take up to 45% of its row. The strip gets the rest.
             let has_label = row.h >= MIN_HEIGHT_FOR_TEXT && label.width() < 0.45 * row.w && !lane.label.is_empty();
             let left = if has_label {
                 label.bounds().right() + 4.0
@@ -80,10 +81,12 @@ impl<'w> Card<'_, 'w> {
 
             let height = row.h.min(MAX_STRIP_HEIGHT).min(0.2 * row.w);
             let bounds = Rect::new(left, row.centre().y - height / 2.0, row.right() - left, height);
+            // A cell needs no space for an offset or a key, and is a little narrower than it is high.
             let cells = Pitch::of_cells(
                 bounds.w,
                 self.sheet.cell_width(bounds, 0, false).min(0.8 * height).max(6.0),
             );
+            // The strips of a card zoom out together. `part` identifies the card, and there is no forecast of its load.
             let part = (&self.node.name, self.node.region as u8);
             let strip = Strip::new(
                 bounds,
@@ -105,6 +108,7 @@ impl<'w> Card<'_, 'w> {
     pub(super) fn queue(&mut self, waiting: u64, first: impl Iterator<Item = RecordId>) {
         let rect = self.body;
         let (width, height) = Self::tile_size(rect);
+        // The head of the queue is at the right. Tiles fill at most half of the width, from there to the left.
         let front = rect.right() - 4.0;
         let y = rect.centre().y;
         let pitch = width + 3.0;
@@ -115,7 +119,8 @@ impl<'w> Card<'_, 'w> {
             self.tile(record, slot(index));
         }
 
-        // The messages without a tile are a striped bar, which approaches the left edge but never reaches it.
+        // The messages without a tile are a striped bar, which approaches the left edge but never reaches it. With
+        // `HALF_QUEUE` messages it gets halfway.
         if let Some(rest @ 1..) = waiting.checked_sub(tiles) {
             let right = front - pitch * tiles as f64;
             let length = (right - rect.x) * rest as f64 / (rest as f64 + HALF_QUEUE);
@@ -154,6 +159,7 @@ pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
             continue;
         };
 
+        // A record turns pale once every reader has passed it, unless it is named: highlighted or followed.
         let is_read = |record: &StoredRecord| {
             slowest.is_some_and(|cursor| record.offset < cursor) && named.iter().all(|(id, _)| *id != record.id)
         };

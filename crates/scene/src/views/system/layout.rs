@@ -42,6 +42,7 @@ struct Footprint {
 impl Footprint {
     /// Returns the footprint of `node`, whose width depends on its kind.
     fn new(node: &Node, min_width_px: f64) -> Self {
+        // The widths are in layout units, which are scaled to fill the picture. A row shows a partition or a consumer.
         let (width, has_rows) = match node.part {
             Part::Topic => (12.0, true),
             Part::Group | Part::ShareGroup(..) | Part::ConsumersOf(_) => (11.0, true),
@@ -163,7 +164,8 @@ impl LayoutInput {
         Band::new(members, &heights, &self.edges, if max_rows == 1 { 8.0 } else { 16.0 })
     }
 
-    /// Stacks the bands in up to `blocks` blocks, which stand side by side. A node has at most `max_rows` rows.
+    /// Stacks the bands (the connected components of the graph) in up to `blocks` blocks, which stand side by side. A
+    /// node has at most `max_rows` rows.
     fn stacked(&self, max_rows: usize, blocks: usize) -> MapLayout {
         let bands: Vec<Band> = self
             .members()
@@ -184,6 +186,8 @@ impl LayoutInput {
         let height_of = |block: &[Band]| block.iter().map(|band| band.height + band_gap).sum::<f64>() - band_gap;
         let height = blocks.iter().map(|block| height_of(block)).fold(1.0, f64::max);
         let region_label_height = if has_regions { 16.0 } else { 0.0 };
+        // Widths are scaled by `unit` and heights by `stretch`, to fill the available space. A narrow map is stretched
+        // less, so that its nodes do not get tall and thin. The limits are tuned by eye.
         let unit = self.unit_for(&blocks, self.available.0 - 2.0 * margin);
         let width = self.width(&blocks, unit);
         let max_stretch = MAX_STRETCH.min(0.16 * unit).max(1.4);
@@ -223,6 +227,7 @@ impl LayoutInput {
                     let height = (stretch * node.height).min(max_height).round();
                     layout.nodes[node.index] = Rect::new(x, (middle - height / 2.0).round(), width, height);
                 }
+                // An edge that skips a column passes below it, at this height.
                 for (edge, y) in &band.passes {
                     layout.passes[*edge] = Some(top + stretch * y);
                 }

@@ -34,6 +34,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let names: Vec<String> = graph.nodes.iter().map(name_of).collect();
     let min_widths = min_widths(sheet, &graph, &names);
     let layout = MapLayout::of(&graph, &min_widths, (sheet.size.0, sheet.size.1 - strip_height));
+    // An overview gets fewer moving dots on its edges than the default.
     if layout.is_overview() {
         sheet.max_dots = 40.0;
     }
@@ -45,6 +46,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let mut cards = Vec::new();
     for (index, node) in graph.nodes.iter().enumerate() {
         let rect = layout.nodes[index];
+        // The names of all parts of the same kind as this one.
         let alike = graph
             .nodes
             .iter()
@@ -78,6 +80,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     }
 
     let id = |index: usize| format!("part-{}", graph.nodes[index].name);
+    // The main path is that of a record that does not fail.
     let main_edges = graph
         .edges
         .iter()
@@ -93,6 +96,7 @@ fn min_widths(sheet: &Sheet, graph: &Graph, names: &[String]) -> Vec<f64> {
     let min_width = |(index, name): (usize, &String)| {
         // The user has named the parts of the board, and must be able to tell them apart.
         if let Some(Some(part)) = graph.part_ids.get(index) {
+            // A loose part is not connected to any other, and its card says so.
             let is_loose = matches!(graph.nodes[index].part, Part::Loose(_));
             let note = if is_loose { board::NOT_CONNECTED } else { "" };
             return min_width_for(&part.name, Tile::MIN_FONT).max(min_width_for(note, Tile::MIN_FONT));

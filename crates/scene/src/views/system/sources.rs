@@ -50,6 +50,8 @@ pub(super) fn draw(card: &mut Card) {
         ..symptom.into()
     });
 
+    // Real producers are actual Kafka clients, whose rate can only be measured. Those that write for a group belong to
+    // its card, so only those of no group count here.
     let real = real_names(topic);
     let producers = usize::from(setup.producers) + topic.real_producers_for(None).count();
     let shows_size = shows_size(card.sheet);
@@ -82,6 +84,7 @@ pub(super) fn draw(card: &mut Card) {
         ..Heading::new(if is_named { name.to_owned() } else { count }, note, click(card))
     };
 
+    // The gate is a picture of `max.request.size`: an opening that a record has to fit through.
     let has_gate = shows_size || writes.too_large > 0;
     if is_named || has_gate {
         let mut bounds = card.body;
@@ -105,6 +108,7 @@ pub(super) fn draw(card: &mut Card) {
     } else {
         plain_card(card, producers, stuck, heading);
     }
+    // A lesson that points at the producers means those of the shown topic, in the first region.
     if card.node.region == Region::East && topic.topic == card.sheet.focus.topic {
         card.sheet.target(Target::Producers, card.ports.rect);
     }
@@ -113,6 +117,7 @@ pub(super) fn draw(card: &mut Card) {
 /// Draws the same card as the other views, in the middle of the node. Stuck records lie below it.
 fn plain_card(card: &mut Card, producers: usize, stuck: u64, heading: Heading) {
     const HEIGHT_EMS: f64 = 4.8;
+    // Shrink the font until the card is 8.5 em wide, but keep it readable.
     let font = card.sheet.min_font.max(card.sheet.font.min(card.ports.rect.w / 8.5));
     let node = card.ports.rect;
     let rect = around(node.centre(), node.w, node.h.min(HEIGHT_EMS * font));

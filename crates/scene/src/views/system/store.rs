@@ -29,14 +29,14 @@ fn expected_counts(card: &Card) -> ShortMap<KeyId, u32> {
 /// and duplicates rise above it. Returns a text description of each bar.
 pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
     let group = card.focus;
-    let running = || {
+    let running_apps = || {
         group
             .own_apps()
             .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)))
     };
-    // A bar sums all salted variants of its key.
+    // A subject is a key without its salt. Its bar sums all salted variants.
     let count_of = |subject| {
-        let counts = running()
+        let counts = running_apps()
             .flat_map(|(_, app)| app.stores())
             .flat_map(|store| &store.counts);
         let of_subject = counts.filter(|((_, key), _)| *key == subject || group.dictionary().plain(*key) == subject);
@@ -47,6 +47,7 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
         .map(|(subject, expected)| (subject, count_of(subject), expected.into()))
         .collect();
 
+    // A small chart has no room for the names below its bars.
     let has_names = bounds.h >= 56.0 && bounds.w >= 120.0;
     let floor = bounds.bottom() - if has_names { 16.0 } else { 0.0 };
     let max_count = columns
@@ -60,6 +61,7 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
 
     let mut descriptions = Vec::new();
     for (index, (subject, count, expected)) in columns.into_iter().enumerate() {
+        // Each bar is centred in its column.
         let x = bounds.x + (index as f64 + 0.16) * pitch;
         let width = 0.68 * pitch;
         let bar_between = |from: u64, to: u64| {
@@ -71,6 +73,7 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
             )
         };
         let ink = Ink::without_letters(card.sheet.shown.palette.colour(subject));
+        // Duplicates are hidden during a question, because they could be its answer.
         let excess = if card.may_reveal_outcome() {
             count.saturating_sub(expected)
         } else {

@@ -37,7 +37,7 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
         System::Mirror => ("MirrorMaker", ViewId::Regions),
         _ => (system.title(), ViewId::OtherBrokers),
     };
-    // Commands reach only the processes of east.
+    // Commands reach only the processes of the east region, so a click on a card in the west selects its region.
     let part = if card.node.region == Region::West {
         SystemPart::Region(Region::West)
     } else {
@@ -124,6 +124,7 @@ pub(super) fn draw_sink(card: &mut Card) {
         .topic_id()
         .into_iter()
         .flat_map(|topic| card.traffic.flows(Party::Group(group.group), topic));
+    // Take the latest samples of the records that the group has got from each partition, and merge them, newest first.
     let mut newest: Vec<_> = flows
         .flat_map(|(_, flow)| flow.since(card.sheet.now).take(12))
         .collect();
@@ -166,9 +167,10 @@ fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item
     let (shapes, side) = symbols::cylinder(card.ports.rect, heading.is_down);
     card.shapes.extend(shapes);
     // The heading goes below the cylinder's lid.
-    let head = card.body.y - card.ports.rect.y;
-    card.body = Rect::new(card.body.x, side.y + head, card.body.w, (side.h - head).max(0.0));
+    let head_h = card.body.y - card.ports.rect.y;
+    card.body = Rect::new(card.body.x, side.y + head_h, card.body.w, (side.h - head_h).max(0.0));
 
+    // Each line is a strip of records. The last line needs less of a gap below it.
     let lines = ((card.body.h + 3.0) / LINE_PITCH) as usize;
     let bounds = Rect {
         h: LINE_PITCH * lines as f64,
@@ -176,6 +178,7 @@ fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item
     };
     for (index, line) in Card::rows_in(bounds, lines).enumerate() {
         let line = Rect { h: 16.0, ..line };
+        // A named record that is in no row is drawn at the start of the first line.
         if index == 0 {
             card.ports.tile_bounds = Rect { w: 13.0, ..line };
         }
@@ -200,6 +203,7 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
         let Some(bounds) = nodes.map(|(_, rect)| *rect).reduce(|bounds, rect| bounds.union(&rect)) else {
             continue;
         };
+        // The frame spans the picture's width, and has room for the region's name above the cards.
         let frame = Rect::new(6.0, bounds.y - 24.0, layout.size.0 - 12.0, bounds.h + 32.0);
         let is_up = sheet.focus.region(region).is_some_and(is_up);
         let (ink, state) = if is_up { (Ink::Soft, "") } else { (Ink::Bad, ", down") };

@@ -45,6 +45,7 @@ pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Option<Offset>, u8)> 
         .filter(|(owned, _)| owned.has_position)
         .map(|(owned, number)| (owned.partition, Some(owned.processed), number))
         .collect();
+    // For a real client, only the offset up to which it has fetched is known.
     for member in group.own_real_members() {
         let partitions = member.partitions.iter();
         positions.extend(partitions.map(|id| (*id, group.position_of(&member, *id), member.number)));
@@ -84,10 +85,12 @@ impl Reader<'_, '_> {
                 .map_or(0, |state| state.lag);
             return replica.high_watermark().saturating_sub(lag);
         }
+        // While the group restores its state by replaying the topic, the cursor shows that progress.
         if let Some(share) = self.restored {
             return (share * replica.high_watermark() as f64) as Offset;
         }
 
+        // The offset after the highest one that the group has consumed.
         let reached = card
             .traffic
             .flow(Party::Group(focus.group), id)
@@ -123,6 +126,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             },
         })
         .collect();
+    // If this topic is a changelog, its writer may be restoring its state from it.
     let restored = writer.and_then(|writer| restored_share(writer.focus, Restore::Changelog));
     let topic_id = topic.topic_id();
     let count = topic.partition_count();
@@ -131,6 +135,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     let mut lanes = Vec::new();
     let mut stored_records = 0;
     for id in (0..count).filter_map(|index| Some(topic_id?.partition_at(index))) {
+        // The leader's replica, or the one with the highest end offset if there is no leader.
         let Some(replica) = longest_log(topic.world(), id) else {
             continue;
         };
@@ -157,6 +162,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         }
     }
     card.lanes(lanes);
+    // A partition target is only an index, so only the selected topic has them. A run with one region has only east.
     if (topic.topic, card.node.region) == (card.sheet.focus.topic, Region::East) {
         for row in card.ports.rows.clone() {
             if let RowKind::Partition(index) = row.of {
@@ -209,6 +215,7 @@ pub(super) fn draw_internal(card: &mut Card) {
     let topics: Vec<Focus> = card.node.internal_topics().collect();
     let logs = topics.iter().flat_map(|topic| topic.longest_logs());
     let marks = topics.iter().filter_map(|topic| own_mark(&card.symptoms(*topic)));
+    // The worst severity sorts first.
     let mark = marks.min_by_key(|mark| mark.severity);
     let longest = logs.map(Replica::log).max_by_key(|log| log.records());
     let lane = CardLane {
@@ -294,8 +301,10 @@ fn side_lane<'w>(card: &Card<'_, 'w>, role: ConsumerRole, of: RowKind, label: St
 /// Keeps the `max_lanes` worst lanes. The last one represents all remaining lanes, and shows the backlog of the worst
 /// of them.
 fn keep_the_worst(lanes: &mut Vec<CardLane>, max_lanes: usize) {
-    // Small backlogs come and go all the time, and must not reorder the lanes.
+    // Small backlogs come and go all the time, and must not reorder the lanes. So backlogs are compared by their
+    // power of two, and all below 32 are equal.
     let backlog_class = |lane: &CardLane| lane.waiting.max(31).ilog2();
+    // Faults sort first, then warnings, then the lanes without a symptom.
     sort_by_key(lanes, |lane| {
         (
             lane.symptom.is_none(),
@@ -304,6 +313,7 @@ fn keep_the_worst(lanes: &mut Vec<CardLane>, max_lanes: usize) {
         )
     });
     let others = lanes.len() + 1 - max_lanes;
+    // The last lane has no identity to keep, so the exact backlog decides which one it shows.
     sort_by_key(&mut lanes[max_lanes - 1..], |lane| {
         (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(lane.waiting))
     });

@@ -64,6 +64,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
         let Some(origin) = (0..visits.len()).find(|node| visits[*node].is_some() && !is_fed(*node)) else {
             continue;
         };
+        // The walk begins with the tile of instance 0, and collects a stop wherever a branch ends.
         walk.go_on(&visits, &mut vec![origin], 0, vec![ports[origin].rect.centre()]);
 
         // Only one tile has the record's name: the first that waits, or else the first.
@@ -123,6 +124,7 @@ impl Walk<'_, '_> {
             {
                 Some(Visit::default())
             }
+            // Other brokers, such as RabbitMQ, get the same records that the producers send to the topic.
             (Part::System(system), Hop::Sent(Party::Producers, id))
                 if System::OTHER_BROKERS.contains(system) && Some(id.topic) == topic =>
             {
@@ -147,6 +149,7 @@ impl Walk<'_, '_> {
             (Part::DeadLetters, Hop::Stored(..)) => {
                 is_stored(hop, side_topic(node.focus, ConsumerRole::DeadLetter)).then(|| in_row(RowKind::Rest))
             }
+            // A record that was read has reached the sink, unless it went on to a retry topic or the DLQ.
             (Part::Sink, Hop::Read(party, ..)) if party == group && !self.is_sent_on(node) => Some(Visit::default()),
             (Part::System(own) | Part::ConsumersOf(own), Hop::Reached(system)) if *own == system => {
                 Some(Visit::default())
@@ -168,6 +171,7 @@ impl Walk<'_, '_> {
     }
 
     /// Follows the record onwards from the last node of `path`, the nodes that it has passed so far.
+    /// `visits` has its visit to each node, `instance` identifies its tile, and `route` is the tile's way so far.
     fn go_on(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, instance: u16, route: Vec<Point>) {
         let graph = self.graph;
         let Some(&node) = path.last() else { return };
@@ -181,11 +185,13 @@ impl Walk<'_, '_> {
 
         let mut branches = 0;
         for (index, next) in (0_u16..).zip(next) {
-            // Each branch has its own tile. The first branch keeps the tile that arrived here.
-            let branch = if is_topic { index } else { branches };
-            let instance = if branch == 0 {
+            // Each branch has its own tile. The first branch keeps the tile that arrived here. At a topic every reader
+            // is a branch, and elsewhere only the nodes that the record has reached.
+            let branch_index = if is_topic { index } else { branches };
+            let instance = if branch_index == 0 {
                 instance
             } else {
+                // Hash the node into the instance, which tells this branch's tile from the record's other tiles.
                 instance.wrapping_mul(31).wrapping_add(next as u16 + 1)
             };
             if let Some(arrival) = visits[next] {

@@ -68,6 +68,7 @@ impl Axis {
     /// Draws the axis. Its lines reach down to `floor`.
     pub(super) fn draw(&self, sheet: &mut Sheet, model: &WindowsModel, floor: f64) {
         let font = sheet.font;
+        // The clock takes the height below the labels, and the axis runs through its centre.
         let radius = (self.bottom - font - 10.0) / 2.0;
         let y = self.bottom - radius - 1.0;
         let mut line = PathData::lines(&[(self.left, y), (self.right, y)]);
@@ -79,6 +80,7 @@ impl Axis {
             line.add_lines(&[(x, y - 6.0), (x, y + 6.0)]);
             borders.add_lines(&[(x, y), (x, floor)]);
             let label = text_at(x, 2.0 + font / 2.0, font, self.time_text(start)).middle();
+            // `span` is the width of one window. The labels at both ends are moved into the picture.
             let label = label.fit(0.6 * self.span);
             let half = label.width() / 2.0 + 1.0;
             let baseline = label.at.y;
@@ -91,8 +93,10 @@ impl Axis {
 
     /// Draws the clock at the current time, and below it the dashed line at which records arrive.
     fn draw_clock(&self, sheet: &mut Sheet, centre: Point, radius: f64, floor: f64) {
+        // The clock shrinks near the edges, so that it stays inside the picture.
         let radius = radius.min(centre.x).min(sheet.size.0 - centre.x);
         let second_hand_angle = (sheet.now % 60_000_000) as f64 / 60e6 * TAU;
+        // One line draws both hands: from the tip of a fixed short hand, through the centre, to the second hand.
         let hands = PathData::lines(&[
             (centre.x + 0.42 * radius, centre.y + 0.1 * radius),
             (centre.x, centre.y),

@@ -29,6 +29,7 @@ pub(crate) fn applies(world: &World) -> bool {
 }
 
 pub(crate) fn draw(sheet: &mut Sheet) {
+    // The time axis is above `top`, and the rows are below it.
     let top = (0.12 * sheet.size.1).clamp(44.0, 66.0);
     // At least two rows, so that two applications can always be compared.
     let max_rows = (((sheet.size.1 - top - 4.0) / MIN_ROW) as usize).max(2);
@@ -36,6 +37,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("No application of this run counts in windows.");
     };
     let rows_height = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * MIN_ROW);
+    // Half a pixel of tolerance keeps rounding errors from growing the sheet.
     if top + rows_height + 4.0 > sheet.size.1 + 0.5 {
         sheet.grow_to(top + rows_height + 4.0);
     }

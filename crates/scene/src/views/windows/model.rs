@@ -90,6 +90,7 @@ impl WindowsModel {
         let mut stores: Vec<(Focus, Option<&StateStore>)> =
             main.groups().filter(is_alike).flat_map(stores_of).collect();
         if stores.is_empty() {
+            // While no consumer has a store, an empty row shows the windows.
             stores.push((main, None));
         }
         let left_out = stores.len().saturating_sub(max_rows);
@@ -143,6 +144,7 @@ fn stream_time(store: &StateStore) -> Option<Timestamp> {
 }
 
 impl WindowRow {
+    /// Builds the row of `store`, with the windows that begin at `from`. Without a store, the windows are empty.
     fn new(app: Focus, store: Option<&StateStore>, from: Timestamp, activity: &StreamActivity) -> Self {
         let config = &app.group().application.stream;
         let windows = Windows::new(config);
@@ -175,6 +177,7 @@ impl WindowRow {
                 closes_at: windows.closes_at(start),
                 is_closed: store.is_some_and(|store| windows.is_closed(start, store.stream_time)),
                 count,
+                // `activity` can have more records than the store counts, so only the last `count` are shown.
                 counted: last_in_window(&counted, usize::try_from(count).unwrap_or(usize::MAX)),
                 dropped: last_in_window(&dropped, usize::MAX),
             }

@@ -101,9 +101,12 @@ impl WindowRecords<'_> {
         self.draw_dropped(sheet, id);
     }
 
+    /// Draws the records that the window has counted, on their way or in the bucket. A highlighted record is larger,
+    /// and has a trail and, once it has arrived, a tick.
     fn draw_counted(&self, sheet: &mut Sheet, id: &str) {
         let window = self.window;
         let side = self.bucket.cell() * 0.86;
+        // Only the last records are known. If some are missing, the bucket shows a fill level instead of tiles.
         let has_tiles = self.bucket.has_tiles() && window.counted.len() as u64 == window.count;
         let mut resting = Vec::new();
         let mut shapes = Vec::new();
@@ -168,8 +171,10 @@ impl WindowRecords<'_> {
         for (number, record) in dropped.iter().enumerate() {
             let resting_place = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
             let route = self.way_past(record, resting_place);
-            let progress = self.progress(sheet, record, true);
+            let is_slow = true;
+            let progress = self.progress(sheet, record, is_slow);
             let tile_centre = point_along(&route, progress);
+            // The last record keeps its trail for twice the time that its way takes on the screen.
             let is_recent = (sheet.now.saturating_sub(record.at_us) as f64) < 2.0 * SLOW_WAY_US * sheet.speed;
             let is_last = number + 1 == dropped.len();
             let has_trail = is_highlighted(sheet, record) || (is_recent && is_last);
@@ -192,7 +197,8 @@ impl WindowRecords<'_> {
             // The record needs a separate tile id: if it was processed twice, it can be in the bucket as well.
             let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(tile_centre, side, side));
             let name = name_of(sheet, record);
-            sheet.record(tile.quiet_if(false).with_text(&name.subject).along([route[0]]));
+            let undimmed = tile.quiet_if(false);
+            sheet.record(undimmed.with_text(&name.subject).along([route[0]]));
             let time = self.axis.time_text(record.timestamp);
             let description = format!("{} from {time} was dropped: its window was closed.", name.label());
             let bounds = around(resting_place, side, side);

@@ -60,6 +60,7 @@ pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize
     draw_stream_time(sheet, axis, row, index, &layout);
 }
 
+/// Draws a window as a bucket with its count and its records. A closed window gets a shut lid and a padlock.
 fn draw_window(sheet: &mut Sheet, records: &WindowRecords, row: &WindowRow, layout: &RowLayout) {
     let WindowRecords {
         axis, window, bucket, ..
@@ -68,15 +69,15 @@ fn draw_window(sheet: &mut Sheet, records: &WindowRecords, row: &WindowRow, layo
     let id = format!("window-{}-{number}", records.row);
     // The lid waits for the records that were counted, and are still on their way.
     let is_shut = window.is_closed && records.on_their_way(sheet) == 0;
-    let shut = f64::from(is_shut);
+    let shut_share = f64::from(is_shut);
     let has_begun = window.count > 0 || window.is_closed || window.start <= sheet.now.cast_signed();
     let rect = bucket.rect;
     let height = layout.mouth - layout.top;
 
-    let mut shapes = bucket.body(has_begun, shut);
+    let mut shapes = bucket.body(has_begun, shut_share);
     shapes.extend(bars(axis, window, row, layout, sheet.font));
     if has_begun {
-        shapes.push(bucket.lid(shut, (0.7 * height).min(0.2 * axis.span)));
+        shapes.push(bucket.lid(shut_share, (0.7 * height).min(0.2 * axis.span)));
     }
     let padlock_size = (0.3 * height).clamp(15.0, 38.0);
     let padlock_foot = Point::new(rect.x + 0.14 * rect.w, rect.y - bucket.lid_width() / 2.0);
@@ -132,13 +133,13 @@ fn draw_window(sheet: &mut Sheet, records: &WindowRecords, row: &WindowRow, layo
 /// Draws the window and its grace period as bars, which are solid up to the stream time.
 fn bars(axis: &Axis, window: &Window, row: &WindowRow, layout: &RowLayout, font: f64) -> Vec<Shape> {
     let y = layout.bar_y(window);
-    let reached = row.stream_time.map_or(0.0, |time| axis.x(time));
+    let stream_time_x = row.stream_time.map_or(0.0, |time| axis.x(time));
     let [start, end, closes] = [window.start, window.end, window.closes_at].map(|time| axis.x(time));
     let mut shapes = Vec::new();
     for (from, to, ink) in [(start, end, Ink::Edge), (end, closes, Ink::Warn)] {
         let part = |to: f64| (to > from).then(|| Rect::new(from, y, to - from, layout.bar));
         shapes.extend(part(to).map(|whole| ink.fill().faded(0.25).rect(whole, 2.0)));
-        shapes.extend(part(to.min(reached)).map(|passed| ink.fill().rect(passed, 2.0)));
+        shapes.extend(part(to.min(stream_time_x)).map(|passed| ink.fill().rect(passed, 2.0)));
     }
     if axis.has(window.closes_at) {
         let size = layout.bar + 3.0;
@@ -150,8 +151,9 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, layout: &RowLayout, font:
         ));
         let label = text_at(closes + size + 6.0, y + layout.bar / 2.0, font, "grace ends");
         let bounds = label.bounds();
+        // The label must fit the line of the bar, end before the next window does, and lie ahead of the stream time.
         let next_end = axis.x(2 * window.end - window.start);
-        let fits = layout.bar + 3.0 >= font && bounds.right() < next_end && reached < bounds.x;
+        let fits = layout.bar + 3.0 >= font && bounds.right() < next_end && stream_time_x < bounds.x;
         if fits {
             shapes.push(Ink::Soft.text(label));
         }

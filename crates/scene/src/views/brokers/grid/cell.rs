@@ -35,6 +35,7 @@ pub(super) struct CellLayout {
 impl CellLayout {
     /// Divides the cell `rect`: a header above the strip, or in a low cell the crown beside the strip.
     pub(super) fn new(rect: Rect) -> Self {
+        // The padding, the header and the crown grow with the cell, within limits. Plain offsets are gaps in pixels.
         let pad = (PADDING_SHARE * rect.w).min(0.1 * rect.h).clamp(2.0, MAX_PADDING);
         let inner = rect.inset(pad);
         if rect.h < MIN_HEIGHT_FOR_HEADER {
@@ -72,6 +73,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
                 continue;
             };
             let layout = CellLayout::new(rect);
+            // A cell shows no consumer's cursor (`None`), and no keys (`false`).
             let strip = Replica::strip(sheet, row, &replicas, None, layout.strip, false);
 
             let edge = match replica.role {
@@ -87,6 +89,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             sheet.layer(format!("cell-{}", replica.id()), shapes);
 
             replica.draw_log(sheet, row, &strip, None);
+            // The `true` draws the high watermark at full thickness.
             if let Some(x) = replica.watermark(sheet, &strip)
                 && strip.has_cells()
             {
@@ -120,6 +123,7 @@ fn labels(sheet: &Sheet, row: &PartitionRow, replica: &Replica, layout: &CellLay
     let variants = [text, text.split(' ').next().unwrap_or(text)].map(str::to_owned);
     let role = role(left).fitting(&variants, header.right() + 3.0 - left);
 
+    // The note gets the space that the role leaves, in a smaller font, and takes its longest variant that fits.
     let space = header.right() - role.as_ref().map_or(left, |role| role.bounds().right()) - 2.0;
     let note = replica.note(sheet, row).or_else(|| leader_note(sheet, row, replica));
     let blank = text_at(header.right(), crown.y, (font - 3.0).max(sheet.min_font), "").end();

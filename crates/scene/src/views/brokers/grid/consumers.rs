@@ -52,6 +52,7 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
     // If not all fit, those in trouble get a card, and the last card stands for the rest.
     if has_rest {
         let has_symptom = |consumer: &ConsumerView| cluster.symptoms.of_consumer(consumer.node.number()).is_some();
+        // A symptom counts most, then the rough size of the lag, and then owning a row that is drawn.
         sort_by_cached_key(&mut consumers, |consumer| {
             Reverse((
                 has_symptom(consumer),
@@ -105,6 +106,8 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot]) {
         ..cluster.grid.right
     };
 
+    // `share` is the line's position, as a fraction of the header's height. Below, `a.or(b, width)` takes the label `a`
+    // if it fits, and else `b`.
     let line = |share: f64, size: f64, text: &str| {
         text_at(head.x + 2.0, head.y + share * head.h, size.max(sheet.min_font), text)
     };

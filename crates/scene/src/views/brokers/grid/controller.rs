@@ -26,6 +26,7 @@ const BADGES_WIDTH_SHARE: f64 = 0.3;
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
     let grid = &cluster.grid;
     let line_y = grid.above.y + LINE_TOP.max(0.9 * sheet.badge_font());
+    // This detail shows which nodes are controllers and coordinators.
     if sheet.style.details.has(Detail::Offices) {
         controller::draw_dedicated(
             sheet,
@@ -75,7 +76,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
 
 /// Draws a zigzag line between neighbouring brokers that a network cut separates.
 pub(super) fn draw_cuts(sheet: &mut Sheet, cluster: &Cluster) {
+    /// The height of one stroke of the zigzag, in pixels.
     const TOOTH: f64 = 11.0;
+    /// The limits of how far the zigzag swings to either side.
     const MIN_REACH: f64 = 2.5;
     const MAX_REACH: f64 = 6.0;
 

@@ -19,12 +19,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
     let Some(bounds) = grid.lamps else { return };
     let horizontal_wire = |from: Point| vec![from, Point::new(bounds.x, from.y)];
 
+    // The closure returns the wires of a lamp, each as a list of points. A port is the point at which a wire starts.
     draw_lamps(sheet, lamps, bounds, |lamp| {
         let row_port = |partition: &u16| {
             // The wires of different lamps leave a row at different heights.
-            let share = f64::from(1 + lamp.metric as u8 % WIRE_LEVELS) / f64::from(WIRE_LEVELS + 1);
+            let height_share = f64::from(1 + lamp.metric as u8 % WIRE_LEVELS) / f64::from(WIRE_LEVELS + 1);
             let row = grid.in_row(cluster.row(*partition)?.index, 0.0, grid.columns.last()?.right());
-            Some(Point::new(row.right() + WIRE_GAP, row.y + row.h * share))
+            Some(Point::new(row.right() + WIRE_GAP, row.y + row.h * height_share))
         };
         let consumer_port = |partition: &u16| {
             let mut rows = cluster.view.group.partitions.iter();

@@ -57,12 +57,13 @@ impl Parts {
     pub(super) fn new(sheet: &Sheet, rolling: bool, lamps: bool) -> Self {
         let details = sheet.style.details;
         let is_close_up = details.is_close_up();
+        let is_outside_lesson = details.is_free();
         // Outside a lesson, the rows get space before the optional parts.
         let row_count = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
         let (width, height) = sheet.size;
-        let has_space = !details.is_free() || height >= HEIGHT_WITHOUT_ROWS + COMFORTABLE_PITCH * row_count;
+        let has_space = !is_outside_lesson || height >= HEIGHT_WITHOUT_ROWS + COMFORTABLE_PITCH * row_count;
         let has_space_for_hash =
-            has_space && height >= HEIGHT_FOR_HASH && (!details.is_free() || width >= WIDTH_FOR_HASH);
+            has_space && height >= HEIGHT_FOR_HASH && (!is_outside_lesson || width >= WIDTH_FOR_HASH);
         Self {
             heartbeats: details.has(Detail::Heartbeats) && has_space,
             buffer: details.has(Detail::Buffer) && !has_only_real_producers(sheet.focus),
@@ -109,6 +110,7 @@ impl Grid {
     pub(super) fn new(mut parts: Parts, brokers: usize, partitions: usize, (width, height): (f64, f64)) -> Self {
         let alerts_width = if parts.lamps { lamps_width(width) } else { 0.0 };
         let columns = HorizontalLayout::new(parts, brokers, width - alerts_width);
+        // The heartbeats are left out if a broker's column is too narrow for the ring of its session.
         parts.heartbeats &= columns.broker_width >= COLUMN_WITH_RING;
         let rows = VerticalLayout::new(parts, partitions, height, &columns);
 
@@ -136,6 +138,7 @@ impl Grid {
             top: rows.top,
             pitch: rows.pitch,
             rows: rows.count,
+            // The space for the controllers. It lies below `track`, the progress of a rolling restart.
             above: Rect::new(
                 columns.left,
                 rows.track_top + rows.track_height,

@@ -67,7 +67,7 @@ pub(super) fn draw<'v>(
     rolling: Option<&RollingFacts>,
     alerts: &[Lamp],
 ) {
-    // An expert's overview of a large cluster needs smaller text.
+    // Only a beginner's picture gets large text, because an expert's overview of a large cluster has no space for it.
     if sheet.style.is_simplified {
         sheet.focus_on_logs();
     }
@@ -97,13 +97,13 @@ pub(super) fn draw<'v>(
     for broker in &view.brokers {
         broker::draw(sheet, &cluster, broker);
     }
-    let hearts = controller::draw(sheet, &cluster);
+    let heartbeats = controller::draw(sheet, &cluster);
     rows::draw(sheet, &cluster, &others);
     producers::draw(sheet, &cluster);
     producers::draw_hash(sheet, &cluster);
     let readers = consumers::layout_cards(&cluster);
     isr::draw(sheet, &cluster);
-    routes::draw(sheet, &cluster, &readers, hearts);
+    routes::draw(sheet, &cluster, &readers, heartbeats);
     lamps::draw(sheet, &cluster, alerts, &readers);
     cell::draw(sheet, &cluster);
     consumers::draw(sheet, &cluster, &readers);

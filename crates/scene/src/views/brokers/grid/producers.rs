@@ -209,6 +209,7 @@ fn blocked_route(cluster: &Cluster, row: &PartitionRow, symptom: &Symptom) -> Ve
     let broker = &view.brokers[column];
     let cell = grid.cell(row.index, column);
     let status = ProcessStatus::from_broker(broker, view);
+    // Records enter a replica at its inlet. The route ends there unless the replica is a working leader.
     let inlet = Point::new(cell.x + PRODUCE_PORT * cell.w, client_y);
     let is_silent = !status.runs() || status == ProcessStatus::CutOff;
     if is_silent || partition.leader != Some(broker.id) || partition.unavailable_since_us.is_some() {

@@ -69,7 +69,8 @@ fn courses(
     let grid = &cluster.grid;
     let (client_y, replica_y) = grid.route_ys(row.index);
     let source = cluster.cell(row, leader)?;
-    // A route enters and leaves a cell at its lower edge.
+    // A route enters and leaves a cell at its lower edge, `share` of the way across. This returns the point below that
+    // on the route's line `y`, and the point on the edge.
     let port =
         |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
 

@@ -47,6 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
         let name_bounds = grid.in_row(row.index, left, width);
         let row_bounds = grid.in_row(row.index, left, right - left);
 
+        // Only a close-up has no consumers, and it draws a problem in its own shapes.
         let symptom = if grid.parts.consumers {
             cluster.symptoms.of_partition(index)
         } else {
@@ -168,6 +169,7 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
 /// the problem in its own shapes.
 pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
+    // Only a close-up has no consumers. Rows that are too close together leave no space for a badge.
     let has_badges = grid.parts.consumers && grid.pitch >= PITCH_FOR_BADGES.max(EMS_FOR_BADGES * sheet.min_font);
     if !has_badges {
         return;

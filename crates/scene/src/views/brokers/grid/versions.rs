@@ -32,6 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     }
 
     let release = world.features().release();
+    // The upgrade is final once 4.0, the newest of the old versions, cannot run with the feature levels.
     let is_final = !KafkaVersion::V4_0.can_run(world.features());
     let release_badge = if is_final {
         Badge {

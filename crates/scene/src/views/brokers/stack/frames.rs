@@ -68,12 +68,14 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Shape> {
 fn labels(sheet: &Sheet, stack: &Stack, shelf: &Shelf, look: &BrokerLook) -> Vec<Shape> {
     let partition = stack.row.partition;
     let change = sheet.run.projections().leader_change(partition.index);
+    // The variants of a text are in order of preference. `fitting` takes the first that fits the width.
     let role = stack.replica(shelf.broker.id).map(|(replica, _)| {
         let (text, ink) = replica.role_text(&stack.row);
         let mut variants = vec![text.to_owned(), text.replace("out of sync", "behind")];
         if replica.role == Role::Leader && sheet.style.details.has(Detail::Epoch) {
             variants.insert(0, format!("leader, epoch {}", replica.view.leader_epoch));
         } else if replica.role == Role::Leader && change.is_some_and(|change| !partition.isr.contains(&change.from)) {
+            // The leader counts as new until its predecessor is back in the ISR.
             variants.insert(0, "new leader".to_owned());
         }
         (variants, ink, replica.role)
@@ -115,12 +117,12 @@ fn draw_cuts(sheet: &mut Sheet, stack: &Stack) {
     for pair in stack.layout.shelves.windows(2) {
         if is_cut(&sheet.shown.view, pair[0].broker.id.into(), pair[1].broker.id.into()) {
             let above = pair[0].frame;
-            let reach = (0.12 * stack.layout.gap).max(2.0);
-            let y = above.bottom() + reach + 2.0;
+            let amplitude = (0.12 * stack.layout.gap).max(2.0);
+            let y = above.bottom() + amplitude + 2.0;
             let corner = |tooth: u32| {
                 (
                     above.x + TOOTH * f64::from(tooth),
-                    y + [-reach, reach][tooth as usize % 2],
+                    y + [-amplitude, amplitude][tooth as usize % 2],
                 )
             };
             path.add_lines(&Vec::from_iter((0..=(above.w / TOOTH) as u32).map(corner)));
@@ -155,6 +157,7 @@ pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
     if let Some(former) = stack.row.former_leader(sheet).filter(|former| *former != wearer)
         && let Some(former_shelf) = stack.shelf(former)
     {
+        // A deposed leader still believes that it leads.
         let state = if role(former) == Some(Role::Deposed) {
             CrownState::Stale
         } else {

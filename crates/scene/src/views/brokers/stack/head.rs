@@ -26,6 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
         card.shapes(symptoms.of_producers().map(|symptom| severity_ink(symptom.severity))),
     );
     sheet.target(Target::Producers, card.rect);
+    // Waiting records count as stuck only while a symptom blocks the writes.
     let stuck = if row.blocking_symptom(sheet).is_some() {
         row.waiting
     } else {
@@ -61,6 +62,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
     } else if sheet.style.details.has(Detail::Offices)
         && rest.w >= 3.0 * sheet.font * sheet.shown.view.controllers.len() as f64
     {
+        // The step shows who the controller is, and there is room for a short badge for each dedicated one.
         controller::draw_dedicated(sheet, Point::new(rest.right(), y), rest.w);
     }
 }
@@ -92,6 +94,7 @@ fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f
         x = frame.right() + GAP;
     }
 
+    // The topic's name is left out if the text would take more than half of the remaining width.
     let names = [format!("{} P{index}", sheet.focus.topic().name), format!("P{index}")];
     let blank = sheet.text(x, y, Ink::Soft, "").strong();
     let name = blank
@@ -101,7 +104,8 @@ fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f
     let bounds = name.bounds().inset(-2.0);
     sheet.layer("rows", vec![Shape::Text(name)]);
 
-    // A close-up highlights its partition by drawing no others.
+    // A close-up highlights its partition by drawing no others, so a step that points at it needs no ring, unless it
+    // has a label to show.
     sheet.target(Target::Partition(index), bounds);
     let has_label = sheet
         .shown

@@ -89,7 +89,8 @@ pub(super) struct Layout<'v> {
 }
 
 impl<'v> Layout<'v> {
-    /// Lays out the stack for the partition in `row`. The sheet grows if the shelves do not fit.
+    /// Lays out the stack for the partition in `row`. A shelf is a broker's row, with its name and its replica's strip.
+    /// The sheet grows if the shelves do not fit.
     pub(super) fn new(sheet: &mut Sheet<'v>, row: &PartitionRow) -> Self {
         let (width, height) = sheet.size;
         let font = sheet.font;
@@ -119,7 +120,8 @@ impl<'v> Layout<'v> {
         let gap = (GAP_SHARE * pitch).round();
         sheet.grow_to(top + head_height + count * pitch + bottom_margin);
 
-        // From the right: the consumer, the wires, the rings and the followers' line. The strips get the rest.
+        // From the right: the consumer's card, a heartbeat wire from each broker to the controller, the rings that show
+        // the brokers' sessions, and the line along which the followers fetch. The strips get the rest.
         let has_consumers = !details.is_close_up() || details.has(Detail::Lag);
         let has_heartbeats = details.has(Detail::Heartbeats) && !(has_consumers && sheet.is_narrow());
         let card_width = if has_consumers { spacing.card * font } else { 0.0 };
@@ -139,6 +141,7 @@ impl<'v> Layout<'v> {
             0.0
         };
         let strips_right = right - ring - (spacing.fetch + 0.4) * font;
+        // The trunk is the space left of the shelves, in which the producer's ribbon comes down.
         let left = margin + spacing.trunk * font;
 
         let shelf = |(index, broker): (usize, &'v BrokerView)| {

@@ -20,15 +20,17 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
     for (replica, strip) in &stack.replicas {
         let is_read = replica.role.has_crown();
         let read_up_to = if is_read { stack.cursor } else { None };
-        let slot = replica.draw_log(sheet, row, strip, read_up_to);
+        let free_slot = replica.draw_log(sheet, row, strip, read_up_to);
         replica.add_hotspot(sheet, row, strip.rect);
 
-        // What the log lacks is named where it would be.
+        // A note on a truncation or a lag goes into the empty end of the strip, or else below it. The first variant
+        // that covers nothing is drawn.
         if let Some((ink, texts)) = replica.note(sheet, row) {
-            let (x, y) = (slot.right().midpoint(strip.rect.right()), slot.centre().y);
+            let (x, y) = (free_slot.right().midpoint(strip.rect.right()), free_slot.centre().y);
             let inside = texts.iter().map(|text| sheet.text(x, y, ink, text).strong().middle());
-            let inside = inside.filter(|label| label.width() <= strip.rect.right() - slot.right());
-            let below = sheet.text(slot.right(), strip.rect.bottom() + 0.65 * sheet.font, ink, &texts[0]);
+            let inside = inside.filter(|label| label.width() <= strip.rect.right() - free_slot.right());
+            let below_y = strip.rect.bottom() + 0.65 * sheet.font;
+            let below = sheet.text(free_slot.right(), below_y, ink, &texts[0]);
             let variants = Vec::from_iter(inside.chain([below.strong().end()]));
             sheet.caption(CaptionStyle::Patched, variants);
         }
@@ -45,7 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
                 shapes.push(cursor(strip.border(position), strip.rect, Ink::Text));
             }
             draw_watermark(sheet, stack, replica, strip);
-            draw_duplicate(sheet, stack, strip, slot);
+            draw_duplicate(sheet, stack, strip, free_slot);
         }
         sheet.layer(format!("marks-{}", replica.id()), shapes);
     }
@@ -55,6 +57,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
 /// because only a leader acknowledges.
 fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Strip) -> Vec<Shape> {
     let view = replica.view;
+    // A log that diverges from the leader's is taken for that of a former leader.
     let has_led = replica.role.has_crown() || replica.role == Role::Deposed || view.diverges_at < view.log_end;
     let shows_acks = sheet
         .style
@@ -65,7 +68,8 @@ fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Str
         return Vec::new();
     }
 
-    // The new leader has acknowledged the retry of a record that this replica will delete.
+    // A record that this replica will truncate also counts as acknowledged once the new leader has acknowledged its
+    // retry. A tick on it would suggest a loss, so such records get marks only if some are really lost.
     let end = if stack.row.lost > 0 {
         view.log_end
     } else {
@@ -94,11 +98,12 @@ fn draw_watermark(sheet: &mut Sheet, stack: &Stack, leader: &Replica, strip: &St
         .iter()
         .map(|(_, strip)| strip.rect)
         .reduce(|all, rect| all.union(&rect))?;
-    sheet
-        .front
-        .push(watermark(x, (strips.y - 3.0, strips.bottom() + 3.0), true));
+    let is_leaders = true;
+    let line = watermark(x, (strips.y - 3.0, strips.bottom() + 3.0), is_leaders);
+    sheet.front.push(line);
 
-    // The caption may go into the gap above any follower, or below the last strip, on either side of the line.
+    // The caption may go into the gap above any follower's row (its shelf), or below the last strip, on either side of
+    // the line.
     let shelves = stack
         .layout
         .shelves
@@ -135,6 +140,8 @@ fn draw_duplicate(sheet: &mut Sheet, stack: &Stack, strip: &Strip, slot: Rect) -
         return None;
     }
 
+    // The tile shows its key (`true`). `DUPLICATE` tells it from the tile of the original, and it enters from the top
+    // of the strip.
     let tile = sheet.keyed_tile(id, DUPLICATE, slot, true).with_look(RecordLook::Void);
     sheet.record(
         tile.named("duplicate, dropped".to_owned())

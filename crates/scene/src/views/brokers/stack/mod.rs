@@ -53,6 +53,7 @@ impl Stack<'_> {
 pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
     sheet.focus_on_logs();
     let is_opened = candidates.is_opened;
+    // Take one row, for a partition that is pinned or else worst off, and ignore the others.
     let (mut rows, _) = candidates.split(sheet, 1);
     let Some(row) = rows.pop() else {
         return sheet.nothing_to_show("The topic does not exist.");
@@ -60,6 +61,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
 
     let layout = Layout::new(sheet, &row);
     let partition = row.partition;
+    // The layout gives the consumer's card no width if it is not drawn.
     let has_consumers = layout.card.w > 0.0;
     let consumers: &[ConsumerView] = if has_consumers {
         &sheet.shown.view.consumers
@@ -76,12 +78,14 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
     };
 
     let replicas = Replica::all(sheet, &row);
+    // A shelf is the row of one broker. A replica without one is not drawn.
     let strip = |replica: &Replica| {
         let shelf = layout
             .shelves
             .iter()
             .find(|shelf| shelf.broker.id == replica.broker.id)?;
-        Some(Replica::strip(sheet, &row, &replicas, cursor, shelf.strip, true))
+        let shows_keys = true;
+        Some(Replica::strip(sheet, &row, &replicas, cursor, shelf.strip, shows_keys))
     };
     let strips = Vec::from_iter(replicas.iter().map(strip));
     let with_strip = |(replica, strip): (Replica<'v>, Option<Strip>)| Some((replica, strip?));
@@ -96,7 +100,8 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
 
     // From back to front.
     let frames = Vec::from_iter(stack.layout.shelves.iter().map(|shelf| (shelf.broker.id, shelf.frame)));
-    isr::draw(sheet, partition, &frames, stack.layout.isr_margin(), true);
+    let has_label = true;
+    isr::draw(sheet, partition, &frames, stack.layout.isr_margin(), has_label);
     let hearts = frames::draw(sheet, &stack);
     let card = routes::card(sheet, &stack);
     let routes = routes::draw(sheet, &stack, card);

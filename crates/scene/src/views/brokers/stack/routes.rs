@@ -37,19 +37,22 @@ pub(super) fn card(sheet: &Sheet, stack: &Stack) -> Rect {
 /// Draws all lines, and returns them as the routes of the records.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficRoute> {
     let layout = &stack.layout;
-    let crowned = stack.crowned(sheet);
+    // While the partition has no leader, the crown stays with the last one.
+    let shown_leader = stack.crowned(sheet);
     // The producers send to the leader that they know of, which may be a frozen former one.
-    let addressed = frozen_leader(sheet, stack).or(crowned);
+    let addressed = frozen_leader(sheet, stack).or(shown_leader);
     let ribbon_to = |broker: BrokerId| {
         let y = layout.ribbon_y(stack.shelf(broker)?);
         Some(layout.producers.ribbon(layout.trunk_x, y, slot(stack, broker)?))
     };
     let to_leader = addressed.and_then(ribbon_to);
 
-    let reader = reader_line(stack, crowned, card);
+    let reader = reader_line(stack, shown_leader, card);
+    // The closure returns the line along which each kind of traffic travels: writes, replication, and else the reads of
+    // the consumer that owns the partition.
     let routes = traffic::routes(sheet, &stack.row, &|kind, leader, to| match (kind, to) {
         // No record goes to a leader that the producer does not know of.
-        (FlightKind::Produce, _) if to == leader.into() && addressed != crowned => None,
+        (FlightKind::Produce, _) if to == leader.into() && addressed != shown_leader => None,
         (FlightKind::Produce, _) if to == leader.into() => to_leader.clone(),
         (FlightKind::Produce, NodeId::Broker(id)) => ribbon_to(BrokerId(id)),
         (_, NodeId::Broker(id)) => fetch_line(stack, leader, BrokerId(id)),
@@ -97,6 +100,7 @@ fn frozen_leader(sheet: &Sheet, stack: &Stack) -> Option<BrokerId> {
 fn reader_line(stack: &Stack, leader: Option<BrokerId>, card: Rect) -> Option<ReaderLine> {
     let shelf = stack.shelf(leader?)?;
     let (_, strip) = stack.replica(leader?)?;
+    // The line runs through the gap below the leader, and leaves room at the right for its turn to the `card`.
     let y = shelf.frame.bottom() + 0.45 * stack.layout.gap;
     let lane = Rect {
         w: shelf.frame.right() - TURN_RADIUS - strip.rect.x,
@@ -137,7 +141,7 @@ fn draw_fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<
     let mut path = path_along(&route.courses);
     // A caption is known by its layer. In a shared one, the label of one follower would be taken for that of the other.
     let id = format!("fetch-P{}-B{}", stack.row.partition.index, shelf.broker.id.0);
-    // No record has passed to an empty replica either, but its route is not blocked.
+    // A blocked route has no `passed_us`. Nor has the route to an empty replica, but that one is not blocked.
     let log_end = || stack.replica(shelf.broker.id).map(|(replica, _)| replica.view.log_end);
     let is_blocked = route.passed_us.is_none() && log_end()? > 0;
     if is_blocked {
@@ -145,6 +149,7 @@ fn draw_fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<
         return Some(());
     }
 
+    // The route follows the records, so it begins at the leader. The arrow points left, at that beginning.
     let tip = first.at(0.0);
     path.add_arrow(Point::new(tip.x + 1.0, tip.y), tip, 0.4 * sheet.font);
     let is_below_leader = tip.y < shelf.frame.y;
@@ -177,18 +182,21 @@ fn draw_unstored(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
         stack.layout.trunk_x.max(side / 2.0 + 3.0),
         stack.layout.producers.rect.bottom() + side / 2.0,
     );
-    sheet.record_once(sheet.keyed_tile(record.id, 0, around(centre, side, side), false));
+    let (instance, shows_key) = (0, false);
+    sheet.record_once(sheet.keyed_tile(record.id, instance, around(centre, side, side), shows_key));
     Some(())
 }
 
 /// Draws the records that wait in the producers, on the ribbon to the leader.
 fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Option<()> {
     let row = &stack.row;
+    // Records are stuck only while a symptom blocks the writes.
     row.blocking_symptom(sheet)?;
     let leader = leader?;
     let shelf = stack.shelf(leader)?;
     let slot = slot(stack, leader)?;
     let status = ProcessStatus::from_broker(shelf.broker, &sheet.shown.view);
+    // If the log takes no writes at all, a no-entry sign blocks the ribbon.
     let is_closed = !status.runs() || status == ProcessStatus::CutOff || row.partition.unavailable_since_us.is_some();
 
     let height = (0.6 * stack.layout.gap).max(8.0);

@@ -134,6 +134,7 @@ fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLi
     let index = row.partition.index;
     let read = record_flow(sheet.run, flow.groups[group].party, row.id);
     let width = read.map_or(0.0, |read| read.per_s(sheet.now)) * ribbons.width_per_rate;
+    // Small changes of the rate are ignored, so that the width does not flicker.
     let width = sheet.settle(("out", index, group), width, MIN_WIDTH_CHANGE);
 
     // The rate out only says something new if it differs from the rate in.
@@ -158,8 +159,9 @@ fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -
     let record = StoredRecord::at(row.log?, blocking.offset)?;
 
     let side = (0.5 * row.strip.rect.h).clamp(14.0, 30.0);
-    let end = line.courses.last()?.at(0.0);
-    let bounds = around(Point::new(end.x - side, end.y), side, side);
+    // The copy lies just before the last curve of the line, which leads to the consumer's card.
+    let curve_start = line.courses.last()?.at(0.0);
+    let bounds = around(Point::new(curve_start.x - side, curve_start.y), side, side);
     let mut tile = sheet.keyed_tile(record.id, BLOCKING, bounds, flow.names_keys);
     tile = tile
         .named(format!("failed {}×", blocking.attempts))
@@ -172,7 +174,7 @@ fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -
     if let Some(next_us) = next_us.filter(|next_us| *next_us > blocking.tried_us) {
         tile = tile.timed(next_us.saturating_sub(sheet.now) as f64 / (next_us - blocking.tried_us) as f64);
     }
-    // A followed record has come this way already.
+    // The copy travels along the line, unless it is a followed record, which has come this way already.
     let is_new = !sheet.is_followed(record.id);
     sheet.record_once(tile.along(line.points().filter(|point| is_new && point.x < bounds.x)));
     Some(())

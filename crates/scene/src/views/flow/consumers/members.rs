@@ -97,6 +97,7 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, group_index: usize, consume
     }
 
     let symptom = flow.symptoms.of_node(node);
+    // `is_service_down` is about the service that the first group's application calls.
     let is_failing = is_working && flow.traffic.is_service_down && group_index == 0;
     // A consumer with time to spare is not the cause of its lag, so it only gets a warning.
     let has_spare_time = look.busy.is_some_and(|busy| busy < NEARLY_SATURATED);
@@ -109,11 +110,13 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, group_index: usize, consume
     // The coordinator's entry for the consumer. It outlasts a crash, until the session has expired.
     let mut member_list = group.view.group.member_list.iter();
     let membership = member_list.find(|member| member.consumer == node.number());
+    // The countdown until the consumer loses its place: its poll deadline while it runs, and else its session.
     let timeout = match membership {
         None => None,
         Some(_) if look.status.runs() => poll_interval(sheet, flow, group, consumer),
         Some(_) => session(sheet, group, node),
     };
+    // It still processes a record, but the group has gone on without it.
     let is_thrown_out = consumer.busy && membership.is_none() && group.view.group.members > 0;
     let is_blocked = symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked);
     look.notes = if status == ConsumerStatus::Crashed && sheet.style.hides_results {

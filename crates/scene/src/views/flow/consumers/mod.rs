@@ -67,6 +67,7 @@ pub(super) fn max_height(sheet: &Sheet) -> f64 {
 pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> {
     let mut members = members(sheet, flow);
     let column = layout.cards;
+    // If some partitions share an overview row, each row gets one card. Otherwise a card needs one line of text.
     let max_cards = match layout.overview {
         Some(_) => layout.rows.len() + 1,
         None => ((FILL * column.h / (sheet.font + 1.0)) as usize).clamp(2, MAX_CARDS),
@@ -115,6 +116,7 @@ pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> 
     let is_aligned = members.len() == rows.len();
     let card = |(index, member): (usize, Member)| {
         let (space, y) = if is_aligned {
+            // The card is centred on the line to the row's only reader.
             (rows[index].all, rows[index].line_y(0, 1))
         } else {
             let space = Rect::new(0.0, column.y + pitch * index as f64, 0.0, pitch);
@@ -145,6 +147,7 @@ fn summary(rest: &[Member]) -> Member {
     };
     Member {
         partitions: rest.iter().flat_map(|member| &member.partitions).copied().collect(),
+        // The summary counts towards the first group of the picture.
         ..Member::new(look, 0)
     }
 }
@@ -153,6 +156,7 @@ fn summary(rest: &[Member]) -> Member {
 pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output: Option<&Output>) {
     for Card { member, rect } in cards {
         let mut look = member.look.clone();
+        // A recent sample replaces the exact value, so that the text does not flicker.
         look.busy = look.busy.map(|busy| sheet.steady(("busy", look.node), busy));
         if let Some(notes) = look.node.zip(output).and_then(|(node, output)| output.notes_of(node)) {
             look.notes = notes;
@@ -197,7 +201,8 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
     }
 }
 
-/// Draws the workers right of the consumer's symbol, each with the record that it processes.
+/// Draws the workers right of the consumer's symbol, each with the record that it processes. `dial` is the centre and
+/// the radius of that symbol.
 fn draw_workers(sheet: &mut Sheet, flow: &Flow, member: &Member, card: Rect, dial: (Point, f64)) -> Vec<Shape> {
     let (centre, radius) = dial;
     let from = Point::new(centre.x + radius + 2.0, centre.y);
@@ -229,6 +234,7 @@ fn describe(name: &str, member: &Member, look: &ConsumerLook) -> String {
         busy: None,
         ..look.clone()
     };
+    // The first note is the longest variant. The font size does not affect it.
     let mut parts = Vec::from_iter(without_busy.card(0.0).notes.into_iter().take(1));
     let partitions = Vec::from_iter(member.partitions.iter().map(|index| format!("P{index}")));
     parts.extend(match partitions.len() {

@@ -52,6 +52,7 @@ impl Database {
     pub(super) fn shapes(&self, sheet: &mut Sheet, body: Rect) -> Vec<Shape> {
         let Point { x, y } = body.centre();
         let font = sheet.font;
+        // How far the cylinder's curved ends bulge above and below `body`.
         let bow = BOW_SHARE * body.w;
         let [side, whole] = cylinder_paths(body, bow, body.y);
         let level = (self.effects.applied as f64 / self.sent.max(1) as f64).min(1.0);

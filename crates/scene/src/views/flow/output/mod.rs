@@ -47,6 +47,7 @@ impl Output {
         }
 
         let details = sheet.style.details;
+        // `details.has` says that a detail is allowed, and `is_chosen` that it was asked for, which takes priority.
         let is_asked = |detail| details.is_chosen(detail);
         let is_down = sheet.focus.is_sink_down();
         let has_names = details.has(Detail::Order) && names::named(sheet, flow).len() > 1;
@@ -173,6 +174,7 @@ fn service(sheet: &Sheet, body: Rect, calls: PathData, is_down: bool) -> Vec<Sha
     let size = (0.6 * above_text).min(0.5 * body.w);
     let mut shapes = vec![pen.path(calls)];
     shapes.extend(symbols::card(body, is_down, None));
+    // A stack of two servers, above the text.
     shapes.extend(symbols::machines(
         Point::new(x, body.y + 0.55 * above_text),
         size,

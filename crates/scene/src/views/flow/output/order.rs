@@ -30,6 +30,7 @@ pub(in crate::views::flow) struct ReadRecord {
 /// Returns the named records that were read, in the order of reading.
 pub(super) fn read_records(sheet: &Sheet, flow: &Flow) -> Vec<ReadRecord> {
     let sent = names::named(sheet, flow);
+    // A record's rank is its place in the order of sending, and its `turn` that in the order of reading.
     let mut read: Vec<(usize, &NamedRecord)> = (1..).zip(sent).filter(|(_, record)| record.handled.is_some()).collect();
     sort_by_key(&mut read, |(_, record)| record.turn);
 
@@ -79,16 +80,17 @@ pub(super) fn shapes(
     }
 
     let count = names::named(sheet, flow).len().max(2);
-    let pitch = (column.h / count as f64).min(MAX_PITCH_EMS * sheet.font);
-    let gap = (0.14 * pitch).min(sheet.font);
-    let top = column.centre().y - (pitch * count as f64 - gap) / 2.0;
+    let entry_pitch = (column.h / count as f64).min(MAX_PITCH_EMS * sheet.font);
+    let gap = (0.14 * entry_pitch).min(sheet.font);
+    let top = column.centre().y - (entry_pitch * count as f64 - gap) / 2.0;
 
     let mut shapes = Vec::new();
     let mut arrows = PathData::default();
     for index in 0..count {
-        let entry = Rect::new(column.x, top + pitch * index as f64, column.w, pitch - gap);
+        let entry = Rect::new(column.x, top + entry_pitch * index as f64, column.w, entry_pitch - gap);
         if index > 0 {
             let tip = Point::new(entry.centre().x, entry.y - 0.3 * gap);
+            // An arrowhead in the gap above the entry. The first point only makes it point down.
             arrows.add_arrow(Point::new(tip.x, 0.0), tip, 0.4 * gap);
         }
         let Some(record) = records.get(index) else {
@@ -110,6 +112,7 @@ pub(super) fn shapes(
 
         let (bounds, labels) = content(sheet, record, entry, records.len() > 1);
         shapes.extend(labels.into_iter().map(Shape::Text));
+        // The tile shows its key (`true`), and travels along the line. The record's name is among the labels.
         let tile = sheet
             .keyed_tile(record.id, LISTED, bounds, true)
             .with_look(record.look)
@@ -120,19 +123,19 @@ pub(super) fn shapes(
     shapes
 }
 
-/// Returns the bounds of an entry's tile, and its texts. A high entry has the name below the tile, and beside the tile
-/// when the record was sent, if it `has_rank`.
+/// Returns the bounds of an entry's tile, and its texts. A low entry has only the name, beside the tile. A high one has
+/// the name below the tile and, if it `has_rank`, a text such as `sent 2nd` beside it.
 fn content(sheet: &Sheet, record: &ReadRecord, entry: Rect, has_rank: bool) -> (Rect, Vec<Label>) {
     let font = sheet.font;
     let inner = entry.inset(PADDING);
-    let side = (1.4 * font).min(inner.h);
-    let name_lines = ((inner.h - side - 3.0) / font) as usize;
-    if name_lines == 0 {
+    let tile_side = (1.4 * font).min(inner.h);
+    let lines_below_tile = ((inner.h - tile_side - 3.0) / font) as usize;
+    if lines_below_tile == 0 {
         let tile = Rect::new(
             inner.x + 1.0,
-            entry.centre().y - side / 2.0,
-            side.min(0.2 * inner.w),
-            side,
+            entry.centre().y - tile_side / 2.0,
+            tile_side.min(0.2 * inner.w),
+            tile_side,
         );
         let beside = Rect::new(
             tile.right() + PADDING,
@@ -143,7 +146,7 @@ fn content(sheet: &Sheet, record: &ReadRecord, entry: Rect, has_rank: bool) -> (
         return (tile, wrapped(sheet, &record.name, beside));
     }
 
-    let tile = Rect::new(inner.x + 2.0, inner.y + 2.0, side, side);
+    let tile = Rect::new(inner.x + 2.0, inner.y + 2.0, tile_side, tile_side);
     let below = Rect::new(
         inner.x,
         tile.bottom() + 2.0,

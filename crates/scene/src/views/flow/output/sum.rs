@@ -41,8 +41,10 @@ impl Sum {
     pub(super) fn new(sheet: &Sheet, flow: &Flow, subject: KeyId) -> Self {
         let focus = sheet.focus;
         let subject_index = flow.traffic.routes.index_of(subject);
+        // There is one part for each pair of a consumer and a key of this subject.
         let (total, part_count) = focus.reads().total_about(subject);
-        // The partial counts only serve to tell salted records from unsalted ones.
+        // The partial counts only serve to tell salted records from unsalted ones. A single part needs none, and the
+        // number of keys that the picture tells apart is limited to `Routes::PARTS`.
         let has_few_salts = (2..=2 * Routes::PARTS).contains(&part_count);
         let parts = if has_few_salts {
             Vec::from_iter(focus.reads().partial_counts(subject))
@@ -123,7 +125,8 @@ impl Sum {
         shapes
     }
 
-    /// Says beside a consumer's card why its count is higher than the others. A narrow card has its count there.
+    /// Says below or above a consumer's card how much of its count is from before the key was salted. In a narrow
+    /// picture, shows the count there instead. `Sheet::caption` draws the first of its variants that has space.
     fn explain(&self, sheet: &mut Sheet, card: Rect, partial: &PartialCount) {
         let y = card.bottom() + 0.75 * sheet.font;
         if sheet.is_narrow() {
@@ -163,6 +166,7 @@ impl Sum {
         let name = line(y - pitch, Ink::Soft, format!("all {}", self.name));
         let name = name.clone().or(name.text(&self.name), body.w);
 
+        // `sent` is `None` while the lesson hides its results.
         let total = if self.sent.is_some() {
             grouped(self.total)
         } else {
@@ -171,6 +175,7 @@ impl Sum {
         let total = line(y, Ink::Text, total).strong();
         // The total is as large as the box allows, with a small margin.
         let scale = (body.w / total.width() - 0.1).clamp(1.0, TOTAL_SCALE);
+        // The baseline lies below the centre, so that the digits are centred.
         let total = total.size(scale * sheet.font).at(x, y + 0.36 * scale * sheet.font);
 
         let comparison = self.sent.map(|sent| match self.total.checked_sub(sent) {

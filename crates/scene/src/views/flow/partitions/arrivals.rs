@@ -19,6 +19,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ribbons: &Ribbons,
     let slot = row.next_slot();
     for leg in sheet.legs().into_iter().filter(|leg| leg.partition == row.id) {
         let (subject, _) = leg.record;
+        // A record comes from its producer along a ribbon, or from the DLQ along the line of a redrive.
         let route = match leg.stop {
             Stop::Log(_) => ribbons.route(subject, leg.key, row.partition.index),
             Stop::Forwarded(_) => redrives.route(row.partition.index),
@@ -31,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ribbons: &Ribbons,
     if row.stuck > 0 || row.write_symptom.is_some() {
         let severity = row.write_symptom.map(|symptom| symptom.severity);
         let height = row.bounds.ribbon_width();
-        let tier = Rect {
+        let ribbon_bounds = Rect {
             y: row.bounds.ribbon_y(height) - height / 2.0,
             h: height,
             ..row.strip.rect
@@ -42,7 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ribbons: &Ribbons,
             is_closed: severity == Some(Severity::Fault),
             ink: severity.map_or(Ink::Soft, severity_ink),
         };
-        sheet.stuck_records(&id, tier, &row.strip, slot, records);
+        sheet.stuck_records(&id, ribbon_bounds, &row.strip, slot, records);
     }
 }
 
@@ -55,6 +56,7 @@ fn draw_unstored(sheet: &mut Sheet, flow: &Flow, row: &Row) {
 
     let slot = row.next_slot();
     let side = slot.w.min(slot.h).min(MAX_UNSTORED_SIDE);
+    // The tiles are on the ribbon's centre line, but above the slot and inside the picture.
     let y = row.bounds.ribbon_y(0.0).min(slot.y - side / 2.0).max(side / 2.0);
     for (position, record) in (0..).zip(records) {
         let centre = Point::new(slot.centre().x - UNSTORED_PITCH * side * f64::from(position), y);

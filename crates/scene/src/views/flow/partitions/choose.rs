@@ -31,7 +31,9 @@ pub(in crate::views::flow) fn choose_rows(sheet: &Sheet, flow: &Flow, height: f6
     let highlighted = highlighted_partitions(sheet, flow);
     let has_symptom = |partition: &PartitionView| flow.symptoms.of_partition(partition.index).is_some();
     let mut partitions: Vec<&PartitionView> = flow.view.partitions.iter().collect();
+    // A symptom makes a row large only if few partitions have one.
     let symptoms_stand_out = partitions.iter().filter(|partition| has_symptom(partition)).count() <= MAX_LARGE;
+    // The highlighted partitions come first, and then the others, the worst first.
     sort_by_cached_key(&mut partitions, |partition| {
         (!highlighted.contains(&partition.index), rank(partition, &flow.symptoms))
     });
@@ -74,7 +76,7 @@ fn highlighted_partitions(sheet: &Sheet, flow: &Flow) -> Vec<u16> {
         &sheet.highlighted_keys
     };
     let keys = keys.iter().map(|key| sheet.shown.palette.text(*key));
-    // If partitions were added, a key has an old partition as well as its present one.
+    // If partitions were added, a key has an old partition too, which follows from the initial partition count.
     let homes = typed
         .into_iter()
         .chain(keys)

@@ -31,9 +31,11 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
     let symptom_ink = row.read_symptom.map(|symptom| severity_ink(symptom.severity));
     let id = format!("lane-{}-marks", row.partition.index);
     let mut shapes = Vec::new();
+    // The shown group is the first of the groups.
     if let Some(cursor) = row.cursors[0] {
         let has_count = row.bounds.all.h >= EMS_FOR_COUNT * sheet.font;
-        // A backlog of a few cells gets a bracket below it, because a label on it would hide their keys.
+        // `count_backlog` writes the lag on the backlog, unless that has only a few cells, whose keys a label would
+        // hide. Such a backlog gets a bracket below it.
         if has_count && !sheet.count_backlog(&id, &row.strip, cursor, row.waiting, symptom_ink.unwrap_or(Ink::Text)) {
             shapes.extend(bracket(sheet, row, cursor));
         }
@@ -82,6 +84,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
 fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
     let first = StoredRecord::at(row.log?, cursor)?;
     let has_waited = row.waiting >= 2 && sheet.age_ms(first.sent_us) >= WAITED_MS;
+    // The bracket outlasts its condition by `LABEL_MS`, so that it does not flicker.
     let is_shown = sheet.state.has_held((row.id, "bracket"), has_waited, LABEL_MS);
     if !is_shown || row.strip.is_zoomed_out() || row.bounds.margin_below() < EMS_FOR_BRACKET * sheet.font {
         return None;
@@ -103,14 +106,15 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
     };
     // Without a position the partition has no owner, and the next one starts from the committed offset.
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
-    let is_discussed = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
-    if !is_discussed && (row.strip.is_zoomed_out() || !row.strip.shows(committed)) {
+    // Unless the lesson's step is about commits, or records are at risk, the committed offset is only a small mark.
+    let is_labelled = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
+    if !is_labelled && (row.strip.is_zoomed_out() || !row.strip.shows(committed)) {
         return Vec::new();
     }
 
     let x = row.strip.border(committed);
     let mut shapes = commit_mark(x, row.strip.rect).to_vec();
-    if !is_discussed {
+    if !is_labelled {
         return shapes;
     }
 
@@ -121,6 +125,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
             sheet.shown.ink_of(IntendedSymptom::Skipped),
             format!("{count} committed early"),
         ),
+        // Only the first row labels a committed offset that is up to date.
         Ordering::Equal if is_first && row.skipped == 0 => (Ink::Ok, "committed".to_owned()),
         Ordering::Equal => return shapes,
     };
@@ -137,8 +142,9 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
 
 /// Frames the records that the group has processed before, and will read again.
 fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<Shape> {
-    // Workers finish records out of order, so no single offset shows which are redelivered.
+    // Workers and share groups finish records out of order, so no single offset shows which are redelivered.
     let is_in_order = sheet.focus.group().application.workers <= 1 && row.shared.is_none();
+    // The offset after the highest one that the group has ever consumed.
     let reached = flow
         .traffic
         .work
@@ -186,6 +192,7 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
         .partitions
         .iter()
         .filter_map(|partition| flow.symptoms.of_partition(partition.index));
+    // If many partitions lag, their backlogs say enough.
     if is_lag(symptom) && of_partitions.filter(|other| is_lag(other)).count() > MAX_NAMED_LAGS {
         return;
     }
@@ -199,16 +206,19 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
         0
     };
     let is_overloaded = symptom.kind == SymptomKind::LagGrows && rate_in > rate_out;
+    // The rates stay for `LABEL_MS` after the overload, so that they do not flicker.
     if !sheet.state.has_held((row.id, "overloaded"), is_overloaded, LABEL_MS) {
         return above(sheet, row, row.strip.rect.x, ink, &[symptom.kind.label().to_owned()]);
     }
 
     let x = row.strip.rect.centre().x;
+    // The rate in stands on the ribbon above the strip, and the rate out on the line to the consumer below it.
     let rate_y = row.bounds.ribbon_y(row.bounds.ribbon_width());
     for (rate, direction, y) in [
         (rate_in, "in", rate_y),
         (rate_out, "out", row.bounds.line_y(0, row.cursors.len())),
     ] {
+        // A recent sample keeps the text from flickering. Of the two texts, the first that fits is drawn.
         let rate = sheet.steady((row.id, direction), rate.into()) as u32;
         let texts = [
             format!("{} a second {direction}", two_digits_rounded(rate.into())),

@@ -33,7 +33,7 @@ pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout:
         let end = sheet.focus.log_of(flow.topic.partition_at(*index)).map_or(0, Log::end);
         sheet.cell_width(bounds.strip, end, flow.names_keys)
     };
-    // A row that is too low for any text has no say.
+    // The narrowest cell sets the width of all. A row that is too low for any text does not count.
     let with_text = layout
         .rows
         .iter()
@@ -50,6 +50,7 @@ pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout:
             .map(|(index, bounds)| Row::new(sheet, flow, *index, *bounds, cells)),
     );
 
+    // The strips zoom out together if a log does not fit, now or later in the clip. Then they get their final pitch.
     let contents = Vec::from_iter(rows.iter().map(|row| row.content.clone()));
     let forecast = sheet.style.forecast.map(ClipLoad::of_topic);
     let pitch = sheet.zoom("topic", cells, &contents, forecast);
@@ -130,6 +131,7 @@ fn is_unlisted_finished(state: &SharePartitionView, offset: u64) -> bool {
 /// Returns the state of a stored record for the shown group. `has_handled` tells whether the group has got an offset.
 fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> RecordLook {
     let offset = record.offset;
+    // A share group has a state for each record in flight, instead of a cursor.
     let is_read = if let Some(state) = row.shared {
         match state.records.iter().find(|in_flight| in_flight.offset == offset) {
             Some(in_flight)
@@ -155,8 +157,8 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> 
             .iter()
             .all(|cursor| cursor.is_some_and(|cursor| offset < cursor))
     };
-    // These are no part of the lag. While writes flow, a record is committed too soon for the eye. After a restart, the
-    // high watermark can be below what the group has read.
+    // Uncommitted records are no part of the lag. They are marked only while writes are stuck, because otherwise they
+    // are committed too soon to be seen. After a restart, the high watermark can be below what the group has read.
     if !is_read && row.stuck > 0 && offset >= row.high_watermark {
         return RecordLook::Uncommitted;
     }

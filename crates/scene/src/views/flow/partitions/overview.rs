@@ -24,11 +24,13 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     };
     let has_row = |partition: &&PartitionView| layout.rows.iter().any(|(index, _)| *index == partition.index);
     let rest = Vec::from_iter(flow.view.partitions.iter().filter(|partition| !has_row(partition)));
+    // Use as few columns as the height allows, and fill them evenly.
     let columns = rest.len().div_ceil(((bounds.h / MIN_PITCH) as usize).max(1));
     let rows = rest.len().div_ceil(columns);
     let pitch = (bounds.h / rows as f64).min(MAX_PITCH);
     let column_width = (bounds.w + COLUMN_GAP) / columns as f64;
     let contents = Vec::from_iter(rest.iter().map(|partition| content(sheet, flow, partition)));
+    // All strips share one width for each record, which shrinks if their contents do not fit.
     let scale = sheet.zoom(
         "overview",
         Pitch::of_cells(column_width - COLUMN_GAP, CELL_WIDTH),

@@ -48,7 +48,8 @@ impl<'f> Row<'f> {
     /// The instance of the tiles in the topic's own logs.
     pub(in crate::views::flow) const INSTANCE: u16 = 0;
 
-    /// Lays out a row whose strip has the pitch `cells`, until the topic's strips zoom out together.
+    /// Collects what the row of partition `index` shows. Its strip starts with the spacing `cells`, which holds until
+    /// the topic's strips zoom out together.
     pub(super) fn new<'r: 'f>(sheet: &Sheet<'r>, flow: &'f Flow, index: u16, bounds: RowBounds, cells: Pitch) -> Self {
         let partition = &flow.view.partitions[usize::from(index)];
         let id = flow.topic.partition_at(index);
@@ -65,6 +66,7 @@ impl<'f> Row<'f> {
             None if flow.share_group.is_some() => vec![None],
             None => cursors(sheet, flow, index, has_commits),
         };
+        // The first cursor is the shown group's. Count what retention has deleted ahead of it before it is clamped.
         let expired = cursors[0].map_or(0, |cursor| start.saturating_sub(cursor));
         cursors
             .iter_mut()
@@ -80,6 +82,7 @@ impl<'f> Row<'f> {
             None => partition.unprocessed,
         };
         let skipped = skipped(sheet, flow, index);
+        // The records that the picture labels with a name.
         let named = names::named(sheet, flow)
             .into_iter()
             .filter(|record| record.partition == index);
@@ -140,7 +143,8 @@ impl<'f> Row<'f> {
     }
 }
 
-/// Returns the next offset of each group in the partition.
+/// Returns the next offset of each group in the partition, starting with the shown group. `has_commits` says whether
+/// the picture draws committed offsets.
 fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Option<Offset>> {
     let cursors = flow.groups.iter().map(|group| {
         let partition = group.view.partitions.get(usize::from(index))?;

@@ -106,6 +106,7 @@ fn has_only_poison_pills(sheet: &Sheet, rows: &[SideRow]) -> bool {
 /// Draws the line on which failed records come from the consumers above to the end of the row's strip. Returns its last
 /// part, which all of them share.
 fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point> {
+    // All exits end on the rail, the vertical line that leads down to the row.
     let Some(&rail) = origin.exits.last().and_then(|exit| exit.last()) else {
         return Vec::new();
     };
@@ -146,6 +147,7 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
     }
     if let Some(side) = row.topic.shown {
         let courses = Course::through(&entrance, TURN_RADIUS);
+        // Dots show the failed records. The `false` leaves out those of a redrive, which has a line of its own.
         sheet.stream(row.topic.id(), &courses, 0.0, forwarded(side.log, false));
     }
 
@@ -195,17 +197,19 @@ fn follow(
 ) {
     for leg in sheet.legs().into_iter().filter(|leg| leg.role == row.topic.role) {
         let Stop::Forwarded(from) = leg.stop else { continue };
-        // A record leaves the reader of the row above, or else the consumer of its partition in the shown group.
+        // A record leaves the reader of the row above, or else the consumer of its partition in the shown group,
+        // which is group 0.
         let of_partition = lines
             .iter()
-            .find(|line| (Some(line.partition), line.group) == (from, 0));
+            .find(|line| Some(line.partition) == from && line.group == 0);
         let card_inlet = origin
             .line
             .as_ref()
             .or(of_partition.map(|line| &line.line))
             .map(ReaderLine::end);
 
-        // A redriven record follows the line of the redrive. Any other comes down the rail.
+        // A redriven record follows the line of the redrive. Any other comes down the rail, the vertical line that
+        // leads from the consumers to `entrance`.
         let mut route = redrives.route(leg.partition.index);
         if route.is_empty() || sheet.focus.group().application.redrives_to() != leg.role {
             let to_rail = card_inlet
@@ -224,6 +228,7 @@ fn follow(
 fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
     let topic = row.topic;
     let id = topic.id();
+    // Without a partition to show, the strip is drawn empty.
     let Some(side) = topic.shown else {
         return sheet.layer(id, symbols::open_lane(row.strip.rect, row.next_slot(), None));
     };
@@ -250,6 +255,7 @@ fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
         let width = (0.08 * row.bounds.strip.h).clamp(2.0, 4.0);
         sheet.layer(format!("{id}-line"), vec![line.live(width), line.cursor(Ink::Text)]);
         if let Some(read) = record_flow(sheet.run, Party::Group(sheet.focus.group), side.id) {
+            // The records that were just read travel along the line. The strip has only one reader, number 0.
             sheet.copies(line, width, read, topic.instance(), 0);
         }
     }

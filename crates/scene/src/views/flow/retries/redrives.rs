@@ -56,6 +56,7 @@ impl Redrives {
             let legs = sheet.legs();
             let writer = Party::Output(flow.groups[0].focus.group);
             for row in rows {
+                // A followed record may still be on its way to this partition.
                 let is_awaited = legs
                     .iter()
                     .any(|leg| leg.partition == row.id && matches!(leg.stop, Stop::Forwarded(_)));
@@ -93,6 +94,7 @@ impl Redrives {
             ];
             let courses = Course::through(&corners, TURN_RADIUS);
             shapes.push(Ink::Ok.stroke(2.5).path(path_along(&courses)));
+            // Draw the redriven records, but no other forwarded ones, as dots on the line.
             sheet.stream(
                 "redrive",
                 &courses,

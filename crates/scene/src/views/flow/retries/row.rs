@@ -52,6 +52,7 @@ pub(super) fn lay_out<'t>(
 
         let top = bounds.ribbon_y(0.0) + CARD_GAP;
         let height = (bounds.all.bottom() - top).min(consumers::max_height(sheet));
+        // The card is centred on the line to the row's only reader, as far as the row allows.
         let y = bounds.line_y(0, 1);
         let card = Rect {
             y: (y - height / 2.0).min(bounds.all.bottom() - height),
@@ -113,6 +114,7 @@ impl SideRow<'_> {
         let topic = self.topic;
         let right = self.strip.rect.x - NAME_GAP;
         let y = self.strip.rect.centre().y;
+        // The name is this far above the middle of the strip, and the note this far below it.
         let rise = (0.62 * sheet.font).min(self.bounds.all.h / 4.0);
         let mut shapes = vec![Shape::Text(name(sheet, topic, right, y - rise))];
 
@@ -131,6 +133,7 @@ impl SideRow<'_> {
             shapes.push(Shape::Text(note));
         }
 
+        // Only a topic with a reader has a line and a card.
         if self.line.is_some() {
             // A count for the whole topic would seem to contradict the strip beside it.
             let retries = &sheet.run.projections().retries;
@@ -165,6 +168,7 @@ impl SideRow<'_> {
     /// Returns the colour and the variants of the line below the topic's name, the longest first.
     fn notes(&self) -> (Ink, Vec<String>) {
         let topic = self.topic;
+        // The note names the partition that is drawn only if there are several, and it has records.
         let shown = topic
             .shown
             .filter(|side| topic.partitions > 1 && side.log.records() > 0);

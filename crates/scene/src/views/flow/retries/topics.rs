@@ -111,8 +111,10 @@ fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Opt
     let is_busy = logs.iter().all(|side| side.log.end() >= BUSY);
     let first_named_partition = flow.traffic.named.all().first().map(|record| record.partition);
     logs.iter().copied().max_by_key(|side| {
+        // A followed record that is on its way to or from the partition counts as named.
         let is_awaited = sheet.legs().iter().any(|leg| leg.partition == side.id);
         let has_named = is_awaited || !sheet.named_offsets(side.log).is_empty();
+        // A simplified picture prefers the partition with the same index as the first named record's.
         let is_of_first_named =
             sheet.style.is_simplified && Some(side.id.index) == first_named_partition && side.log.records() > 0;
         // The criteria by priority. The lowest index breaks a tie.

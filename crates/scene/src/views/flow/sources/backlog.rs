@@ -26,6 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         .map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
     let mut left = layout.strips.x;
     if let Some(card) = &layout.producers {
+        // A full pile holds `FULL_S` seconds of traffic, and reaches halfway to the consumers' cards.
         let share = (backlog as f64 / (FULL_S * usual_rate(sheet.focus))).min(1.0);
         let x = card.rect.right() + GAP;
         let pile = Rect::new(
@@ -39,6 +40,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     }
 
     let count = grouped(backlog);
+    // The caption is the first of these that has space.
     let texts = [format!("{count} wait for send()"), format!("{count} wait"), count];
     let labels = texts.map(|text| sheet.text(left, layout.head.centre().y, ink, text).strong());
     sheet.caption(CaptionStyle::Plain, labels);

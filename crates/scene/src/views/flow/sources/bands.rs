@@ -58,6 +58,7 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
         let overview_row = layout.rows.len();
         own_row.unwrap_or(overview_row)
     };
+    // The records per second of each band, by subject, row and key. `None` stands for all subjects without a row.
     let mut rates: ShortMap<(Option<KeyId>, usize, RouteKey), f64> = ShortMap::new();
     let row_count = layout.rows.len() + usize::from(layout.overview.is_some());
     let merged_key = if super::is_keyless(sheet, flow) {
@@ -77,6 +78,7 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
         *rates.or_default((subject, row_of(route.partition), key)) += route.per_s;
     }
 
+    // Records without a key stick to one partition at a time. At a slow speed, the bands to the others are shown idle.
     let last_records = flow.view.producers.iter().filter_map(|producer| producer.last);
     let current_rows: Vec<usize> = last_records.map(|last| row_of(last.partition)).collect();
     let band = |(&(subject, row, key), &per_s): (&(Option<KeyId>, usize, RouteKey), &f64)| {
@@ -120,6 +122,7 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
     let all = subjects.iter().copied().map(Some).chain(has_rest.then_some(None));
     let sources: Vec<Source> = all.map(source).collect();
     match &sources[..] {
+        // A single key that two partitioners place is shown as one source for each of them.
         [only] if flow.has_keys => two_producers(sheet, flow, only, &row_of).unwrap_or(sources),
         _ => sources,
     }
@@ -133,6 +136,7 @@ fn add_coming_routes(sheet: &Sheet, flow: &Flow, routes: &mut Vec<Route>) {
         let has_own_route = sheet.is_followed(arrival.record) || flow.traffic.routes.index_of(subject).is_some();
         let subject = has_own_route.then_some(subject);
         let has_route = |route: &Route| (route.subject, route.partition) == (subject, arrival.partition);
+        // The record comes from the lookahead, so the shown run may not have the name of its key yet.
         if sheet.knows(arrival.record, arrival.key) && !routes.iter().any(has_route) {
             routes.push(Route {
                 subject,
@@ -163,6 +167,7 @@ pub(super) fn producer_labels(sheet: &Sheet, flow: &Flow) -> Vec<String> {
 
 /// Splits the only key into its two producers. `None` unless their partitioners differ, and both hash the key.
 fn two_producers(sheet: &Sheet, flow: &Flow, key: &Source, row_of: &dyn Fn(u16) -> usize) -> Option<Vec<Source>> {
+    // Each producer is drawn with half of the rate.
     let per_s = key.bands.iter().map(|band| band.per_s).sum::<f64>() / 2.0;
     let source = |(name, class)| {
         let partition = partition_by(&class, &key.name, known_partitions(&flow.view))?;
@@ -206,6 +211,7 @@ fn moved_from(sheet: &Sheet, flow: &Flow, key: &str, current: u16) -> Option<u16
 fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (Vec<KeyId>, usize) {
     let workload = sheet.focus.keys();
     let highlighted = &sheet.highlighted_keys;
+    // Rates are tracked separately only for a limited number of subjects.
     let is_tracked = |subject: &KeyId| flow.traffic.routes.index_of(*subject).is_some();
     let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(is_tracked).collect();
     let untracked = workload.len() - subjects.len();

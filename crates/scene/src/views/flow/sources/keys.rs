@@ -74,12 +74,14 @@ pub(in crate::views::flow) fn names_width(sheet: &Sheet, flow: &Flow) -> f64 {
 pub(super) fn lay_out(sheet: &mut Sheet, layout: &Layout, sources: &[Source], ribbons: &Ribbons) -> KeyRows {
     let typed = sheet.request.choices.key.as_deref().filter(|key| !key.is_empty());
     let name_of = |source: &Source| source.subject.map(|key| sheet.shown.palette.text(key));
+    // A key that the user has typed gets an extra row at the top, unless a source has that key.
     let has_typed_row = typed.is_some_and(|key| sources.iter().all(|source| name_of(source) != Some(key)));
     let stands_out = |source: &Source| source.subject.is_some_and(|key| !sheet.is_quiet(key));
     let labelled = (0..sources.len()).filter(|index| is_salted(&sources[*index]) && stands_out(&sources[*index]));
     let mut rows = KeyRows {
         ys: Vec::new(),
         typed_y: None,
+        // The distance between the labelled ribbons of a salted key, which is smaller in a low picture.
         label_pitch: Some(if sheet.size.1 < 400.0 { 1.35 } else { 2.0 } * sheet.font),
         labelled: labelled.collect(),
     };
@@ -150,6 +152,7 @@ pub(super) fn draw(
         let bar = around(Point::new(column.right() - BAR_WIDTH / 2.0, y), BAR_WIDTH, height);
         shapes.push(ink.fill().rect(bar, 2.0));
 
+        // A name is dimmed if other keys are highlighted, or if it stands for all keys without a row of their own.
         let is_quiet = source.subject.is_none_or(|key| sheet.is_quiet(key));
         let name = sheet.text(
             bar.x - BAR_GAP,
@@ -163,7 +166,7 @@ pub(super) fn draw(
             name = name.fit_among(bar.x - BAR_GAP - column.x, &names);
         }
         if source.is_producer {
-            // The name is the step's label.
+            // The producer's name serves as the lesson step's label, so the step needs no mark of its own here.
             sheet.keep_clear(name.bounds());
             sheet.drawing.labels.push(Shape::Text(name));
             sheet.needs_no_mark(Target::Producers);
@@ -205,6 +208,7 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
         _ => return,
     };
 
+    // The ribbon's first segment ends at the hash. The longest text that fits is written to the left of that point.
     let y = ribbon.courses[0].at(1.0).y;
     let width = layout.gate.x - layout.keys.right();
     let colour = source.subject.map(|key| sheet.shown.palette.colour(key));
@@ -248,6 +252,7 @@ fn draw_gate(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         severity_ink(symptom.severity).stroke(2.0)
     });
     let mut shapes = vec![Ink::Panel.fill().faded(0.8).rect(gate, gate.w), edge.rect(gate, gate.w)];
+    // A round badge with a `#` sits at the foot of the gate, unless there are no keys to hash.
     if !is_keyless(sheet, flow) {
         let centre = Point::new(gate.centre().x, gate.bottom() - 0.7 * gate.w);
         let mut signs = PathData::default();
@@ -288,12 +293,12 @@ pub(super) fn draw_typed(
     let Some(key) = sheet.request.choices.key.as_deref().filter(|key| !key.is_empty()) else {
         return;
     };
-    let classes = partitioners(sheet, flow);
-    let count = known_partitions(&flow.view);
+    let partitioner_classes = partitioners(sheet, flow);
+    let partition_count = known_partitions(&flow.view);
     let is_chosen = |row: &&Row| {
-        classes
+        partitioner_classes
             .iter()
-            .any(|class| partition_by(class, key, count) == Some(row.partition.index))
+            .any(|class| partition_by(class, key, partition_count) == Some(row.partition.index))
     };
 
     let mut shapes = Vec::new();
@@ -313,6 +318,7 @@ pub(super) fn draw_typed(
             let to_the_row = [Course::Arc(start, hashed, 0.0), Course::Horizontal(hashed, above)];
             to_the_row.into_iter().chain(turn_into(above, slot, 0.0)).collect()
         };
+        // The way is drawn as a highlighted line, with a dot at its start.
         let courses: Vec<Course> = ribbon.map_or_else(new_line, |ribbon| ribbon.courses.clone());
         shapes.push(Ink::Focus.stroke(2.5).path(path_along(&courses)));
         shapes.push(Ink::Focus.fill().circle(courses[0].at(0.0), 4.5));

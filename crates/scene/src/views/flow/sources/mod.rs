@@ -45,6 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]
         ribbons.pass_the_hash(sheet, layout, &sources, &key_rows);
         ribbons.draw(sheet, flow, &sources);
         keys::draw(sheet, flow, layout, &sources, &key_rows, &ribbons);
+        // The way of the key that the user has typed, if any.
         keys::draw_typed(sheet, flow, layout, rows, &key_rows, &ribbons);
     }
     backlog::draw(sheet, flow, layout);

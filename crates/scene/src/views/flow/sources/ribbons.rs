@@ -106,6 +106,7 @@ impl Ribbons {
 
         let bands = || sources.iter().flat_map(|source| &source.bands);
         let measured: f64 = bands().map(|band| band.per_s).sum();
+        // The scale follows the scenario's highest rate, so that it stays stable during playback.
         let usual = usual_rate(sheet.focus);
         let usual = if usual > 0.0 { usual } else { RATE_OF_SINGLE_RECORDS };
         let full_rate = if measured > RESCALE_FACTOR * usual {
@@ -114,7 +115,8 @@ impl Ribbons {
             usual
         };
 
-        // With keys, the busiest row sets the scale. Without them, all ribbons together fill the trunk.
+        // With keys, the busiest row sets the scale. Without them, all ribbons together fill the trunk, which hangs
+        // from the producers' card. `settle` ignores small changes, so that the widths do not flicker.
         let widest = ends.iter().map(RowEnd::max_width).fold(THINNEST, f64::max);
         let rate_into = |row: usize| {
             bands()
@@ -192,6 +194,8 @@ impl Ribbons {
 
     /// Leads the ribbons from their keys straight through the hash, which scatters them.
     pub(super) fn pass_the_hash(&mut self, sheet: &mut Sheet, layout: &Layout, sources: &[Source], keys: &KeyRows) {
+        // A ribbon starts at its key, has moved apart from the key's other ribbons at `split_x`, crosses the hash
+        // (`layout.gate`), curves to its place above its strip, and turns down into the slot.
         let start_x = layout.keys.right();
         let split_x = start_x + SPLIT_SHARE * (layout.gate.x - start_x);
         let changed_us = sheet.run.projections().traffic.routes.rule_changed_us;
@@ -210,7 +214,8 @@ impl Ribbons {
                 let apart = Point::new(split_x, y);
                 let hashed = Point::new(layout.gate.right(), y);
 
-                // The curve ends before the turn begins, even if the slot is the strip's first.
+                // The curve ends before the turn begins, even if the slot is the strip's first. The turn is as wide as
+                // the ribbon is high above the slot.
                 let turn_x = ribbon.slot.centre().x + ribbon.aside - (ribbon.slot.y - ribbon.y);
                 let above = Point::new(
                     turn_x.min(layout.names.x + 0.2 * layout.names.w).max(hashed.x),
@@ -248,6 +253,8 @@ impl Ribbons {
 
             let shape = |ribbon: &Ribbon| {
                 let band = &source.bands[ribbon.band];
+                // A band is the traffic from one source to one row. An idle one has no key, and no producer is sending
+                // to its row now.
                 let paint = if band.per_s == 0.0 && flow.has_keys {
                     ink.stroke(1.2).dashed().faded(0.7)
                 } else if band.is_idle {
@@ -267,6 +274,7 @@ impl Ribbons {
 
         self.draw_arrowheads(sheet);
         sheet.dot_speed = sheet.size.0 / CROSSING_S;
+        // Only a run that is played ahead knows when each record will be stored.
         match sheet.run.arrivals() {
             Some(arrivals) => self.draw_arrivals(sheet, flow, arrivals),
             None => self.draw_sent(sheet, flow),
@@ -307,9 +315,9 @@ impl Ribbons {
             return;
         }
 
-        // Each level halves the samples, so that they reach back far enough at any rate.
-        let on_the_way = self.full_rate * sheet.speed * CROSSING_S;
-        let level = (2.0 * on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
+        // Level n has every 2^n-th record. Take the lowest level whose samples reach back for two crossings.
+        let records_in_flight = self.full_rate * sheet.speed * CROSSING_S;
+        let level = (2.0 * records_in_flight / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
         let mut passed = vec![Vec::new(); self.all.len()];
         for sample in flow.traffic.sent.newest(level) {
             if let Some(index) = self.find(sample.id.0, sample.key, sample.partition) {

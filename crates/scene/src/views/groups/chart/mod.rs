@@ -50,6 +50,7 @@ impl Chart {
             x0: names_width,
             x1: (width - EDGE).max(names_width + 40.0),
         };
+        // The rows of the rebalance labels are above the lanes.
         let top = f64::from(ROWS) * ROW + 6.0;
         let lanes = match lane_kind {
             ChartLanes::Members => of_members(history, &axis, top),
@@ -203,6 +204,7 @@ pub(crate) fn bands(history: &ChartHistory, axis: &Axis) -> Vec<RebalanceBand> {
         bands.push((band, explained));
     }
 
+    // The x of the leftmost label in each row of labels, which fill from right to left.
     let mut left_edges: [f64; ROWS as usize] = [f64::INFINITY; ROWS as usize];
     for (band, explained) in bands.iter_mut().rev() {
         band.title = title(band, explained, history);

@@ -37,6 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
     for (writer, index) in writers.iter().zip(0..) {
         let centre = Point::new(bounds.centre().x, top + pitch * (f64::from(index) + 0.5));
         let rect = around(centre, bounds.w, (pitch - 8.0).min(0.9 * bounds.w + 14.0));
+        // Of the replicas of a partition, only the one that consumers read gets a wire.
         for log in logs.iter().filter(|log| log.replica.is_read) {
             draw_wire(sheet, writer, Point::new(rect.x, centre.y), log);
         }
@@ -76,6 +77,7 @@ fn draw_wire(sheet: &mut Sheet, writer: &LogWriter, from: Point, log: &PlacedLog
     }
 
     let slot = log.next_slot();
+    // The wire runs to a point just above the end of the lane, and from there turns down into the centre of the slot.
     let above = Point::new(log.lane.right(), log.lane.y - 0.4 * log.line);
     let onward = turn_into(above, slot, 0.0);
     let mut wire = path_along(&[vec![Course::Horizontal(from, above)], onward].concat());
@@ -112,16 +114,18 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         .middle()
     };
 
+    // The symbol fills the space above the two lines of text, which are about three font sizes high.
     let radius = (0.5 * (rect.h - 3.0 * font) - 4.0).min(0.22 * rect.w);
     let centre = Point::new(rect.centre().x, rect.y + 0.5 * (rect.h - 2.7 * font));
     let time_left = transaction.and_then(|transaction| transaction.left);
     match writer.process {
         Some((NodeId::Consumer(_), status)) => {
             let timeout = time_left.map(|(_, share)| share);
+            let has_partitions = true;
             shapes.extend(
                 ConsumerSymbol {
                     timeout,
-                    ..ConsumerSymbol::new(status.consumer_status(true))
+                    ..ConsumerSymbol::new(status.consumer_status(has_partitions))
                 }
                 .shapes(centre, radius),
             );
@@ -137,7 +141,7 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         }
     }
 
-    // The transactional ids of real clients are long.
+    // The name shrinks to fit the card, down to `min_font`, because the transactional ids of real clients are long.
     let min_font = if sheet.style.is_simplified { sheet.min_font } else { 9.0 };
     let mut name = line(1.0, label);
     // A lesson does not name the id that a dead process has left behind, and a part of it would say nothing.

@@ -23,6 +23,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let first_replica = topic.replicas.iter().find(|replica| replica.store.is_none());
     let is_first = first_replica.is_some_and(|first| first.id == replica.id);
     let policy = log.policy.map(|rect| Ink::Soft.text(policy_label(topic, rect, font)));
+    // The remote store is drawn as a log, too, but has a header of its own.
     if let Some(store) = &replica.store {
         sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
         return super::store::draw_head(sheet, log, store.symptom.as_deref());
@@ -43,6 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let name = text_at(x, y, font + 2.0, name)
         .strong()
         .fit(0.6 * (log.head.right() - x));
+    // `left` and `right` enclose the space that is still free.
     let mut left = name.bounds().right() + 4.0;
     let mut right = log.head.right();
     shapes.push(Ink::Text.text(name));
@@ -55,6 +57,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         left += 1.5 * font;
     }
 
+    // The button *Files* appears only if no lesson step restricts the details.
     if sheet.style.details.is_free() {
         let files = Badge {
             is_filled: sheet.request.choices.replica == Some(replica.id),
@@ -103,6 +106,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         _ => replica.last_batch.clone(),
     };
     let notes = [
+        // What retention or the cleaner does next.
         (&replica.next, Ink::Warn),
         (&batch, Ink::Text),
         (&location, Ink::Soft),
@@ -127,6 +131,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.push(label.ink.text(label));
     }
 
+    // Below the last log, say how many partitions are not drawn: in full if that fits, and else only their number.
     if topic.hidden > 0 && topic.replicas.last().is_some_and(|last| last.id == replica.id) {
         let below = log.readers.last().unwrap_or(&log.foot).bottom() + log.line / 2.0 + 2.0;
         let more = counted(topic.hidden as u64, "more partition");
@@ -170,6 +175,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         click,
     );
     if topic.is_shown {
+        // Let a lesson step highlight the log.
         sheet.target(Target::Replica(partition.index, broker), log.lane);
         if replica.is_read {
             sheet.target(Target::Partition(partition.index), log.lane);

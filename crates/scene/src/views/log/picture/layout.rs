@@ -133,7 +133,7 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
         has_feet: true,
     };
 
-    // Many logs in a low picture need smaller text.
+    // Switch to large text, and go back to the small one if even the lowest layout does not fit with it.
     let small_font = sheet.font;
     let small_min_font = sheet.min_font;
     sheet.focus_on_logs();
@@ -148,6 +148,8 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
         sheet.min_font = small_min_font;
     }
 
+    // Drop the optional rows that do not fit: first the notes, which the workbench (`is_free`) always keeps, and then
+    // the feet, which are the producers' ribbon and the labels below a lane.
     let mut scale = scale_for(sheet.font);
     scale.has_notes = is_free
         || height(Scale {
@@ -177,6 +179,7 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
     let scale = grown(tile);
     let total_height = height(scale);
     sheet.grow_to(total_height + 4.0);
+    // The logs stand slightly above the middle.
     let y = bounds.y + 0.45 * (bounds.h - total_height).max(0.0);
     let (logs, _) = stack(scene, Rect { y, ..bounds }, scale, is_free);
     logs
@@ -213,8 +216,10 @@ fn has_latest(scene: &LogScene) -> bool {
             .is_some_and(|newest| newest.len() <= MAX_KEYS)
 }
 
-/// Stacks the logs from the top of `bounds`. Returns them, and the y of the bottom edge.
+/// Stacks the logs from the top of `bounds`. Returns them, and the y of the bottom edge. `is_free` says that no lesson
+/// step restricts the details.
 fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
+    // `line` is the height of a line of text, and `tile` that of a record.
     let Scale { line, tile, .. } = scale;
     let mut y = bounds.y;
     let mut logs = Vec::new();
@@ -244,6 +249,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
             } else {
                 LIFE * tile + 2.0 * line
             });
+            // The brackets of overlapping transactions are stacked in levels.
             let levels = replica
                 .brackets
                 .iter()
@@ -267,6 +273,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                 *x += pitch * replica.widths.get(column).unwrap_or(&1.0);
                 Some(*x)
             });
+            // The row for the labels of the high watermark and the last stable offset.
             let foot = row(if scale.has_feet && topic.has_transactions && replica.is_read {
                 0.9 * line
             } else {
@@ -292,6 +299,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
                     .iter()
                     .map(|_| row((READER * tile).clamp(11.0, 44.0) + line + CARD_PADDING))
                     .collect(),
+                // A single compacted log gets a table of each key's newest record.
                 latest: has_latest(scene).then(|| row(0.9 * tile + 6.0 * line)),
                 borders: [tiles.x].into_iter().chain(right_edges).collect(),
             });

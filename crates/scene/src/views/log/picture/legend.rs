@@ -9,6 +9,7 @@ use partitura_draw::{Ink, RecordLook, around, symbols};
 /// Returns the entries of the legend of the view *Log*.
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
     let centre = SAMPLE.centre();
+    let is_of_leader = true;
     let tile = |look| sample_tile("A", look).shapes();
     entries([
         (
@@ -46,7 +47,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "The last stable offset. A consumer with read_committed stops here.",
         ),
         (
-            vec![symbols::watermark(centre.x, (4.0, 32.0), true)],
+            vec![symbols::watermark(centre.x, (4.0, 32.0), is_of_leader)],
             "The high watermark. All consumers stop here.",
         ),
     ])

@@ -13,6 +13,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         return;
     }
 
+    // The bars stand on `floor_y`, and that of a new record reaches `full_y`. Two lines of text fit above it.
     let full_y = log.lifetime_bars.y + 2.0 * log.line;
     let floor_y = log.lifetime_bars.bottom() - 2.0;
     let font = sheet.font;
@@ -56,6 +57,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             ink.fill()
                 .rect(Rect::new(x - half_width, top, 2.0 * half_width, floor_y - top), 2.0)
         };
+        // An arrowhead with its base at `y`. It points up for a `direction` of -1, and down for 1.
         let tip = |y: f64, direction: f64| {
             ink.fill().path(
                 PathData::scaled_lines(
@@ -74,6 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             None => shapes.push(bar(top)),
         }
 
+        // The label shows the producer's timestamp, and is empty unless that differs from the time of `send()`.
         let label_y = if lifetime.is_replaced { full_y } else { top } - log.line / 2.0;
         let mut label = text_at(x, label_y, font, &lifetime.label).strong().middle();
         // Move the label inwards if it sticks out on either side.
@@ -90,6 +93,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                 shapes.push(ink.stroke(1.5).path(strike));
             }
         }
+        // A bar without a label shows its remaining time, if that fits below the dashed line.
         let time_left = format!("{} left", seconds_down(lifetime.left_us));
         let time_left = text_at(x, top - log.line / 2.0, font, time_left).middle();
         if lifetime.label.is_empty() && time_left.width() <= slot.w && top - log.line >= full_y {

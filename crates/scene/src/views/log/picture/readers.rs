@@ -18,6 +18,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             h: row.h - card_height,
             ..*row
         };
+        // The card hangs below the cursor, as far as the row allows. Its width is that of the name and the symbol.
         let cursor_x = log.border(reader.reach);
         let name = text_at(0.0, 0.0, sheet.font, &reader.group).strong().fit(0.5 * row.w);
         let width = name.width() + 1.7 * card_height;
@@ -32,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         // The line of a later group passes behind the card of an earlier one.
         sheet.back.push(paint.path(line));
         let mut shapes = vec![symbols::cursor(cursor_x, log.lane, Ink::Text)];
-        // The copies only tell something if a group may not get what it has passed.
+        // The small tiles of processed records tell something only if the group may not process all that it passes.
         if log.topic.has_transactions || !reader.skipped.is_empty() || !reader.counts.is_empty() {
             shapes.extend(processed_records(sheet, log, reader, records_row));
         }
@@ -65,6 +66,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         });
 
         let is_shown = log.topic.is_shown && reader.group == sheet.focus.group().name();
+        // A group has a card at each partition. A step that highlights the group marks the one at partition 0.
         if is_shown && log.replica.id.0.index == 0 {
             sheet.target(Target::Group, card_bounds);
         }
@@ -86,7 +88,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
 
 /// Draws a small tile for each record that the group has processed, and a cross for each that it has skipped.
 fn processed_records(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress, row: Rect) -> Vec<Shape> {
-    let has_skipped = reader
+    // If the group has records that it will never read, every record that it has passed without processing is one of
+    // them.
+    let has_missed_records = reader
         .counts
         .iter()
         .any(|count| count.fault == Some(IntendedSymptom::Skipped));
@@ -106,7 +110,7 @@ fn processed_records(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress,
             };
             tiles.extend(tile(sheet, log, index, rect).map(plain));
         } else if reader.skipped.contains(&index)
-            || has_skipped && matches!(column.content, ColumnContent::Record { .. })
+            || has_missed_records && matches!(column.content, ColumnContent::Record { .. })
         {
             shapes.extend(symbols::cross_symbol(rect.centre(), 0.45 * side, Ink::Bad));
         }

@@ -17,6 +17,7 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
         return None;
     };
     let outcome = replica.outcomes[index];
+    // The column at which the high watermark stands, if it holds records back.
     let [_, high_watermark] = replica.lines;
     let is_uncommitted = matches!(outcome, Some(BracketOutcome::Open | BracketOutcome::Decided))
         || high_watermark.is_some_and(|border| index >= border);
@@ -41,7 +42,8 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     Some(tile.quiet_if(replica.is_down))
 }
 
-/// Returns the texts that the tile of a column can have, the fullest first.
+/// Returns the texts that the tile of a column can have, the fullest first: the key with the value, its initials with
+/// the value, the value, and the key. `None` if the column has no record.
 pub(super) fn texts(sheet: &Sheet, column: &StripColumn) -> Option<[String; 4]> {
     let ColumnContent::Record { id, key, value, .. } = &column.content else {
         return None;
@@ -78,12 +80,14 @@ fn fitting_text(sheet: &Sheet, log: &PlacedLog) -> Option<usize> {
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let replica = log.replica;
     let mut shapes = Vec::new();
-    let mut tiles = Vec::new();
+    let mut still_tiles = Vec::new();
+    // A log is busy if it has more records than the strip can show.
     let is_busy = replica
         .strip
         .columns
         .iter()
         .any(|column| column.content == ColumnContent::More);
+    // All tiles use the same one of their `texts`: the fullest that fits on each.
     let text_kind = fitting_text(sheet, log);
     let mut route = Vec::from_iter(log.ribbon_courses(sheet).into_iter().flat_map(Course::points));
     route.push(log.next_slot().centre());
@@ -114,14 +118,16 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         });
 
         match (&column.content, tile) {
+            // The record is only in the remote store.
             _ if replica.strip.is_freed(index) && column.content != ColumnContent::More => {
                 shapes.extend(empty_slot(sheet, column, rect));
             }
             // The records of a busy log move too often for the eye to follow.
-            (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
+            (_, Some(tile)) if is_busy && !tile.is_named() => still_tiles.push(tile),
             (_, Some(tile)) if replica.is_leader => {
                 sheet.record(tile.along(route.iter().copied().take_while(|point| point.x <= centre.x)));
             }
+            // A follower's copy appears in place, and leaves the record's name to the leader's tile.
             (_, Some(tile)) => sheet.record(tile.without_name().along(None)),
             (ColumnContent::Marker { commit: true }, _) => shapes.extend(symbols::tick_symbol(centre, radius)),
             (ColumnContent::Marker { .. }, _) => {
@@ -138,7 +144,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         }
         add_tooltip(sheet, log, index, rect);
     }
-    shapes.extend(draw_tiles(tiles.iter()));
+    shapes.extend(draw_tiles(still_tiles.iter()));
     sheet.layer(format!("records-{}", log.id), shapes);
     sheet.keep_clear(log.span(0..log.end(), log.tiles));
 }
@@ -199,6 +205,7 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
     };
     sheet.hotspot(format!("entry-{}-{column_index}", log.id), rect, tooltip, click);
 
+    // A step can highlight offsets only in the replica that consumers read.
     if log.topic.is_shown && replica.is_read {
         let pointed = sheet.shown.pointed.clone();
         let partition_index = replica.id.0.index;
@@ -207,7 +214,8 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
             _ => false,
         };
         if pointed.is_marking {
-            // The rest of the tile marks the record.
+            // A lesson's author is picking an element. The lowest third of the tile picks the offset, and the rest
+            // picks the record.
             let offset_bounds = Rect::new(rect.x, rect.bottom() - rect.h / 3.0, rect.w, rect.h / 3.0);
             sheet.target(Target::Offset(partition_index, column.offsets.start), offset_bounds);
         }

@@ -10,6 +10,8 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let replica = log.replica;
     let symptom = replica.store.as_ref().and_then(|store| store.symptom.as_ref());
+    // A replica that is down is a dashed red box. The lane of the remote store is closed, and that of a replica is open
+    // at its end.
     let shapes = match replica.store {
         _ if replica.is_down => symbols::card(log.lane, true, None),
         Some(_) => symbols::lane(log.lane, symptom.map(|_| Ink::Bad)),
@@ -24,6 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     if let Some(store) = &replica.store {
         shapes.extend(super::store::symbols_in_lane(log, store, sheet.font));
     }
+    // Of the replicas of a partition, only the one that consumers read shows the producers.
     if log.topic.has_producers && replica.is_read {
         shapes.extend(producers(sheet, log));
     }
@@ -38,6 +41,7 @@ fn draw_frames(sheet: &mut Sheet, log: &PlacedLog) {
         let rect = log.span(frame.columns.clone(), log.lane.inset(inset));
         let shapes = segment(
             Rect {
+                // Leaves a gap before the next frame.
                 w: rect.w - 1.5,
                 ..rect
             },
@@ -58,16 +62,19 @@ fn draw_frames(sheet: &mut Sheet, log: &PlacedLog) {
 fn producers(sheet: &mut Sheet, log: &PlacedLog) -> Vec<Shape> {
     let slot = log.next_slot();
     let card = log.producer_card(sheet);
+    // Each partition draws the producers, but a step that highlights them points at those of partition 0.
     if log.topic.is_shown && log.replica.id.0.index == 0 {
         sheet.target(Target::Producers, card.as_ref().map_or(slot, |card| card.rect));
     }
 
+    // Without a card, only an arrowhead marks where records arrive.
     let Some(card) = card else {
         let mut arrow = PathData::default();
         sheet.add_arrowhead(&mut arrow, slot);
         return vec![Ink::Edge.fill().path(arrow)];
     };
-    let mut shapes = sheet.thin_ribbon(&log.ribbon_courses(sheet), slot, true).to_vec();
+    let is_live = true;
+    let mut shapes = sheet.thin_ribbon(&log.ribbon_courses(sheet), slot, is_live).to_vec();
     shapes.extend(card.shapes(None));
     sheet.keep_clear(card.rect);
     shapes

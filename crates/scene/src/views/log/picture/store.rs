@@ -11,6 +11,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
     let head = log.head;
     let font = sheet.font;
     let y = log.head.y + log.line / 2.0;
+    // The cylinder is as high as a line of text, and is never drawn as down.
     let (mut shapes, _) = symbols::cylinder(Rect::new(head.x, head.y, log.line, log.line - 1.0), false);
     let name = text_at(head.x + 1.3 * log.line, y, font + 2.0, "Remote store").strong();
     let left = name.bounds().right() + 0.8 * font;
@@ -44,6 +45,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
 /// deleted.
 pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
     let mut shapes = Vec::new();
+    // `text` names the deleted offsets. They count as lost if the local log ends before the last of them.
     if let Some((text, is_lost)) = &store.emptied {
         let ink = if *is_lost { Ink::Bad } else { Ink::Soft };
         let side = log.tiles.h.min(90.0);
@@ -52,6 +54,7 @@ pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> V
         shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, text).middle()));
     }
     if store.symptom.is_some() {
+        // The sign goes into the space behind the last column.
         let free_width = log.lane.right() - log.border(log.replica.strip.columns.len());
         let radius = (0.4 * free_width).min(0.4 * log.tiles.h).min(28.0);
         shapes.extend(symbols::no_entry_symbol(

@@ -37,12 +37,14 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let replica = log.replica;
     let row = log.brackets;
     let mut shapes = Vec::new();
+    // Brackets that overlap are stacked in levels, which share the height of the row.
     let levels = replica
         .brackets
         .iter()
         .map(|bracket| bracket.level + 1)
         .max()
         .unwrap_or(1) as f64;
+    // The layout gives the row no height if it has nothing to show.
     let transactions: &[Bracket] = if row.h > 0.0 { &replica.brackets } else { &[] };
     for transaction in transactions {
         let h = row.h / levels;
@@ -66,8 +68,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         if label.width() <= max_width {
             shapes.push(ink.text(label));
         }
+        // The labels of a lesson step must not cover the top line of the bracket.
         sheet.keep_clear(Rect { h: 3.0, ..rect });
     }
+    // Only a busy log has a description of its last batch.
     if !replica.last_batch.is_empty() && !log.topic.has_transactions {
         let batch_bracket = |columns| Ink::Soft.stroke(1.0).path(bracket(log.span(columns, row), false));
         shapes.extend(replica.strip.batches().into_iter().map(batch_bracket));

@@ -17,6 +17,7 @@ pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
 
 /// Draws the last stable offset and the high watermark of `log`, where they hold records back. Only one gets a label.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
+    // Each is a border between two columns, or `None` if it holds no records back.
     let [stable, high_watermark] = log.replica.lines;
     let mut shapes = Vec::new();
     let row = log.lane.union(&log.foot);
@@ -24,6 +25,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.extend(last_stable(log.span(border..log.end(), log.lane)));
     }
     if let Some(border) = high_watermark {
+        // `true` selects the thick line, for a high watermark that limits the consumers.
         shapes.push(symbols::watermark(log.border(border), (row.y, row.bottom()), true));
     }
 
@@ -48,6 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         }));
     }
 
+    // A lesson can point at the high watermark of the replica that consumers read, even if no line is drawn.
     if log.topic.is_shown && log.replica.is_read {
         let x = log.border(high_watermark.unwrap_or(log.end()));
         sheet.target(

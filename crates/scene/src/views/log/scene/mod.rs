@@ -202,6 +202,7 @@ impl LogScene {
             self.topics.retain(|topic| topic.is_shown);
         }
 
+        // Only a log with many records has a description of its last batch.
         let busy_logs = self
             .topics
             .iter()
@@ -216,7 +217,8 @@ impl LogScene {
             if !details.has(Detail::Offsets) {
                 replica.metrics.clear();
             }
-            // The workbench also has the records that are not processed yet, and calls those the lag.
+            // The details are free outside a lesson step. The workbench also has the records that are not processed
+            // yet, and calls those the lag.
             let lag_name = if details.is_free() { "committed lag" } else { "lag" };
             for reader in &mut replica.readers {
                 if details.has(Detail::Lag) || details.has(Detail::Commits) {
@@ -226,7 +228,8 @@ impl LogScene {
                 }
             }
 
-            // Outside of lessons, the bars appear only with a timestamp that retention does not expect.
+            // A lifetime is a bar for the retention time that a record has left. Outside of lessons, the bars appear
+            // only with a timestamp that retention does not expect.
             let is_unusual = replica
                 .lifetimes
                 .iter()
@@ -336,6 +339,7 @@ impl TopicFacts<'_> {
             replicas.extend(brokers.filter_map(|broker| self.replica_log((id, broker), Some(broker) == read_from)));
         }
 
+        // Prefer the config that a leader really uses to that of the setup.
         let config = self
             .focus
             .leader_of(0)
@@ -375,9 +379,10 @@ impl TopicFacts<'_> {
         let replica = focus.replica_at(broker, id).or(empty.as_ref())?;
         let log = replica.log();
         let high_watermark = replica.high_watermark();
-        let tasks = focus.next_log_tasks(broker);
+        // The times of the broker's next retention check and cleaner run; `None` if it is down.
+        let next_log_tasks = focus.next_log_tasks(broker);
         let strip = LogStrip::from_log(log, &|record| self.describe(record));
-        let cleanup = Cleanup::from_replica(replica, focus.now(), tasks.unwrap_or_default());
+        let cleanup = Cleanup::from_replica(replica, focus.now(), next_log_tasks.unwrap_or_default());
 
         let transactions = || {
             focus
@@ -385,7 +390,8 @@ impl TopicFacts<'_> {
                 .map(|(_, state)| state)
                 .filter(|state| state.partitions.contains(&id))
         };
-        let decided: Vec<_> = transactions()
+        // The producers whose transaction the coordinator has decided to commit or abort.
+        let decided_producers: Vec<_> = transactions()
             .filter(|state| state.decision().is_some())
             .map(|state| state.producer_id)
             .collect();
@@ -418,7 +424,7 @@ impl TopicFacts<'_> {
             is_leader: role == "leader",
             role,
             is_read,
-            is_down: tasks.is_none(),
+            is_down: next_log_tasks.is_none(),
             states: strip.frames.iter().map(|frame| cleanup.state(frame)).collect(),
             lifetimes: lifetimes(&strip, log, focus.now()),
             outcomes: strip
@@ -426,7 +432,7 @@ impl TopicFacts<'_> {
                 .iter()
                 .map(|column| Some(BracketOutcome::at(log, column.transaction?, column.offsets.start)))
                 .collect(),
-            brackets: brackets::brackets(&strip, log, &decided),
+            brackets: brackets::brackets(&strip, log, &decided_producers),
             is_in_transaction: transactions().next().is_some(),
             lines: lines.map(|(offset, next_limit)| (offset < next_limit && is_read).then(|| strip.border(offset))),
             metrics: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
@@ -453,7 +459,7 @@ fn last_batch(log: &Log) -> Option<String> {
         return None;
     }
 
-    // The newest batch may have no records, as a transaction marker has none.
+    // The newest batch may be a transaction marker, which has no records. The one before it is then described.
     let mut newest = log.entries_backwards().take(2);
     let batch = &newest.find(|entry| !entry.batch.is_empty())?.batch;
     let records = counted(batch.len().into(), "record");

@@ -47,8 +47,10 @@ pub(super) fn remote_log(world: &World, id: PartitionId, reader: BrokerId, descr
     } else {
         None
     };
+    // The flag says that the local log ends before the last deleted offset.
     let emptied = deleted_end.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
     ReplicaLog {
+        // Brokers are numbered from 1, so 0 can stand for the store.
         id: (id, BrokerId(0)),
         store: Some(StoreRow { symptom, emptied }),
         is_down: store.refuses(StoreCall::Read),

@@ -10,6 +10,8 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_format::{counted, grouped};
 
+/// Draws the database that holds the effects, with a slot for each job. `rows` collects the tiles of the queue and of
+/// the log.
 pub(super) fn draw(
     sheet: &mut Sheet,
     rows: &mut [JobTiles; 2],
@@ -17,7 +19,8 @@ pub(super) fn draw(
     columns: &Columns,
     migration: &Migration,
 ) {
-    let (shapes, inside) = cylinder(layout.effects, false);
+    let is_down = false;
+    let (shapes, inside) = cylinder(layout.effects, is_down);
     sheet.layer("database", shapes);
     let name = sheet.text(layout.effects.right() - 4.0, inside.y - 2.0, Ink::Soft, "database");
     sheet.caption(CaptionStyle::Patched, [name.end()]);
@@ -71,6 +74,8 @@ fn draw_column(
 ) -> Vec<Shape> {
     let x = slot.centre().x;
     let mut shapes = Vec::new();
+    // A job that went wrong gets a red frame: its bounds, a word for its id, and a description. The frame around two
+    // effects is taller than the slot.
     let fault = if column.is_twice() {
         Some((
             Rect::new(slot.x - 2.0, slot.y - 0.65 * slot.h, slot.w + 4.0, 2.3 * slot.h),
@@ -107,6 +112,7 @@ fn draw_column(
             y: slot.y - shift,
             ..slot
         };
+        // The arrow leads from the side's lane to the effect, and leaves a gap at both ends.
         let from = Point::new(x, lane_edge + 4.0 * direction);
         let tip = Point::new(x, rect.centre().y - direction * (rect.h / 2.0 + 5.0));
         let mut arrow = PathData::lines(&[(from.x, from.y), (tip.x, tip.y)]);
@@ -115,6 +121,7 @@ fn draw_column(
                 arrow.add_arrow(from, tip, 0.18 * slot.w + 1.0);
                 let ink = if column.is_twice() { Ink::Bad } else { Ink::Ok };
                 shapes.push(ink.stroke((0.07 * slot.w).max(1.6)).path(arrow));
+                // The effect is a copy of the job's tile, which flies in from the middle of the lane.
                 let onward = [Point::new(x, layout.lanes[side as usize].centre().y)];
                 let tile = rows[side as usize].tile(
                     sheet,
@@ -128,6 +135,7 @@ fn draw_column(
                 );
                 rows[side as usize].put(sheet, tile);
             }
+            // Only the side that is responsible for the job will have an effect.
             MigrationOutcome::Waiting if column.owner == side => {
                 shapes.push(Ink::Soft.stroke(1.4).dashed().path(arrow));
             }

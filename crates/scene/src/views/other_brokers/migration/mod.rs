@@ -34,16 +34,18 @@ struct MigrationLayout {
     tile: (f64, f64),
 }
 
+/// Draws the migration, if the run has one: the effects, both sides, and the producer's card at the top right.
 pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
     let Some((migration, _)) = sheet.run.world().migration() else {
         return;
     };
     let columns = Columns::new(sheet, migration, queue);
     let layout = MigrationLayout::new(sheet, bounds, &columns);
+    let has_two_lines = false;
     let mut card = ProducerCard::new(
         sheet,
         Point::new(0.0, bounds.y),
-        ProducerCard::height(sheet.font, false) - 2.0,
+        ProducerCard::height(sheet.font, has_two_lines) - 2.0,
     );
     card.rect.x = bounds.right() - card.rect.w;
     let mut rows = ROWS.map(JobTiles::new);
@@ -58,6 +60,8 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
 }
 
 impl MigrationLayout {
+    /// Lays out `count` columns of jobs, `pitch` apart: a lane at the top, one at the bottom, and the effects between
+    /// them. All heights are multiples of `height`, that of a tile.
     fn new(sheet: &mut Sheet, bounds: Rect, columns: &Columns) -> Self {
         let count: usize = if sheet.is_narrow() { 16 } else { 19 };
         // The producer's trunk takes the space of a column at the right.
@@ -73,13 +77,15 @@ impl MigrationLayout {
             2.9 * height,
         );
 
-        // The newest job is at the right end, unless that would push both readers out of view.
+        // A side's reader is at the first job that it has yet to process. The newest job is at the right end, unless
+        // that would push both readers out of view.
         let readers = MigrationSide::BOTH.map(|side| columns.reader(side)).into_iter();
         let furthest_reader = readers
             .filter(|index| *index < columns.list.len())
             .max()
             .unwrap_or(columns.list.len());
-        // Count from the first job of the run, so that the pages stay the same when the list drops old jobs.
+        // The picture scrolls by `PAGE` columns at a time. Count from the first job of the run, so that the pages stay
+        // the same when the list drops old jobs. `earlier` is the number of those dropped.
         let end = columns.earlier + (columns.list.len().min(furthest_reader + count / 2) + 1) as u64;
         let first = end.saturating_sub(count as u64).next_multiple_of(PAGE);
         let first = first as f64 - columns.earlier as f64;

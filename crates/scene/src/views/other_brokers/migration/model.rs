@@ -45,12 +45,14 @@ pub(super) struct Columns {
 
 impl Columns {
     pub(super) fn new(sheet: &Sheet, migration: &Migration, queue: &ComparedBroker) -> Self {
+        // The latest processed messages, and the number of those before them.
         let (recent, earlier) = migration.recent();
         let waiting = in_queue(queue)
             .chain(in_kafka(sheet))
             .filter(|message| !migration.is_processed(*message));
         let mut messages: Vec<MigratedMessage> = recent.chain(waiting).collect();
         sort(&mut messages);
+        // A message can wait in both the queue and Kafka, but gets only one column.
         let mut seen = BTreeSet::new();
         messages.retain(|message| seen.insert(message.id));
         let column = |message: MigratedMessage| Column {

@@ -24,14 +24,17 @@ pub(super) fn draw(
     let name = if is_queue { "RabbitMQ" } else { "Kafka" };
     let lane = layout.lanes[side as usize];
     let y = lane.centre().y;
-    let reader = columns.reader(side);
-    let reader_x = layout.x(reader) - layout.pitch / 2.0;
+    // Each column is a job. The cursor stands before the first one that this side has yet to process.
+    let next_job = columns.reader(side);
+    let reader_x = layout.x(next_job) - layout.pitch / 2.0;
+    // The jobs come down from the producer, and turn into this side's lane.
     let trunk = Point::new(producer.right() - 8.0, producer.bottom());
     let entry = [trunk, Point::new(trunk.x, y), Point::new(lane.right(), y)];
+    // An edge without width is drawn dashed, because nothing passes.
     let width = if migration.step().writes_to(side) { 3.0 } else { 0.0 };
     let mut shapes = sheet.edge(&Course::through(&entry, 8.0), width);
 
-    // The queue has nothing left of its reader.
+    // The queue deletes the jobs that were processed, so its lane begins at the cursor.
     let left = if is_queue { reader_x } else { lane.x };
     let slot = layout.slot(layout.x(columns.list.len()), y);
     shapes.extend(open_lane(
@@ -41,9 +44,10 @@ pub(super) fn draw(
     ));
     shapes.push(cursor(reader_x, lane, Ink::Text));
 
+    // The owner is the side whose consumer applies the effects of the next job. The other side only shadows it.
     let owner = columns
         .list
-        .get(reader)
+        .get(next_job)
         .map_or(migration.step().in_charge(), |column| column.owner);
     let note = if owner == side {
         "its work counts"
@@ -71,10 +75,11 @@ pub(super) fn draw(
         }
     }
 
+    // The consumer's card stands in the gap between its lane and the effects.
     let (lane_edge, effects_edge) = layout.gap(side);
     let size = (0.8 * (effects_edge - lane_edge).abs()).min(1.4 * layout.pitch);
     let card = around(
-        Point::new(layout.x(reader), lane_edge.midpoint(effects_edge)),
+        Point::new(layout.x(next_job), lane_edge.midpoint(effects_edge)),
         size,
         size,
     );

@@ -18,6 +18,7 @@ fn has_clients(topic: Focus) -> bool {
     topic.rate() > 0 || topic.own_apps().next().is_some()
 }
 
+/// Draws the clients of both regions. A region without clients gets empty cards, or the failover arrow if it had some.
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     let world = sheet.run.world();
     let topics = REGIONS.map(|region| world.region(region).and_then(World::mirrored));
@@ -36,6 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
             draw_client(sheet, columns, away, kind, layout.client(away_region, kind));
         }
     } else if away_topic.writes().sent > 0 {
+        // The region has sent records earlier, so its clients have moved away.
         sheet.layer("way", failover_arrow(layout, away_region));
         let from = away_region.name();
         let to = home_region.name();
@@ -52,6 +54,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
 /// Draws the failover arrow from the region `from` to the other one. Its label is in the row that the clients have
 /// left.
 fn failover_arrow(layout: &Layout, from: Region) -> Vec<Shape> {
+    // `aisle` is the centre x and the width of the gap between the columns. The label goes into the right column.
     let end = |region| Point::new(layout.aisle.0, layout.title(region).y);
     let (left, right) = layout.column(Region::West);
     let label = |text: String| text_at(left, end(from).y, layout.font, text).strong();
@@ -71,13 +74,16 @@ fn failover_arrow(layout: &Layout, from: Region) -> Vec<Shape> {
 
 /// Draws the card of a region's producer or group in `rect`, with its lines to the logs.
 fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, Focus), kind: Client, rect: Rect) {
+    // The point on the card at which its lines begin.
     let port = inner_edge(rect, region, rect.centre().x);
     let group = topic.group().name();
     let region_name = region.name();
     let (title, name, description, is_down, mut shapes) = match kind {
         Client::Producer => {
-            let own = columns.iter().find(|column| column.origin() == region);
-            let edge = own.map(|column| write_edge(sheet, column, port)).unwrap_or_default();
+            let own_column = columns.iter().find(|column| column.origin() == region);
+            let edge = own_column
+                .map(|column| write_edge(sheet, column, port))
+                .unwrap_or_default();
             let name = format!("producers of {}", topic.topic().name);
             let description = format!("The producers in {region_name} send {} records a second.", topic.rate());
             ("producer", name, description, is_down(topic.world()), edge)
@@ -88,6 +94,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
                 "The group “{group}” {} in {region_name}.",
                 if runs { "runs" } else { "does not run" }
             );
+            // A group that has no consumers in this region is not down.
             let is_down = !runs && topic.own_apps().next().is_some();
             (
                 group,

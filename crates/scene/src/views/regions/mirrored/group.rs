@@ -9,6 +9,8 @@ use partitura_draw::symbols::again_symbol;
 use partitura_draw::{Ink, PathData, Shape, symbols, text_at};
 use partitura_format::counted;
 
+/// Draws the group's cursor in each log. With `shows_offsets`, also draws what it has processed, and the translated
+/// offset.
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     let mut shapes = Vec::new();
     if column.shows_offsets {
@@ -16,6 +18,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
         shapes.extend(processed(column));
     }
     for (log, lane) in column.logs() {
+        // The remote log gets its cursor only while a consumer reads it, or with the offsets.
         let is_shown = log.is_read || column.shows_offsets || log.region == column.origin();
         if is_shown && let Some(position) = log.group_at {
             let ink = if log.is_read { Ink::Text } else { Ink::Faint };

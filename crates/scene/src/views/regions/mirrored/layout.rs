@@ -35,6 +35,7 @@ impl Layout {
         let height = (full_height - 12.0).min(MAX_HEIGHT);
         let bounds = Rect::new(6.0, (full_height - height) / 2.0, width - 12.0, height);
         let (pad, aisle_width) = if sheet.is_narrow() { (7.0, 18.0) } else { (18.0, 44.0) };
+        // The aisle is the gap between the two columns. Without a column for west, it is at the right edge.
         let aisle_x = match main {
             None => bounds.right() - pad,
             Some(Region::East) => bounds.x + MAIN_SHARE * bounds.w,

@@ -46,6 +46,7 @@ pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) 
     // Without a MirrorMaker, there is no channel.
     pair.mirror_runs?;
 
+    // The channel is as wide as the last few cells of the source log. A fast stream is a thin line of dots instead.
     let is_fast = sheet.is_too_fast(pair.source.topic.rate());
     let strip = &column.strips.source;
     let width = if is_fast {
@@ -119,6 +120,7 @@ fn closed_channel(layout: &Layout, x: f64, width: f64) -> Shape {
     Ink::Edge.stroke(1.2).dashed().path(lines)
 }
 
+/// Gives MirrorMaker's card its description, its click action and the name by which a lesson step points at it.
 fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
     let world = sheet.run.world();
     let origin = column.origin();
@@ -130,7 +132,8 @@ fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
     } else {
         format!("MirrorMaker cannot copy from {from} to {to}.")
     };
-    // Actions reach the MirrorMaker in east, or else the only one.
+    // A MirrorMaker runs in the region that it copies to, and `mirror()` is the one in east. Actions reach that one, or
+    // else the only one.
     let takes_actions = origin == Region::West || world.mirror().is_none();
     let click = if takes_actions {
         Click::on(Target::System(SystemPart::System(System::Mirror), None))

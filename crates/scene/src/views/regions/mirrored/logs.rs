@@ -39,6 +39,7 @@ fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
     } else {
         &column.strips.source
     };
+    // The offsets that the group has processed in both regions.
     let repeats = pair.repeats();
     let look = |record: &StoredRecord| {
         let is_in = |offsets: &Range<Offset>| offsets.contains(&record.strip_offset);
@@ -59,6 +60,7 @@ fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
         shows_names: origin == Region::East,
         end: log.stored.end,
         named: Some(&sheet.named_offsets(pair.source.log)),
+        // Both strips are laid out by source offsets, so that a record and its copy line up.
         own_offset: &|offset| {
             if is_remote {
                 pair.remote_offset(offset)
@@ -113,6 +115,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column) {
         ]);
         shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
         let text = format!("{} only in {name}", column.count(pair.metrics.not_mirrored));
+        // `caption` chooses the y, from the first of `rows` that has space.
         let label = text_at(tail_bounds.centre().x, 0.0, layout.font, &text)
             .strong()
             .middle();
@@ -137,6 +140,7 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) {
         return;
     }
 
+    // The part of the way that the records have covered.
     let share = (age_us as f64 / latency_us as f64).min(1.0);
     let cells = strip.visible_records();
     for (offset, cell) in cells.filter(|(offset, _)| fetched.contains(offset) && *offset >= pair.remote.stored.end) {
@@ -145,6 +149,7 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) {
         };
         let to = Point::new(cell.centre().x, column.remote_lane.centre().y);
         let rect = around(between(cell.centre(), to, share), cell.w, cell.h);
+        // The tile has the instance of the remote log, where it will stay, and shows its key.
         let mut tile = sheet.keyed_tile(record.id, instance(column.origin(), true), rect, true);
         // As in the logs, only a record of east can be the one that a lesson names.
         if column.origin() != Region::East {

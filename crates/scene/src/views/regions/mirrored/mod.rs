@@ -41,6 +41,7 @@ impl<'w> Column<'w> {
         let remote_lane = layout.lane(origin.other(), origin);
         let is_about_offsets = sheet.style.details.has(Detail::Offsets);
         Self {
+            // In a lesson step about offsets, both logs zoom out to their whole length, so that they can be compared.
             strips: Strips::new(
                 sheet,
                 &pair,
@@ -74,6 +75,7 @@ impl<'w> Column<'w> {
 
     /// Writes `label` within the column, in the first of `rows` that has space, and as near to its own x as possible.
     fn caption(&self, sheet: &mut Sheet, label: Label, rows: &[f64]) {
+        /// The horizontal offsets to try in each row, in pixels.
         const SHIFTS: [f64; 9] = [0.0, -15.0, 15.0, -30.0, 30.0, -50.0, 50.0, -75.0, 75.0];
         let (left, right) = self.edges();
         let label = label.fit(right - left);
@@ -82,7 +84,7 @@ impl<'w> Column<'w> {
             let shift = shift.min(right - bounds.right()).max(left - bounds.x);
             label.clone().at(label.at.x + shift, label.at.y + y)
         };
-        // A count can lie on the arrow of the translation.
+        // The strong labels are counts. They can lie on the arrow to a translated offset, so they get a background.
         let style = if label.strong {
             CaptionStyle::Patched
         } else {
@@ -120,6 +122,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let shows_west = world
         .remote_topic()
         .is_some_and(|remote| remote.topic == sheet.focus.topic);
+    // The records of the topic in focus get the wider column.
     let main = if shows_west { Region::West } else { Region::East };
     let layout = Layout::new(sheet, of_west.is_some().then_some(main));
     let pairs = [of_east].into_iter().chain(of_west);
@@ -147,23 +150,23 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     let is_down = sheet.run.world().region(region).is_some_and(is_down);
     let mut shapes = symbols::card(rect, is_down, None);
     let title = layout.title(region);
-    let size = 0.2 * rect.h;
+    let symbol_size = 0.2 * rect.h;
     let [producer, consumer] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
     let mut x = title.x;
-    let end = producer.min(consumer);
-    // The name has priority if there is no space for both the name and the symbol.
-    if end - x > 1.25 * size + 3.5 * layout.font {
-        let centre = Point::new(x + size / 2.0, title.y);
+    let clients_x = producer.min(consumer);
+    // The name has priority if there is no space for both the name and the symbol, a stack of three servers.
+    if clients_x - x > 1.25 * symbol_size + 3.5 * layout.font {
+        let centre = Point::new(x + symbol_size / 2.0, title.y);
         shapes.extend(symbols::machines(
             centre,
-            size,
+            symbol_size,
             3,
             if is_down { Ink::Bad } else { Ink::Soft },
         ));
         if is_down {
-            shapes.extend(cross_symbol(centre, 0.42 * size, Ink::Bad));
+            shapes.extend(cross_symbol(centre, 0.42 * symbol_size, Ink::Bad));
         }
-        x += 1.25 * size;
+        x += 1.25 * symbol_size;
     }
 
     let label = |text: String| text_at(x, title.y, 1.25 * layout.font, text).strong();
@@ -173,7 +176,7 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
         (Ink::Text, "")
     };
     let long = label(format!("{}{state}", capitalised(name)));
-    shapes.push(ink.text(long.or(label(capitalised(name)).size(layout.font), end - x)));
+    shapes.push(ink.text(long.or(label(capitalised(name)).size(layout.font), clients_x - x)));
     sheet.layer(format!("region-{name}"), shapes);
     let description = format!("The region {name} is {}.", if is_down { "down" } else { "up" });
     sheet.part(

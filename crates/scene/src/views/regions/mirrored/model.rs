@@ -64,6 +64,7 @@ impl<'w> LogPair<'w> {
         // Show the first partition with records. The one with the most lag would change with each fetch.
         let logs = source.longest_logs().zip(remote.longest_logs());
         let logs = (0..).zip(logs.map(|(source, remote)| (source.log(), remote.log())));
+        // `false` sorts first, so partition 0 is the fallback if all are empty.
         let (partition, (source_log, remote_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
         let in_source = |offset| position_in_source(source_log, remote_log, offset);
         let mirror_runs = target.mirror().map(|_| target.is_alive(NodeId::System(System::Mirror)));

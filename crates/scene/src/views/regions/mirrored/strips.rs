@@ -26,6 +26,7 @@ impl Strips {
             pair.source.topic.rate()
         };
         let content = StripContent {
+            // The oldest offset that must stay in view: the start of the log, or the first one not yet mirrored.
             cursor: Some(if shows_all { offsets.start } else { pair.tail().start }),
             offsets,
             per_s: per_s.into(),
@@ -33,6 +34,7 @@ impl Strips {
 
         let cell_width = (source.w / CELLS).min(MAX_CELL_ASPECT * source.h).max(MIN_CELL_WIDTH);
         Self {
+            // Both strips have the same id, so that they share their scale.
             remote: sheet.strip(pair.source.region as u8, remote, cell_width, &content),
             source: sheet.strip(pair.source.region as u8, source, cell_width, &content),
         }

@@ -23,7 +23,9 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn new(sheet: &mut Sheet, model: &Stretched) -> Self {
         let (width, height) = sheet.size;
+        // `ground` is the margin of the background around a site, and `w` and `h` are the size of a site.
         let ground = (0.022 * height).min(0.018 * width);
+        // The bars for the write latencies take the bottom of the sheet, and the map takes the rest.
         let waits_height = (0.25 * height).clamp(70.0, 150.0);
         let map = Rect::new(0.0, 0.0, width, height - waits_height - 4.0).inset(ground + 5.0);
         let w = (0.26 * width).clamp(122.0, 280.0);

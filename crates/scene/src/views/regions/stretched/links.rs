@@ -8,8 +8,10 @@ use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, Shape, between, text_at};
 use partitura_format::time_down;
 
+/// Draws a dashed line with its latency between each two sites, and the round trips to the followers.
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let mut shapes = Vec::new();
+    // The sites form a triangle that stands on its tip.
     let [low, left, right] = layout.sites.map(|site| site.centre());
     let middle = between(low, between(left, right, 0.5), 0.6);
     for (one, other) in model.pairs() {
@@ -67,9 +69,9 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
         Point::new(point.x + scale * (to.y - from.y), point.y - scale * (to.x - from.x))
     };
     let [out_from, out_to] = [from, to].map(|end| aside(end, 2.0 * width));
-    if let Some((_, share)) = follower_site.incoming {
+    if let Some((_, progress)) = follower_site.incoming {
         // The record is the head of this arrow.
-        let course = Course::Arc(out_from, between(out_from, out_to, share), 0.0);
+        let course = Course::Arc(out_from, between(out_from, out_to, progress), 0.0);
         return Some(vec![Ink::Soft.stroke(width).path(course.path())]);
     }
 
@@ -79,16 +81,17 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
     }
     let copied_us = model.round_trips.replicated_us(model.partition, follower_site.broker)?;
     let since_us = sheet.now.saturating_sub(copied_us);
-    let share = (since_us as f64 / model.latency_us(leader, follower).max(1) as f64).min(1.0);
+    let progress = (since_us as f64 / model.latency_us(leader, follower).max(1) as f64).min(1.0);
     let start = aside(to, -2.0 * width);
-    let tip = aside(between(to, from, share), -2.0 * width);
+    let tip = aside(between(to, from, progress), -2.0 * width);
     let mut shapes = vec![
         arrow(out_from, out_to, width, Ink::Soft),
         arrow(start, tip, width, Ink::Ok),
     ];
     let radius = 0.85 * sheet.font;
     if length > 5.0 * radius {
-        let behind = (share - 2.4 * radius / length).max(0.0);
+        // The tick follows a little behind the tip of the returning arrow.
+        let behind = (progress - 2.4 * radius / length).max(0.0);
         shapes.extend(tick_symbol(aside(between(to, from, behind), -2.0 * width), radius));
     }
     Some(shapes)

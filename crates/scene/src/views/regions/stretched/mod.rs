@@ -40,16 +40,20 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let mut shapes = Vec::new();
     if let Some(leader) = model.leader {
         let site = layout.sites[leader];
+        // A straight line to the leader's site, because the arc has no height.
         let course = Course::Arc(
             edge_towards(rect, site.centre()),
             edge_towards(site, rect.centre()),
             0.0,
         );
         let is_live = !model.sites[leader].is_down && sheet.focus.rate() > 0;
+        // With a width of 0, the edge is a dashed arrow.
         shapes.extend(sheet.edge(&[course], if is_live { 5.0 } else { 0.0 }));
     }
-    shapes.extend(client(Client::Producer, rect, "producer", sheet.font, false));
+    let is_down = false;
+    shapes.extend(client(Client::Producer, rect, "producer", sheet.font, is_down));
 
+    // The records pile up in two rows below the producer.
     let per_row = MAX_WAITING / 2;
     let pitch = rect.w / per_row as f64;
     let pile = model
@@ -83,7 +87,8 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         .value = Some(unanswered);
 }
 
-/// Draws a tick or a cross for each controller, but only while at least one is down.
+/// Draws a tick or a cross for each controller, but only while at least one is down. `corner` is the bottom right
+/// corner: the caption ends there, and the symbols above it are placed from right to left.
 fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     let numbers = 1..=sheet.focus.setup().controllers;
     let are_up: Vec<bool> = numbers

@@ -82,6 +82,8 @@ impl<'w> Stretched<'w> {
             return None;
         }
 
+        // The unacknowledged records are the most recently sent ones. Level 0 of the samples has every record, newest
+        // first.
         let sent = projections
             .traffic
             .sent

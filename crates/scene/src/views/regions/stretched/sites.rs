@@ -60,11 +60,13 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
     let centre = Point::new(lane_of(rect).x + 0.6 * size, y);
     let mut shapes = match site.session_left {
         Some(left) => ring(centre, 0.55 * size, left, Ink::Bad).to_vec(),
+        // The symbol is a stack of two servers.
         None => machines(centre, size, 2, if site.is_down { Ink::Bad } else { Ink::Soft }),
     };
     let x = centre.x + 0.9 * size;
     let crown_x = rect.right() - 0.6 * size - 14.0;
     let label = |text: String| text_at(x, y, font, text).strong();
+    // The rack is left out if the text would reach the crown.
     let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
     shapes.push(Ink::Text.text(title));
     if leads {
@@ -82,12 +84,14 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
 fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize, content: &StripContent) {
     let site = &model.sites[index];
     let lane = lane_of(layout.sites[index]);
+    // The `true` asks for cells that are wide enough for the names of the keys.
     let strip = sheet.strip(
         "replicas",
         lane,
         sheet.cell_width(lane, content.offsets.end, true),
         content,
     );
+    // All replicas have the same records, so the broker tells their tiles apart.
     let instance = u16::from(site.broker.0);
     let leads = model.leader == Some(index);
     sheet.log(&LogPicture {
@@ -100,12 +104,12 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
     if leads {
         return;
     }
-    let (Some((records, share)), Some(leader)) = (site.incoming, model.leader) else {
+    let (Some((records, progress)), Some(leader)) = (site.incoming, model.leader) else {
         return;
     };
     let (from, to) = layout.link(leader, index);
     let slot = strip.slot(strip.border(site.log.end()));
-    let rect = around(between(from, to, share), slot.w, slot.h);
+    let rect = around(between(from, to, progress), slot.w, slot.h);
     // The first record stands for its batch.
     if records > 0
         && let Some(record) = StoredRecord::at(model.sites[leader].log, site.log.end())

@@ -10,6 +10,7 @@ use partitura_format::time_down;
 /// The minimum latency that a full-length bar stands for, so that a low latency looks short.
 const MIN_SCALE_US: Micros = 180_000;
 
+/// Draws a title and a bar for each of the last writes. All bars share a scale, which fits the longest wait.
 pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
     let font = sheet.font;
     let all = model.waits(sheet.now);
@@ -30,15 +31,15 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
         shapes.extend(bar(sheet, row, wait, full_us));
     }
     sheet.layer("waits", shapes);
-    let last = all.iter().rfind(|wait| wait.is_over).map(|wait| wait.us);
-    let description = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
+    let last_wait_us = all.iter().rfind(|wait| wait.is_over).map(|wait| wait.us);
+    let description = last_wait_us.map_or("No write is acknowledged yet.".to_owned(), |us| {
         format!("The last write was acknowledged after {}.", time_down(us))
     });
     sheet.part_bounds("waits", bounds);
     sheet.say(description.clone());
     sheet
         .hotspot("part-waits".to_owned(), bounds, description, Click::NOTHING)
-        .value = last;
+        .value = last_wait_us;
 }
 
 /// Draws one write: its record, a bar for its latency, and a tick once it is acknowledged.
@@ -48,6 +49,7 @@ fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
     let tile = sheet.tile(wait.id, 0, around(Point::new(row.x + size / 2.0, y), 0.9 * size, size));
     let mut shapes = draw_tiles([tile].iter());
     let x = row.x + 1.2 * size;
+    // Leave space for the tile before the bar, and for the tick and the time after it.
     let max_length = row.w - 2.6 * size - 4.6 * sheet.font;
     let length = (max_length * wait.us as f64 / full_us as f64).max(2.0);
     let ink = if wait.is_over { Ink::Soft } else { Ink::Warn };

@@ -21,6 +21,7 @@ pub(in crate::views::brokers) struct RollingFacts {
 impl RollingFacts {
     /// Reads the progress of the rolling restart. `None` if the run has had none and none is planned.
     pub(in crate::views::brokers) fn from_world(focus: Focus) -> Option<Self> {
+        // Whether the next rolling restart in the script is an upgrade. `None` if there is none.
         let planned = || {
             focus
                 .setup()
@@ -36,6 +37,7 @@ impl RollingFacts {
             is_upgrade: rolling.map(|rolling| rolling.is_upgrade).or_else(planned)?,
             is_done: rolling.is_some_and(|rolling| rolling.is_done),
             brokers: rolling.map(|rolling| rolling.brokers.clone()).unwrap_or_default(),
+            // Whether each broker has the newest version.
             are_new: if focus.uses_versions() {
                 let brokers = focus.world().brokers();
                 brokers.map(|broker| broker.version() == KafkaVersion::V4_4).collect()
@@ -100,6 +102,7 @@ impl RollingFacts {
 
     /// Describes the rolling restart, for the picture's text description.
     pub(in crate::views::brokers) fn sentence(&self, view: &ClusterView) -> String {
+        // `Started` means that the broker has the new version in an upgrade, and otherwise that it was restarted.
         let state = |id| {
             if self.is_upgrade {
                 self.version_of(id)

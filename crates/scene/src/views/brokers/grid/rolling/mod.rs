@@ -20,6 +20,7 @@ pub(super) fn new_ink() -> Ink {
 /// Tints the brokers that have the new version, and writes the progress of the rolling restart above the columns.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts) {
     let grid = &cluster.grid;
+    // The track is the band above the columns. It exists only during a rolling restart.
     let Some(band) = grid.track else { return };
     let mut shapes = Vec::new();
     for (broker, column) in cluster.view.brokers.iter().zip(&grid.columns) {
