@@ -60,6 +60,7 @@ pub fn client_placements(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
         let partition = placement.partition;
         (!placement.is_javas, partition.is_none(), partition)
     });
+    // Within a group, Java comes first, then the clients that always agree with it, then the others by their hash.
     for ClientPlacement { partition, clients, .. } in &mut placements {
         sort_by_key(clients, |client| {
             let is_as_java = client.agreement_with_java() == Some(HashAgreement::Always);

@@ -88,6 +88,7 @@ impl KeyPartitions {
         let mut sentences = vec![if share.tally.rows == rows {
             format!("All records are in partition {busiest}.")
         } else {
+            // `ONE` is the weight of a row that has none of its own.
             let is_weighted = share.tally.weight != Weight::from(share.tally.rows) * ONE;
             let whole = if is_weighted { "weight" } else { "records" };
             let share = percent_exact(share.permille.into());
@@ -109,6 +110,7 @@ impl KeyPartitions {
 
     /// Counts a row that was in `partition`. `key` is `None` for a row without a key.
     pub(crate) fn count_row(&mut self, key: Option<KeyIndex>, partition: u32, weight: Weight) {
+        // Such a high number is not taken for a partition.
         if partition >= MAX_PARTITIONS {
             return;
         }

@@ -61,12 +61,12 @@ pub fn moved(keys: &Keys, from: u32, to: u32) -> Moved {
         weight_permille: 0,
         expected_permille: expected_permille(from, to),
     };
-    for Move { key, to, .. } in keys.moves(from, to) {
+    for Move { key, to: partition, .. } in keys.moves(from, to) {
         let Tally { rows, weight } = keys.tally(key);
         moved.keys += 1;
         moved.tally.rows += rows;
         moved.tally.weight += weight;
-        moved.into_old += u64::from(to < from);
+        moved.into_old += u64::from(partition < from);
     }
     let total = keys.total().weight;
     moved.weight_permille = (moved.tally.weight * 1000).checked_div(total).unwrap_or(0) as u32;

@@ -51,11 +51,11 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
     };
     for client in Client::all().filter(|client| client.is_default()) {
         if let Some(hash) = client.partitioner().by_key.hash() {
-            answer.join(client, hash);
+            answer.add_to_group(client, hash);
         }
         let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         if !agreement.holds_with(partitions) {
-            answer.remedy(client);
+            answer.add_remedy_for(client);
         }
         if matches!(agreement, HashAgreement::PowersOfTwo | HashAgreement::UpToTwo) {
             let known = answer.sometimes.iter_mut().find(|(known, _)| *known == agreement);
@@ -76,7 +76,7 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
 }
 
 impl ClientCompatibility {
-    fn join(&mut self, client: Client, hash: KeyHash) {
+    fn add_to_group(&mut self, client: Client, hash: KeyHash) {
         let partitions = self.partitions;
         let agrees = |group: &&mut CompatibleClients| group.hash.agreement(hash).holds_with(partitions);
         match self.compatible_groups.iter_mut().find(agrees) {
@@ -88,7 +88,7 @@ impl ClientCompatibility {
         }
     }
 
-    fn remedy(&mut self, client: Client) {
+    fn add_remedy_for(&mut self, client: Client) {
         let setting = client.to_agree_with_java().map(|remedy| remedy.setting.text);
         match self.remedies.iter_mut().find(|remedy| remedy.setting == setting) {
             Some(remedy) => remedy.clients.push(client),
@@ -112,6 +112,7 @@ pub fn about_sometimes(agreement: HashAgreement, clients: &[Client], partitions:
     let names: Vec<&str> = clients.iter().map(|client| client.library.name).collect();
     let agree = if names.len() == 1 { "agrees" } else { "agree" };
     let here = if agreement.holds_with(partitions) {
+        // 6 and 12 are examples of counts with which these clients disagree.
         format!("as with {partitions}. A test with {partitions} says nothing about 6 or 12")
     } else {
         format!("not with {partitions}")

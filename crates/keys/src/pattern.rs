@@ -164,6 +164,7 @@ impl Pattern {
         };
         let separator = first.before.trim_start_matches(is_topic_char);
         let word = &first.before[..first.before.len() - separator.len()];
+        // A single letter or a word such as `partition` labels the number, as in `p=%p`, and names no topic.
         if word.len() > 1 && !is_label(word) && !separator.is_empty() && !separator.contains(char::is_alphanumeric) {
             first.before = separator.to_owned();
             let topic = Part {
@@ -316,8 +317,8 @@ impl Pattern {
             FieldKind::Headers => headers(rest, next),
             FieldKind::Key => {
                 // A key can contain the separator. So prefer the end of a JSON key, or the start of a JSON value.
-                let whole = value_end(rest).filter(ends_at);
-                let before_json = || {
+                let after_json_key = value_end(rest).filter(ends_at);
+                let before_json_value = || {
                     let is_json = self.parts[index + 1].kind == FieldKind::JsonValue;
                     let starts = |at: &usize| matches!(rest.get(at + next.len()), Some(b'{' | b'['));
                     if is_json {
@@ -326,7 +327,7 @@ impl Pattern {
                         None
                     }
                 };
-                whole.or_else(before_json).or_else(|| find(rest, next))
+                after_json_key.or_else(before_json_value).or_else(|| find(rest, next))
             }
             _ => find(rest, next),
         }
@@ -428,15 +429,15 @@ fn timestamp(rest: &[u8]) -> usize {
     if rest.starts_with(NO_TIMESTAMP) {
         return NO_TIMESTAMP.len();
     }
-    let name = rest.iter().take_while(|byte| byte.is_ascii_alphabetic()).count();
-    let name = if name > 0 && rest.get(name) == Some(&b':') {
-        name + 1
+    let letters = rest.iter().take_while(|byte| byte.is_ascii_alphabetic()).count();
+    let label_len = if letters > 0 && rest.get(letters) == Some(&b':') {
+        letters + 1
     } else {
         0
     };
-    match number(&rest[name..]) {
+    match number(&rest[label_len..]) {
         0 => 0,
-        digits => name + digits,
+        digits => label_len + digits,
     }
 }
 
@@ -450,6 +451,7 @@ fn headers(rest: &[u8], next: &[u8]) -> Option<usize> {
     if rest.strip_prefix(NO_HEADERS).is_some_and(|rest| rest.starts_with(next)) {
         return Some(NO_HEADERS.len());
     }
+    // Headers are `name:value` pairs with commas between them. Each round skips to the next candidate for their end.
     let mut end = 0;
     loop {
         // The search begins behind the first colon, because the separator between fields can be a colon, too.

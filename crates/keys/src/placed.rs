@@ -125,6 +125,7 @@ pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -
     let candidates = candidate_partition_counts(highest, asked);
     let (inferred_count, inferred_by) = infer_partitioner(&seen, &candidates);
     let is_confirmed = asked == Some(inferred_count) && matches!(inferred_by, PlacedBy::Client(..));
+    // Unless the user's count is confirmed, the file may hold only the first few partitions of a larger topic.
     let best = if is_confirmed {
         (inferred_count, inferred_by)
     } else {
@@ -167,7 +168,8 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)], attempts: usize) -> bool {
                     .iter()
                     .all(|(key, seen)| client.partition(key, partition_count) == Some(*seen))
             };
-            // A rare client needs more evidence than a common one.
+            // A rare client needs more evidence than a common one, so it counts as more attempts. `clients` has the
+            // common ones first.
             let rank = clients.iter().position(matches_all).map(|index| index + 1);
             rank.is_some_and(|rank| is_significant(partition_count, pairs.len(), tried * rank * rank * attempts))
         })
@@ -190,7 +192,8 @@ fn clients() -> Vec<ClientHash> {
     clients
 }
 
-/// Returns the partition count among `candidates` and the partitioner that explain the most keys.
+/// Returns the partition count among `candidates` and the partitioner that explain the most keys. `seen` has each key
+/// with the partitions in which it was found. The more counts are `tried`, the more keys must match to rule out chance.
 fn infer_partitioner(seen: &[Seen<'_>], candidates: &[u32]) -> (u32, PlacedBy) {
     let clients = clients();
     // If several partitioners match the same number of keys, the first one wins.
@@ -232,6 +235,7 @@ fn infer_partitioner(seen: &[Seen<'_>], candidates: &[u32]) -> (u32, PlacedBy) {
         _ if mismatches * 10 <= seen.len() && is_significant(partition_count, best_fits, 10 * tried) => {
             (partition_count, by_client)
         }
+        // No single partitioner explains the keys, so try pairs of them, on at most 100 keys.
         _ => two_rules(&seen[..seen.len().min(100)], candidates, &clients).unwrap_or((likeliest, PlacedBy::Unknown)),
     }
 }
@@ -241,7 +245,7 @@ fn infer_partitioner(seen: &[Seen<'_>], candidates: &[u32]) -> (u32, PlacedBy) {
 fn with_more_partitions(seen: &[Seen<'_>], (mut partitions, mut by): (u32, PlacedBy)) -> (u32, PlacedBy) {
     let clients = clients();
     for more in partitions + 1..=MAX_GUESSED_PARTITIONS {
-        // A key matches by chance in one of this many cases.
+        // A key matches by chance in one of this many cases. That is more likely if it already matches `partitions`.
         let odds = match by {
             PlacedBy::Client(..) | PlacedBy::TooFew(_) => more / partitions,
             _ => more,
@@ -293,10 +297,13 @@ fn two_rules(seen: &[Seen<'_>], candidates: &[u32], clients: &[ClientHash]) -> O
             only_by_one += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *one));
             only_by_other += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *other));
         }
-        // Each mapping must explain some keys that the other does not. Otherwise a few keys could match by chance.
+        // Each mapping must explain at least one key, and a twentieth of all, that the other does not. Otherwise a few
+        // keys could match by chance.
         only_by_one.min(only_by_other) * 20 >= seen.len().max(20)
     };
 
+    // Try the three likeliest counts. With two mappings, a key matches by chance as often as with half the partitions.
+    // There must be enough keys to rule out chance even in 1000 attempts, because many pairs are tried.
     for partition_count in candidates
         .iter()
         .take(3)
@@ -313,6 +320,7 @@ fn two_rules(seen: &[Seen<'_>], candidates: &[u32], clients: &[ClientHash]) -> O
             {
                 return Some((*partition_count, PlacedBy::TwoClients(*one, *other)));
             }
+            // The topic may have had any smaller, common number of partitions before.
             let mut before = [1, 2]
                 .into_iter()
                 .chain(USUAL)

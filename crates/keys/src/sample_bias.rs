@@ -82,7 +82,7 @@ impl SampleBias {
     }
 }
 
-/// Looks at the partitions that the file names.
+/// Looks for a bias in the partitions that the file names. `placed` is the partitioning that explains them.
 fn in_partitions(import: &Import, placed: &InferredPartitioning) -> Option<SampleBias> {
     let total = placed.partitions;
     let shares = import.key_partitions.shares(&import.keys, total)?;
@@ -90,6 +90,7 @@ fn in_partitions(import: &Import, placed: &InferredPartitioning) -> Option<Sampl
 
     let missing: Vec<u32> = (0..total).filter(|index| rows[*index as usize] == 0).collect();
     let used = total - missing.len() as u32;
+    // With few keys, partitions can be empty by chance. Report them only if that chance is below 1 %.
     if chance_of_using(used, total, placed.keys) < 0.01 {
         return Some(SampleBias::MissingPartitions { missing, total });
     }
@@ -101,6 +102,8 @@ fn in_partitions(import: &Import, placed: &InferredPartitioning) -> Option<Sampl
         return Some(SampleBias::EqualCounts(max_rows));
     }
 
+    // A dump that has read one partition after another rarely switches between them. If it has a round number of
+    // records too, a limit has probably stopped it.
     let is_in_blocks = import.key_partitions.switches() * MIN_ROWS <= import.rows;
     (is_in_blocks && import.rows.is_multiple_of(100)).then_some(SampleBias::StoppedAtLimit(import.rows))
 }

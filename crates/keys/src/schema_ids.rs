@@ -13,6 +13,7 @@ const LOOKED_AT: usize = 1000;
 #[must_use]
 pub fn schema_ids(keys: &Keys) -> Vec<u32> {
     let looked_at = keys.ids().take(LOOKED_AT);
+    // These keys are left out, because they may begin with a zero byte just as a schema id does.
     let is_number_or_uuid = |key: &u32| {
         matches!(
             keys.encoding_of(*key),

@@ -27,10 +27,10 @@ impl Skew {
         let max = parts.last().copied().unwrap_or(0);
         // Gini = Σ (2i − n − 1) xᵢ ÷ (n Σ xᵢ), with the parts sorted by size and i from 1.
         let ranked: Weight = (1..).zip(&parts).map(|(rank, part): (Weight, _)| rank * part).sum();
-        let above = 2 * ranked - (count + 1) * total;
+        let numerator = 2 * ranked - (count + 1) * total;
         Self {
             max_over_mean_permille: (max * 1000 * count / total) as u64,
-            gini_permille: (above * 1000 / (count * total)) as u64,
+            gini_permille: (numerator * 1000 / (count * total)) as u64,
         }
     }
 }

@@ -39,6 +39,7 @@ pub(crate) fn stand_in(text: &str, key: &[u8], is_free: impl Fn(&str) -> bool) -
 
     // Two more groups follow. The first is counted through, and the second is computed to reach the final state.
     let final_state = before_end(murmur2(key).cast_unsigned());
+    // Murmur2 starts from the seed and the length of the whole name, which has eight more bytes.
     let state_after_start = mix_all(SEED ^ (start.len() as u32 + 8), start.as_bytes());
     let name_for = |number: u32| {
         let group = letters(number);

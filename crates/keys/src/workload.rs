@@ -96,6 +96,7 @@ fn covered(keys: &Keys, chosen: &[KeyIndex]) -> Tally {
 
 /// Returns the keys as a scenario can contain them, and the number of substitute names.
 fn names(keys: &Keys, chosen: &[KeyIndex]) -> (Vec<String>, usize) {
+    // A key that a scenario cannot spell, or whose bytes are not its text, gets a name with the same hash.
     let keeps_its_name = |key: KeyIndex| is_writable(keys.key(key)) && *keys.bytes(key) == *keys.key(key).as_bytes();
     let mut taken = BTreeSet::new();
     taken.extend(

@@ -65,6 +65,7 @@ fn are_whole(layout: &Layout, import: &Import, placed_by: Option<&PlacedBy>) -> 
     // The rest of a cut key becomes a bad row, a line of its own, or an empty field.
     let has_empty_fields = has_empty_keys(layout, import);
     let has_loose_lines = import.first_continuation.is_some() && (layout.value.is_none() || has_empty_fields);
+    // A key that begins with the separator leaves an empty field. That cannot be if all keys begin with a zero byte.
     let may_begin_with_separator = has_empty_fields && keys().any(|key| !key.starts_with(&[0]));
     // A terminal turns a line feed into two bytes.
     let is_translated = keys().any(|key| find(&key, b"\r\n").is_some());
@@ -72,7 +73,8 @@ fn are_whole(layout: &Layout, import: &Import, placed_by: Option<&PlacedBy>) -> 
         return false;
     }
 
-    // If most keys have a fixed size, the others were cut, even if their hashes match by chance.
+    // A client's hash that places every key (0 mismatches) is evidence. But if the longest key has the size of an int,
+    // a long or a UUID, shorter ones were cut, even if their hashes match by chance.
     let longest = keys().map(|key| key.len()).max().unwrap_or(0);
     let is_placed = matches!(placed_by, Some(PlacedBy::Client(_, 0))) && !FIXED_SIZES.contains(&longest);
     is_placed || have_fixed_size(&import.keys) || keys().all(|key| schema_id(&key).is_some())

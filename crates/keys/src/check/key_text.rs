@@ -29,7 +29,8 @@ pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
         .collect();
     let text = |key: KeyIndex| texts[key as usize].as_str();
 
-    // Without a value, any stray line becomes a key. With one, a misreading shows in most keys.
+    // Without a value, any stray line becomes a key. With one, a misreading shows in most keys, so fewer than a quarter
+    // may be odd. That does not hold if a line was taken for the continuation of a value.
     let has_value = layout.value.is_some();
     let refuse_unless_rare = |problem, is_odd: fn(&str) -> bool| {
         let is_rare = 4 * texts.iter().filter(|text| is_odd(text)).count() < texts.len();
@@ -48,16 +49,19 @@ pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
             .map(|text| parts(text))
             .filter(|parts| parts.len() > 1)
             .collect(),
+        // `ONE` is the weight of a record, so this is whether a key has at least two records on average.
         repeat: 2 * ONE * import.keys.len() as Weight <= import.keys.total().weight,
     };
     // A column would be in almost every record.
     if compound.parts.len() * 2 < texts.len() {
         return Ok(());
     }
+    // The parts of the keys can behave like a partition or an offset beside an id, or end in something like a value.
     let have_metadata = compound.have_metadata();
     let have_value = compound.have_value();
     refuse_keys(import, Problem::SeveralColumns, |key| {
         let key = text(key);
+        // This is whether the key contains a character that separates the file's other fields.
         let has_own_separator = has_own_separator(layout, key);
         if has_own_separator && layout.partition.is_some() {
             true
@@ -77,6 +81,7 @@ fn plain_text(key: &[u8], has_fixed_size: bool) -> String {
 
     // One character for each byte, so that different keys stay different.
     let text: String = key.iter().copied().map(char::from).collect();
+    // JSON with an offset looks like a whole record, so it stays suspicious.
     let is_json = value_end(key) == Some(key.len()) && !text.contains("\"offset\":");
     if is_json || (has_fixed_size && binary::is_binary(key)) {
         String::new()

@@ -34,14 +34,17 @@ pub enum LayoutSource {
 /// The first reason to believe that the file was misread.
 pub fn check(start: &[u8], layout: &Layout, source: LayoutSource, import: &Import) -> Result<(), Refusal> {
     check_topics(layout, import)?;
+    // Infer the partitioner, if the file has partitions. The user has entered no partition count yet.
     let placed_by = placed(&import.keys, &import.key_partitions, None).map(|placed| placed.by);
 
     binary::check(layout, import, placed_by.as_ref())?;
     check_bad_rows(layout, import).map_err(|refusal| blame_binary(start, refusal))?;
+    // The remaining checks only doubt a guessed layout, not one that the user has chosen.
     if source == LayoutSource::Chosen {
         return Ok(());
     }
 
+    // A row with the total of all others would count as the heaviest key.
     if let Some(line) = import.possible_total() {
         return Err(Refusal::new(Problem::Total, line));
     }

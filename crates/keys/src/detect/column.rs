@@ -125,6 +125,7 @@ fn of_pattern(start: &Start, pattern: &Pattern, has_header: Option<bool>) -> Vec
         .skip(usize::from(has_header == Some(true)));
     let cut = records.filter_map(|record| rows.record(record.as_bytes()));
     let texts = cut.map(|cells| {
+        // The cells are padded to a fixed length.
         cells[..count]
             .iter()
             .map(|cell| String::from_utf8_lossy(cell).into_owned())
@@ -185,6 +186,7 @@ fn is_header(rows: &[Vec<String>]) -> bool {
         !cell.trim().is_empty() && !cell.contains([':', '\t']) && !is_number(cell) && parse_timestamp(cell).is_none()
     };
     let are_distinct = first.iter().enumerate().all(|(i, cell)| !first[..i].contains(cell));
+    // If the first cell also begins another row, it is a key. A repeated header line does not count.
     let first_cell_recurs = rest.iter().any(|row| row.first() == first.first() && row != first);
     if first_cell_recurs || !are_distinct || !first.iter().all(is_name) {
         return false;

@@ -35,17 +35,20 @@ fn begins(record: &str) -> bool {
 }
 
 /// Derives a pattern from the labelled fields of one `example`. All `records` then show which fields follow them.
+/// A labelled field is one such as `Partition:3`. `end` is the text that ends a record.
 fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
     let mut rest = example;
     let mut parts = Vec::new();
     let mut separator = "";
     for (index, (name, kind)) in NAMES.into_iter().enumerate() {
         let Some(field) = rest.strip_prefix(name) else { continue };
+        // Skip the field's value: `NOT_PRESENT`, or a number that may be negative.
         let field = field.strip_prefix("NOT_PRESENT").unwrap_or(field);
         rest = field
             .strip_prefix('-')
             .unwrap_or(field)
             .trim_start_matches(|char: char| char.is_ascii_digit());
+        // A part of the pattern is a field with the text before it. A timestamp's label belongs to the field itself.
         let before = if kind == FieldKind::Timestamp {
             separator.to_owned()
         } else {
@@ -56,6 +59,7 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
         let next = NAMES[index + 1..].iter().filter_map(|(name, _)| rest.find(name)).min();
         separator = match next.filter(|next| (1..=MAX_SEPARATOR).contains(next)) {
             Some(next) => &rest[..next],
+            // With only one label, the separator is the punctuation that follows its value.
             None if separator.is_empty() => first_marks(rest),
             None => separator,
         };
@@ -120,6 +124,7 @@ fn first_marks(text: &str) -> &str {
 }
 
 /// Detects which of the unlabelled fields the records have: headers, key and value.
+/// `rests` has the text of each record after its labelled fields. In it, a JSON value has been replaced by `JSON`.
 fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
     let with_json = rests.iter().filter(|rest| rest.ends_with(JSON));
     let is_json = with_json.clone().count() * 2 > rests.len();
@@ -139,6 +144,7 @@ fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
         let name = rest.split([':', ' ', '\t']).next().unwrap_or_default();
         begins_with_no_headers(rest) || (!name.is_empty() && rest[name.len()..].starts_with(':'))
     };
+    // Counting separators is reliable only for a tab, or in front of JSON if it is not a header's colon.
     let is_countable = separator == "\t" || (is_json && !separator.contains(':'));
     let has_headers = rests.iter().any(begins_with_no_headers)
         || (separators > 1 && is_countable && rests.iter().all(begins_with_header));

@@ -55,8 +55,10 @@ impl<'a> KeySample<'a> {
         let encoding = ordinary.encoding(layout);
         let missing = self.missing(&candidates, layout);
 
-        // A possible hot key matters more than how the keys are written.
+        // A possible hot key matters more than how the keys are written. `key_form.none` now holds the text that
+        // stands for a missing key. If that is not the first candidate, the first candidate counts as a key.
         let is_key = layout.key_form.none.as_deref() != candidates.first().copied();
+        // These ambiguities copied the layout before the missing key was decided, so they get that decision now.
         let written = quotes.or(encoding).map(|mut written| {
             written.layout.key_form.none.clone_from(&layout.key_form.none);
             written
@@ -88,7 +90,8 @@ impl<'a> KeySample<'a> {
             .iter()
             .map(|(key, partition)| (key.as_slice(), *partition))
             .collect();
-        // Text is the usual case. Each other encoding is one of several attempts, and is far less likely.
+        // The more attempts, the more evidence is needed to rule out a match by chance. Text is the usual case, so a
+        // less likely encoding counts as many attempts.
         let attempts = match form.encoding {
             KeyEncoding::Text => 1,
             KeyEncoding::Int | KeyEncoding::Long => 10,
@@ -124,18 +127,18 @@ impl<'a> KeySample<'a> {
         // Records without a key would be spread over the partitions.
         let is_doubtful = |text: &&str| self.only_partition(text, layout).is_some();
         let doubtful = null_text.filter(is_doubtful);
-        let subject = doubtful.unwrap_or(first);
-        let (text, key) = match subject {
+        let in_question = doubtful.unwrap_or(first);
+        let (text, key) = match in_question {
             "" => ("an empty field".to_owned(), "the empty key"),
-            _ => (format!("“{subject}”"), "a key"),
+            _ => (format!("“{in_question}”"), "a key"),
         };
         let mut assumed = format!("{text} means no key");
         let mut otherwise = format!("{text} is {key}");
         let mut alternative = layout.clone();
         alternative.key_form.none = None;
-        if null_text != Some(subject) {
+        if null_text != Some(in_question) {
             std::mem::swap(&mut assumed, &mut otherwise);
-            alternative.key_form.none = Some(subject.to_owned());
+            alternative.key_form.none = Some(in_question.to_owned());
         }
         Some(Ambiguity {
             question: doubtful.and(Some(
@@ -159,9 +162,12 @@ impl<'a> KeySample<'a> {
             format => format.is_json(),
         };
         if text.is_empty() && writes_null {
+            // An empty text is then a real key, unless its records are spread over several partitions.
             return distinct(self.partitions_of(text)).len() <= 1;
         }
 
+        // The text is a key if all its records are in one partition, and the hash that places the other keys also puts
+        // it there.
         let Some(partition) = self.only_partition(text, layout) else {
             return false;
         };
@@ -219,6 +225,7 @@ impl<'a> KeySample<'a> {
         };
         let in_key = "the quotes are part of the key";
         let not_in_key = "the quotes are not part of the key";
+        // A form is placed if some client's hash of the keys in that form gives the partitions in the file.
         let fits_only_unquoted = !self.is_placed(&kept) && self.is_placed(&dropped);
         let (chosen, other, assumed, otherwise) = if fits_only_unquoted {
             (dropped, kept, not_in_key, in_key)
@@ -293,6 +300,7 @@ impl<'a> KeySample<'a> {
             |is: fn(&[u8]) -> bool| self.is_mostly(form, |text| encoding.bytes(text).is_ok_and(|bytes| is(&bytes)));
         // Some short words are valid Base64 by chance.
         let is_text = |bytes: &[u8]| bytes.len() > 4 && bytes.iter().all(|byte| (b' '..=b'~').contains(byte));
+        // Decoded keys make sense if they are printable text, or have the schema registry's wire format.
         match encoding {
             // Decimal numbers are valid hexadecimal, too.
             KeyEncoding::Hex => {

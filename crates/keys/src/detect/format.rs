@@ -52,6 +52,7 @@ impl DetectedFormat {
     /// Tries each format in turn, from the most distinctive one to a plain list of keys.
     pub(super) fn in_start(start: &Start) -> Self {
         match start.separator.map(Format::Delimited).or_else(|| json::format(start)) {
+            // `Json(1)` is one array of rows. Lines such as `["eu",42]` or `{"id":42}` may be keys as a whole.
             Some(format @ (Format::JsonLines | Format::Json(1)))
                 if json::are_lists(start) || (format == Format::JsonLines && json::are_keys(start)) =>
             {
@@ -78,7 +79,9 @@ impl DetectedFormat {
             };
         }
 
+        // Replace each JSON value by `{}`, so that its contents are not mistaken for separators.
         let text = skeleton::skeleton(&start.text);
+        // The text that ends each record, which is usually a line end.
         let end = template::record_end(&text).unwrap_or_else(|| skeleton::record_end(&text));
         let records = text.split(end.as_str()).map(|record| record.trim_matches(['\n', '\r']));
         let records: Vec<&str> = records.filter(|record| !record.is_empty()).take(MAX_RECORDS).collect();
@@ -115,10 +118,13 @@ impl DetectedFormat {
     /// whole lines.
     fn or_the_lines(start: &Start, format: Format, lines: &[&str]) -> Self {
         let distinct_lines = distinct(lines.iter().copied());
+        // In a sample of more than a few lines, at most half are distinct.
         let lines_repeat = lines.len() > 3 && distinct_lines.len() * 2 <= lines.len();
+        // `None` lets the contents decide whether there is a header.
         let (columns, has_header) = columns(start, &format, None);
         let roles = Roles::from_columns(&columns);
         let has_numbers = roles.partition.or(roles.timestamp).or(roles.weight).is_some();
+        // A header, a column of numbers with a known meaning, or tabs are signs of real columns.
         if !lines_repeat || has_header || has_numbers || format == Format::TSV {
             return format.into();
         }

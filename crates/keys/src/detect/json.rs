@@ -16,6 +16,7 @@ const MAX_OF_KEY: usize = 8;
 
 /// Returns the JSON format of a file; `None` if it is not JSON.
 pub(super) fn format(start: &Start) -> Option<Format> {
+    // Only the syntax matters here, so listing one field is enough.
     let is_object = |line: &str| line.trim_start().starts_with('{') && json_fields(line, 1).is_some();
     let objects = start.lines().take(LOOKED_AT).filter(|line| is_object(line)).count();
     let others = start.lines().take(LOOKED_AT).count() - objects;
@@ -25,6 +26,7 @@ pub(super) fn format(start: &Start) -> Option<Format> {
         let depth = if objects == 1 { list_inside(text) } else { None };
         return Some(depth.map_or(Format::JsonLines, Format::Json));
     }
+    // The values span several lines. The number in `Format::Json` counts the brackets around a row.
     match text.as_bytes().first()? {
         b'[' => is_list(text).then_some(Format::Json(1)),
         b'{' => objects_from(text),
@@ -64,9 +66,11 @@ fn is_list(text: &str) -> bool {
 
 /// Returns the format of a text that begins with an object: several objects, or one object with the rows in a list.
 fn objects_from(text: &str) -> Option<Format> {
+    // The text is only the start of the file, so it may end inside the first object.
     let Some(end) = value_end(text.as_bytes()) else {
         return Some(Format::Json(list_inside(text).unwrap_or(0)));
     };
+    // This only checks that the first object is valid JSON.
     json_fields(&text[..end], 1)?;
     if text[end..].trim().is_empty() {
         return Some(Format::Json(list_inside(text).unwrap_or(0)));
@@ -75,8 +79,8 @@ fn objects_from(text: &str) -> Option<Format> {
     // With JSON keys and values, the two are on one line and the next key is on another. That is not a sequence of
     // rows.
     let mut rest = &text[end..];
-    let mut line_breaks = Vec::new();
-    while line_breaks.len() < LOOKED_AT {
+    let mut starts_new_line = Vec::new();
+    while starts_new_line.len() < LOOKED_AT {
         let space = rest.len() - rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
         let (space, value) = rest.split_at(space);
         if !value.starts_with('{') {
@@ -85,12 +89,14 @@ fn objects_from(text: &str) -> Option<Format> {
         let Some(end) = value_end(value.as_bytes()) else {
             break;
         };
-        line_breaks.push(space.contains('\n'));
+        starts_new_line.push(space.contains('\n'));
         rest = &value[end..];
     }
-    let is_alike = line_breaks.windows(2).all(|pair| pair[0] == pair[1]);
-    let goes_on = rest.trim_start().is_empty() || rest.trim_start().starts_with('{');
-    (!line_breaks.is_empty() && is_alike && (goes_on || line_breaks.len() > 1)).then_some(Format::Json(0))
+    let is_evenly_separated = starts_new_line.windows(2).all(|pair| pair[0] == pair[1]);
+    let has_no_other_text = rest.trim_start().is_empty() || rest.trim_start().starts_with('{');
+    // Two objects are enough if no other text follows them. Otherwise it takes three.
+    (!starts_new_line.is_empty() && is_evenly_separated && (has_no_other_text || starts_new_line.len() > 1))
+        .then_some(Format::Json(0))
 }
 
 /// Counts the brackets around the rows of `{"records":[{…},…]}`; `None` if the object is a row itself.
@@ -102,6 +108,7 @@ fn list_inside(text: &str) -> Option<u8> {
             b'"' => {
                 let end = value_end(&text.as_bytes()[position..])?;
                 let name = &text[position + 1..position + end - 1];
+                // A field of a record before any list of objects shows that this object is a row.
                 let is_of_record = ["key", "partition", "offset"]
                     .iter()
                     .any(|field| name.eq_ignore_ascii_case(field));

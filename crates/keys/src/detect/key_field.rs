@@ -24,6 +24,7 @@ pub(crate) fn is_key_field_unclear(start: &[u8], layout: &Layout, import: &Impor
     }
 
     let start = Start::from_bytes(start);
+    // `Some(false)`: the file has no header.
     let (columns, _) = columns(&start, &layout.format, Some(false));
     match columns.get(*key) {
         None => true,
@@ -48,6 +49,7 @@ struct Fields<'a> {
 }
 
 impl Fields<'_> {
+    /// Whether the field that was taken for the key may be something else, or only a part of the key.
     fn is_unclear(&self) -> bool {
         let key = &self.columns[self.key];
         // The console consumer prints only the value by default. Values seldom repeat.
@@ -67,6 +69,8 @@ impl Fields<'_> {
         }
 
         let mut others = (0..self.columns.len()).filter(|index| *index != self.key && !self.is_labelled(*index));
+        // A key that looks like metadata is in doubt if any other field could be the key. A plausible key is in doubt
+        // only if some other field has no role.
         if looks_like_metadata(key) || self.may_be_topic() {
             others.any(|index| self.could_hold_key(index))
         } else {
@@ -91,10 +95,11 @@ impl Fields<'_> {
             .find(|column| self.layout.weight.as_ref() == Some(&column.field));
         // A table of counts has each key once, and no count of zero.
         let is_no_count = |weight: &Column| {
-            let numbers_lines = weight.is_distinct() && is_consecutive(weight) && self.key > 0;
-            !key.is_distinct() || numbers_lines || weight.texts().any(|text| text.trim() == "0")
+            let are_line_numbers = weight.is_distinct() && is_consecutive(weight) && self.key > 0;
+            !key.is_distinct() || are_line_numbers || weight.texts().any(|text| text.trim() == "0")
         };
-        // `user:7` would be read as a topic and a partition.
+        // `user:7` would be read as a topic and a partition, so look for a colon after an unlabelled topic. Without
+        // one, look in front of the first field.
         let first = usize::from(self.columns[0].kind == Some(FieldKind::Topic) && !self.is_labelled(0));
         let splits_prefix = self.text_before(first).ends_with(':') && !self.is_labelled(first);
         splits_prefix
@@ -122,7 +127,8 @@ impl Fields<'_> {
         self.import.sampled_keys().any(|key| partitions.of(key).count() > 2)
     }
 
-    /// Whether a field has a role beside a plausible key.
+    /// Whether a field has a plausible role other than the key, such as the partition, the weight, the value or
+    /// metadata.
     fn is_explained(&self, index: usize) -> bool {
         let column = &self.columns[index];
         if self.layout.partition.as_ref() == Some(&column.field) {
@@ -132,6 +138,8 @@ impl Fields<'_> {
         let is_weight = self.layout.weight.as_ref() == Some(&column.field);
         // A compound key would continue with text that repeats.
         let may_continue_key = self.text_before(index) == "|" && column.repeats();
+        // What follows the key is taken for the value, unless it may be more of the key, or JSON that is not the last
+        // field.
         let follows_key = index > self.key && (is_last || (!may_continue_key && !is_json(column)));
         is_weight
             || follows_key

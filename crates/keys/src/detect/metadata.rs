@@ -16,6 +16,7 @@ pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
     let indices: Vec<usize> = (0..columns.len())
         .filter(|index| is_unnamed(&columns[*index]) && columns[*index].is_mostly(|text| text.parse::<i64>().is_ok()))
         .collect();
+    // The first column with text is the likely key. It helps to recognise a column of partitions.
     let key = columns.iter().find(|column| !column.is_mostly(is_number));
 
     // A row counts only if it has a number in each of these columns.
@@ -86,6 +87,7 @@ fn are_offsets(partitions: &[i64], offsets: &[i64]) -> bool {
     let mut last_offsets: Vec<Option<i64>> = Vec::new();
     let mut steps = 0;
     for (partition, offset) in partitions.iter().zip(offsets) {
+        // A larger number is not taken for a partition. The limit also bounds `last_offsets`.
         let Some(partition) = usize::try_from(*partition).ok().filter(|partition| *partition < 10_000) else {
             return false;
         };
@@ -98,7 +100,8 @@ fn are_offsets(partitions: &[i64], offsets: &[i64]) -> bool {
             None => {}
         }
     }
-    // A few steps can go up by chance. Offsets also go up for each key, if the keys are numbers.
+    // Fewer than five steps can go up by chance. Offsets also go up for each key, if the keys are numbers. So the first
+    // column must look like partitions: it has a low number, and no more distinct values than the offsets.
     let begins_low = partitions
         .iter()
         .any(|partition| *partition < MAX_GUESSED_PARTITIONS.into());

@@ -81,6 +81,7 @@ pub fn detect(start: &[u8]) -> Guess {
             question: ambiguity.question,
             assumed: ambiguity.assumed,
             otherwise: ambiguity.otherwise,
+            // The layout under the other format. With `None`, the contents decide whether it has a header.
             layout: self::guess(&start, ambiguity.format, None).layout,
         });
     }
@@ -141,6 +142,8 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         chosen_topic: None,
     };
 
+    // Add how the key and the weights are written. Only one ambiguity is reported: first that the JSON may have no key,
+    // then one about that notation, and last that another column could be the key.
     let mut guess = written(&columns, layout);
     if guess.layout.format.is_json()
         && let Some(key) = roles.key
@@ -168,14 +171,15 @@ fn written(columns: &[Column], mut layout: Layout) -> Guess {
     let column = |field: &Field| columns.iter().find(|column| column.field == *field);
     let key = column(&layout.key);
     let partition = layout.partition.as_ref().and_then(column);
+    // One column cannot be both the key and the topic.
     layout.topic.take_if(|topic| *topic == layout.key);
     let topic = layout.topic.as_ref().and_then(column);
     layout.key_form = KeyForm::default();
-    let of_key = key.and_then(|key| KeySample::new(key, partition, topic, &layout).read_into(&mut layout));
-    let of_numbers = of_weight(columns, &mut layout);
+    let key_ambiguity = key.and_then(|key| KeySample::new(key, partition, topic, &layout).read_into(&mut layout));
+    let weight_ambiguity = of_weight(columns, &mut layout);
     Guess {
         fields: columns.iter().map(FieldGuess::from_column).collect(),
-        ambiguity: of_key.or(of_numbers),
+        ambiguity: key_ambiguity.or(weight_ambiguity),
         layout,
     }
 }

@@ -43,6 +43,7 @@ pub(super) fn decimal_mark<'a>(
     } else {
         DecimalMark::Point
     };
+    // Whether the ambiguous number, if any, has the mark that this format usually has.
     let is_usual = ambiguous.is_none_or(|number| number.contains('.') == (mark == DecimalMark::Point));
     match (ambiguous, mark) {
         // Beside whole numbers such as 830, the mark in 48.200 is more likely to separate thousands.

@@ -118,6 +118,7 @@ impl Roles {
         let key = best(free(&taken), key_score).or_else(|| free(&taken).first().copied());
 
         let is_text = |column_index: &usize| (TEXT..).contains(&key_score(&columns[*column_index]));
+        // A name scores above 1 if it suggests a key. If none does, another text column is offered as an alternative.
         let is_named = key.is_none_or(|key| names::key(&columns[key].name) > 1);
         let other_key =
             best(free(&[&taken[..], &[key]].concat()), key_score).filter(|other| !is_named && is_text(other));
@@ -154,7 +155,9 @@ fn weight_score(column: &Column) -> usize {
 }
 
 /// Finds the first column of numbers beside texts that occur only once: these numbers are counts.
+/// `free` lists the columns that have no role yet.
 fn numbers_of_keys(columns: &[Column], free: &[usize]) -> Option<usize> {
+    // A name scores above 1 if it suggests a key.
     let is_count = |column_index: &&usize| {
         columns[**column_index].is_mostly(is_number) && names::key(&columns[**column_index].name) <= 1
     };
@@ -167,6 +170,7 @@ fn numbers_of_keys(columns: &[Column], free: &[usize]) -> Option<usize> {
 
     // Repeated numbers in front of texts may be keys, unless they are in descending order.
     let (distinct, all) = columns[column_index].distinct();
+    // The numbers are compared as texts, so a longer one is larger.
     let goes_down = || {
         columns[column_index]
             .texts()
@@ -182,6 +186,7 @@ const TEXT: usize = 3;
 /// Returns how likely a column is to be the key; 0 if its name rules that out.
 fn key_score(column: &Column) -> usize {
     let name_score = names::key(&column.name) as usize;
+    // A name scores 1 if it gives no hint. Doubled, any higher score beats those for the contents below.
     if name_score != 1 {
         return 2 * name_score;
     }

@@ -11,6 +11,8 @@ const MAX_ROWS: usize = 50;
 /// Finds the separator that gives most rows the same number of columns. Of equally good separators, the one with more
 /// columns wins.
 pub(super) fn format(start: &Start) -> Option<Format> {
+    const MIN_ALIKE_PERMILLE: usize = 800;
+
     let mut best = None;
     for separator in SEPARATORS {
         let rows = sample_rows(start.text.as_bytes(), separator, MAX_ROWS);
@@ -23,7 +25,7 @@ pub(super) fn format(start: &Start) -> Option<Format> {
         let alike = rows.iter().filter(is_alike).count();
         let alike_permille = alike * 1000 / rows.len();
         let score = (alike_permille, columns);
-        if alike_permille >= 800 && best.is_none_or(|(best_score, _)| score > best_score) {
+        if alike_permille >= MIN_ALIKE_PERMILLE && best.is_none_or(|(best_score, _)| score > best_score) {
             best = Some((score, separator));
         }
     }
@@ -32,6 +34,7 @@ pub(super) fn format(start: &Start) -> Option<Format> {
     match best {
         // Binary values contain quotes and line ends, which a CSV reader would act on. A pattern reads these.
         Some(((_, columns), b'\t')) if start.text.contains('\0') && (columns == 2 || begins_with_number) => None,
+        // The quotes belong to the key, and a CSV reader would strip them. So use a pattern: key, separator, value.
         Some((_, separator)) if has_own_quotes(start, separator) => {
             let value = (char::from(separator).to_string(), FieldKind::Value);
             Some(Format::Pattern(Pattern::from_parts(

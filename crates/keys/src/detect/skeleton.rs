@@ -14,6 +14,7 @@ const MAX_BYTES_IN_VAIN: usize = 1 << 22;
 pub(super) fn skeleton(text: &str) -> String {
     let mut skeleton = String::with_capacity(text.len());
     let mut rest = text;
+    // The bytes scanned after brackets that did not start JSON. The limit keeps the search from taking quadratic time.
     let mut in_vain = 0;
     while in_vain < MAX_BYTES_IN_VAIN
         && let Some(start) = rest.find(['{', '['])

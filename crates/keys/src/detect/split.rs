@@ -30,16 +30,17 @@ struct Peeled {
 pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (Parts, String) {
     let mut parts = Vec::new();
     let mut rests = texts.to_vec();
-    let mut before = String::new();
+    let mut literal_before = String::new();
+    // `lead` is the text before the first number, `marks` has the separator after each, and `rests` is what remains.
     let front = peel(texts);
     if let Some(kinds) = front.field_kinds(partitions) {
-        before = front.lead;
+        literal_before = front.lead;
         for (kind, marks) in kinds.into_iter().zip(front.marks) {
-            parts.push((std::mem::replace(&mut before, marks), kind));
+            parts.push((std::mem::replace(&mut literal_before, marks), kind));
         }
         rests = front.rests;
     }
-    parts.push((before, FieldKind::Key));
+    parts.push((literal_before, FieldKind::Key));
 
     // `peel` works only from the front, so the numbers behind the key are peeled off the reversed texts.
     let mirrored: Vec<String> = rests.iter().map(|rest| mirror(rest)).collect();
@@ -50,9 +51,9 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
         .for_each(|number| *number = mirror(number));
     back.rests = back.rests.iter().map(|rest| mirror(rest)).collect();
     // Numbers that only go up may be a part of the keys: `user 1`, `user 2`.
-    let is_telling =
+    let is_surely_metadata =
         |kinds: &Vec<FieldKind>| kinds.contains(&FieldKind::Partition) || kinds.contains(&FieldKind::Timestamp);
-    let Some(kinds) = back.field_kinds(partitions).filter(is_telling) else {
+    let Some(kinds) = back.field_kinds(partitions).filter(is_surely_metadata) else {
         return (parts, String::new());
     };
     parts.extend(back.marks.iter().map(|marks| mirror(marks)).zip(kinds).rev());
@@ -111,6 +112,7 @@ pub(super) fn only_numbers(texts: &[String], keys: &[String]) -> Option<Parts> {
 impl Peeled {
     /// Infers the kind of each numeric column; `None` if no column is record metadata.
     fn field_kinds(&self, partitions: Option<&[i64]>) -> Option<Vec<FieldKind>> {
+        // Known partitions help to recognise offsets, so they go in as a first column, which is cut from the result.
         let known = partitions.into_iter().map(<[i64]>::to_vec);
         let columns: Vec<Vec<i64>> = known.chain(parsed(&self.numbers)).collect();
         let found = &metadata::of_numbers(&columns, &self.rests)[usize::from(partitions.is_some())..];
@@ -147,19 +149,20 @@ fn peel(texts: &[String]) -> Peeled {
     let mut marks = Vec::new();
     let mut rests: Vec<&str> = texts.iter().map(|text| &text[lead.len()..]).collect();
     while numbers.len() < MAX {
+        // Cut each text after its leading number. The separator comes from the start that all remainders share.
         let cut: Vec<(&str, &str)> = rests.iter().map(|rest| rest.split_at(number(rest))).collect();
         let behind = common(cut.iter().map(|(_, behind)| *behind));
-        let between = &behind[..behind.find(|char| !is_separator_char(char)).unwrap_or(behind.len())];
+        let separator = &behind[..behind.find(|char| !is_separator_char(char)).unwrap_or(behind.len())];
         // A dash or a dot can be a part of a key.
-        let is_separator = between.len() > 1 || (!between.is_empty() && !"-_./@#+".contains(between));
+        let is_separator = separator.len() > 1 || (!separator.is_empty() && !"-_./@#+".contains(separator));
         // Some records may have no key behind the numbers, or even most if the empty key is hot.
-        let all_ended = cut.iter().all(|(_, behind)| behind.len() == between.len());
+        let all_ended = cut.iter().all(|(_, behind)| behind.len() == separator.len());
         if !is_separator || all_ended || cut.iter().any(|(number, _)| number.is_empty()) {
             break;
         }
         numbers.push(cut.iter().map(|(number, _)| (*number).to_owned()).collect());
-        rests = cut.iter().map(|(_, behind)| &behind[between.len()..]).collect();
-        marks.push(between.to_owned());
+        rests = cut.iter().map(|(_, behind)| &behind[separator.len()..]).collect();
+        marks.push(separator.to_owned());
     }
     Peeled {
         lead: lead.to_owned(),

@@ -16,12 +16,13 @@ pub(super) struct Start {
 }
 
 impl Start {
+    /// Decodes the first bytes of a file, and leaves out a spreadsheet's `sep=;` line and the messages of tools.
     pub(super) fn from_bytes(bytes: &[u8]) -> Self {
         let bytes = &bytes[..bytes.len().min(MAX_BYTES)];
         let charset = Charset::from_start(bytes);
         let decoded = charset.decode(bytes);
         let decoded = decoded.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&decoded);
-        // The last line may be incomplete.
+        // The last line may be incomplete, so it is dropped, unless it is more than half of the text.
         let whole = match decoded.iter().rposition(|byte| *byte == b'\n') {
             Some(end) if 2 * end >= decoded.len() => &decoded[..=end],
             _ => decoded,

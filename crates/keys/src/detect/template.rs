@@ -94,16 +94,17 @@ fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Optio
     let mut best_fits = 0;
     for example in examples(records) {
         let mut found = found_in(example);
+        // A number in brackets is the only match whose kind is `Other`.
         found.retain(|found| brackets_are_fields || found.kind != FieldKind::Other);
-        if !is_telling(&found) {
+        if !suggests_template(&found) {
             continue;
         }
         // The same words in all records can be a label between fields, or the only key of the file. Both are tried.
         for words_are_text in [true, false] {
-            let Some((parts, behind)) = parts(example, &found, records, words_are_text) else {
+            let Some((parts, trailing_text)) = parts(example, &found, records, words_are_text) else {
                 continue;
             };
-            let pattern = refined(parts, &(behind + end), records);
+            let pattern = refined(parts, &(trailing_text + end), records);
             let fits = records
                 .iter()
                 .filter(|record| pattern.cut(record.as_bytes()).is_some())
@@ -123,16 +124,19 @@ fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Optio
 
 /// Finds the end of records that begin with a label and have several lines; `None` if each line is a record.
 ///
-/// Example: `Key (6 bytes): cart-2`, `Value (5 bytes): hello`, `Partition: 4`, `--`
+/// Example: `Key (6 bytes): cart-2`, `Value (5 bytes): hello`, `Partition: 4`, `--`. `skeleton` is the start of the
+/// file, with `{}` in place of each JSON value.
 pub(super) fn record_end(skeleton: &str) -> Option<String> {
     let body = skeleton.trim_start_matches(['\n', '\r']);
-    let first_label = &body[..label(body)?.0];
+    let (label_length, _) = label(body)?;
+    let first_label = &body[..label_length];
     let starts: Vec<usize> = body
         .match_indices(first_label)
         .map(|(start, _)| start)
         .filter(|start| *start == 0 || body[..*start].ends_with('\n'))
         .collect();
     let lines = body.lines().filter(|line| !line.is_empty()).count();
+    // There must be at least two records, with two lines or more on average.
     if starts.len() < 2 || starts.len() * 2 > lines {
         return None;
     }
@@ -156,7 +160,7 @@ pub(super) fn record_end(skeleton: &str) -> Option<String> {
 
 /// Returns whether the fields are evidence of a template: a JSON value, or several fields. A single label could just be
 /// part of a key.
-fn is_telling(found: &[FieldMatch]) -> bool {
+fn suggests_template(found: &[FieldMatch]) -> bool {
     found.iter().any(|found| found.kind == FieldKind::JsonValue) || found.len() > 1
 }
 
@@ -168,10 +172,11 @@ fn found_in(example: &str) -> Vec<FieldMatch> {
     while let Some(char) = example[position..].chars().next() {
         let rest = &example[position..];
         let bracket_digits = rest.strip_prefix('[').map_or(0, digits);
+        // The example has `{}` in place of each JSON value.
         if rest.starts_with(JSON) {
             let end = Some(position + JSON.len());
             match found.last_mut() {
-                // `value: {…}`
+                // The JSON is the field that the last label has opened, as in `value: {…}`.
                 Some(FieldMatch {
                     start,
                     end: open @ None,
@@ -194,6 +199,7 @@ fn found_in(example: &str) -> Vec<FieldMatch> {
             }
             position += JSON.len();
         } else if bracket_digits > 0 && rest[1 + bracket_digits..].starts_with(']') {
+            // A number in brackets, such as `[4]`. Its meaning is decided later.
             found.push(FieldMatch {
                 label: position,
                 start: position + 1,
@@ -238,7 +244,7 @@ fn labelled(
     let digit_count = digits(&example[start..]);
     let is_length = example[label_start..start].ends_with('(') && digit_count > 0;
     if is_length {
-        // `Key (6 bytes): cart-2`
+        // `Key (6 bytes): cart-2` has two fields: the length, and free text after `): `.
         let length_kind = if kind == FieldKind::Key {
             FieldKind::KeyLength
         } else {
@@ -253,16 +259,17 @@ fn labelled(
         });
         let rest = &example[end..];
         let Some(close) = rest.find(')') else { return end };
-        let marks = marks_in_front(&rest[close..]);
+        let separator_length = marks_in_front(&rest[close..]);
         found.push(FieldMatch {
             label: end,
-            start: end + close + marks,
+            start: end + close + separator_length,
             end: None,
             kind,
         });
-        return end + close + marks;
+        return end + close + separator_length;
     }
 
+    // A number ends with its digits. Any other field is free text, whose end is not known yet.
     let is_number = matches!(kind, FieldKind::Partition | FieldKind::Offset | FieldKind::Timestamp) && digit_count > 0;
     found.push(FieldMatch {
         label: label_start,
@@ -278,14 +285,14 @@ fn digits(text: &str) -> usize {
 }
 
 /// Returns the fields of the example, each with the text in front of it, and the text behind the last field. Words
-/// between fields are fixed text if all records have them. Otherwise they are a field without a label, which may be the
-/// key.
+/// between fields are fixed text if `words_are_text` is set and 90 % of the records have them. Otherwise they are a
+/// field without a label, which may be the key.
 fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: bool) -> Option<(Parts, String)> {
     let mut parts = Vec::new();
     // The end of the previous field. If that field is free text, whose end is not known yet, this is its start.
     let mut end = 0;
     let mut is_free_text = false;
-    let is_everywhere =
+    let is_in_most_records =
         |text: &str| records.iter().filter(|record| record.contains(text)).count() * 10 >= records.len() * 9;
 
     // `None` stands for the end of the record.
@@ -294,21 +301,24 @@ fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: 
         // The text from the end of the previous field to this one. If the previous field is a text, it begins at that
         // field's start.
         let gap = &example[end..next.map_or(example.len(), |next| next.label)];
+        // The separator is the punctuation at the gap's end, except for brackets that close the field, as in `cart[1]`.
         let separator_length = if next.is_some() {
-            let (field, marks) = gap.split_at(gap.trim_end_matches(is_separator_char).len());
+            let (field, punctuation) = gap.split_at(gap.trim_end_matches(is_separator_char).len());
             let start = if is_free_text || end == 0 {
                 0
             } else {
                 marks_in_front(field)
             };
-            marks.len() - closing_brackets(&field[start..], marks)
+            punctuation.len() - closing_brackets(&field[start..], punctuation)
         } else {
             0
         };
 
         let field_end = end + gap.len() - separator_length;
+        // The start of the fixed text in front of the next field.
         let mut literal_start = end;
         if is_free_text {
+            // An example with an empty field does not show where its separators are.
             if field_end == end {
                 return None;
             }
@@ -321,7 +331,7 @@ fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: 
                 end + marks_in_front(gap).min(gap.len() - separator_length)
             };
             let has_words = start < field_end;
-            if has_words && !(words_are_text && is_everywhere(gap)) {
+            if has_words && !(words_are_text && is_in_most_records(gap)) {
                 parts.push((example[end..start].to_owned(), FieldKind::Key));
                 literal_start = field_end;
             }
@@ -337,7 +347,8 @@ fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: 
     None
 }
 
-/// Builds the pattern, and finds out the meaning of fields without a label.
+/// Builds the pattern, and finds out the meaning of fields without a label. Each part is a field with the fixed text in
+/// front of it, and `behind` is the text after the last field.
 fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
     name_json(&mut parts);
     let columns = columns(&Pattern::from_parts(parts.clone(), behind), records);
@@ -347,11 +358,13 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
     let value = parts
         .iter()
         .position(|(_, kind)| matches!(kind, FieldKind::Value | FieldKind::JsonValue));
-    let keys: Vec<usize> = (0..parts.len())
+    let candidates: Vec<usize> = (0..parts.len())
         .filter(|index| parts[*index].1 == FieldKind::Key)
         .collect();
-    let in_front = keys.iter().rfind(|index| value.is_none_or(|value| **index < value));
-    let Some(key) = in_front.or(keys.first()).copied() else {
+    let in_front = candidates
+        .iter()
+        .rfind(|index| value.is_none_or(|value| **index < value));
+    let Some(key) = in_front.or(candidates.first()).copied() else {
         return Pattern::from_parts(parts, behind);
     };
 
@@ -359,6 +372,7 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
     let numbers = |index: usize| {
         columns[index]
             .iter()
+            // -1 stands for a text that is not a number.
             .map(|text| text.parse().unwrap_or(-1))
             .collect::<Vec<i64>>()
     };
@@ -382,9 +396,10 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         .iter()
         .position(|(_, kind)| *kind == FieldKind::Partition)
         .map(numbers);
-    // In reverse order, because one field may become several.
-    for index in keys.into_iter().rev() {
-        let (inside, behind_key) = if index == key {
+    // Split headers and numeric metadata off the key. Another candidate is a list of numbers, or else the topic. In
+    // reverse order, because one field may become several.
+    for index in candidates.into_iter().rev() {
+        let (subfields, behind_key) = if index == key {
             headers_key_and_numbers(&columns[key], partitions.as_deref())
         } else {
             let numbers = only_numbers(&columns[index], &columns[key]);
@@ -393,13 +408,16 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
                 String::new(),
             )
         };
+        // The subfields replace the candidate. The first of them inherits the text in front of it.
         let (before, _) = parts.remove(index);
         if let Some((next, _)) = parts.get_mut(index) {
             next.insert_str(0, &behind_key);
         }
-        let first = std::iter::once(before).chain(std::iter::repeat(String::new()));
-        let inside = first.zip(inside).map(|(before, (text, kind))| (before + &text, kind));
-        parts.splice(index..index, inside.collect::<Vec<_>>());
+        let prefixes = std::iter::once(before).chain(std::iter::repeat(String::new()));
+        let subfields = prefixes
+            .zip(subfields)
+            .map(|(before, (text, kind))| (before + &text, kind));
+        parts.splice(index..index, subfields.collect::<Vec<_>>());
     }
     with_text_value(&mut parts, &columns[key]);
     Pattern::from_parts(parts, behind)
@@ -422,8 +440,8 @@ fn name_json(parts: &mut Parts) {
         .collect();
     let has_key = parts.iter().any(|(_, kind)| *kind == FieldKind::Key);
     if let Some((_, others)) = json.split_last() {
-        for (behind, index) in others.iter().rev().enumerate() {
-            parts[*index].1 = if behind == 0 && !has_key {
+        for (from_last, index) in others.iter().rev().enumerate() {
+            parts[*index].1 = if from_last == 0 && !has_key {
                 FieldKind::Key
             } else {
                 FieldKind::Other

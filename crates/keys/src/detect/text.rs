@@ -12,8 +12,9 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
         return None;
     }
     let texts: Vec<String> = records.iter().map(|record| (*record).to_owned()).collect();
-    let (mut parts, behind) = key_and_numbers(&texts, None);
-    let end = &(behind + end);
+    // Each part is a field with the literal text before it. No other field gives the partitions, hence `None`.
+    let (mut parts, after_last_field) = key_and_numbers(&texts, None);
+    let end = &(after_last_field + end);
     let between = if parts.len() > 1 {
         behind_key(&parts, &Pattern::from_parts(parts.clone(), end), records)
     } else {
@@ -33,8 +34,8 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
 
 /// Finds the separator between key and value, if there is a value. It is usually the same as between the other fields.
 fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<String> {
-    let (before, last) = parts.last()?;
-    if *last != FieldKind::Key {
+    let (before_key, last_field) = parts.last()?;
+    if *last_field != FieldKind::Key {
         return None;
     }
 
@@ -43,13 +44,14 @@ fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<Stri
         .iter()
         .filter_map(|record| pattern.cut(record.as_bytes()))
         .collect();
+    // The key is the last field of the pattern, so each of these still includes the value, if there is one.
     let keys: Vec<&str> = cells
         .iter()
         .filter_map(|cells| std::str::from_utf8(cells[index]).ok())
         .collect();
-    let has_same = keys.iter().all(|key| key.contains(before.as_str()));
+    let has_same = keys.iter().all(|key| key.contains(before_key.as_str()));
     let between = if has_same {
-        Some(before.as_str())
+        Some(before_key.as_str())
     } else {
         separator(&keys)
     };
@@ -68,6 +70,7 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
             .find(|char| !is_separator_char(char))
             .unwrap_or(first.len() - start);
         marks_end = start + length;
+        // A bracket that closes one in the key, as in `cart[1]`, is not part of the separator.
         let marks = &first[start + closing_brackets(&first[..start], &first[start..marks_end])..marks_end];
         // `://` and `:\` belong to a URL or a path.
         let is_in_path = marks.starts_with(":/") || marks.starts_with(":\\");

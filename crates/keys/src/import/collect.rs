@@ -55,6 +55,7 @@ impl Collector {
     /// Counts a row without columns: a key, a JSON value, or a record that fits a pattern.
     pub(super) fn line(&mut self, line: u64, row: &[u8]) {
         if let Some(pattern) = &mut self.pattern {
+            // `true` accepts a key that is not text, because Kafka's tools write such a key as raw bytes.
             let fields = match pattern.line(row) {
                 Ok(cells) => {
                     RowFields::from_columns(&self.layout, true, |column| cells.get(column).copied()).map(|fields| {
@@ -64,6 +65,7 @@ impl Collector {
                         }
                     })
                 }
+                // A line that is no record may continue the previous record's value, or be a message of the tool.
                 Err(NoRecord::MoreJson) => return self.continue_value(row),
                 Err(NoRecord::More) => {
                     self.import
@@ -191,6 +193,7 @@ impl Collector {
         }
 
         let is_new_key = self.import.keys.len() > known_keys;
+        // The sample has the first records, and the first record of each of the first keys.
         if self.import.samples(is_new_key) {
             self.import.sample.push(SampleRecord {
                 line: SourceLine::new(line, row),
@@ -199,6 +202,7 @@ impl Collector {
                 weight: fields.weight.is_some().then_some(weight),
             });
         }
+        // The heaviest row is kept because it may be a total that was counted by mistake.
         let heaviest = &mut self.import.heaviest_row;
         if fields.weight.is_some() && heaviest.as_ref().is_none_or(|heaviest| weight > heaviest.weight) {
             *heaviest = Some(HeaviestRow {
@@ -265,6 +269,7 @@ impl Collector {
         let keys = &self.import.keys;
         let hash = hash_of(key);
         let same = |index: &KeyIndex| keys.hash(*index) == hash && keys.is(*index, key);
+        // The table stores only indices. It needs a 64-bit hash, so Kafka's hash is spread over those bits.
         match self.table.entry(spread(hash), same, |index| spread(keys.hash(*index))) {
             Entry::Occupied(entry) => Ok(*entry.get()),
             Entry::Vacant(entry) => {

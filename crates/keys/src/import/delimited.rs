@@ -73,6 +73,7 @@ impl Delimited {
     pub(super) fn read(&mut self, buffer: &[u8], at_end: bool, collector: &mut Collector) -> usize {
         let mut start = 0;
         loop {
+            // Between two rows, skip the rest of an over-long line, and empty lines.
             if self.taken == 0 {
                 if self.skipping {
                     start += self.skip(&buffer[start..]);
@@ -91,6 +92,7 @@ impl Delimited {
 
     /// Reads one row, if it is complete.
     fn row(&mut self, rest: &[u8], at_end: bool, collector: &mut Collector) -> Next {
+        // `rest` begins with the row. The parser has already taken the part that came with earlier input.
         let mut complete = self.parse(&rest[self.taken..]);
         let length = self.taken;
         if !complete && at_end {
@@ -110,8 +112,9 @@ impl Delimited {
 
         let row = &rest[..length];
         if std::mem::take(&mut self.at_start) && separator_line(row).is_some() {
-            // The separator line is not a row.
+            // A first line such as `sep=;` names the separator, and is not a row.
         } else if is_notice(row) {
+            // A tool has printed a message between the rows.
             collector.notice();
         } else {
             let width = *self.width.get_or_insert(self.ends_used);
@@ -119,6 +122,7 @@ impl Delimited {
                 bytes: &self.text[..self.text_used],
                 ends: &self.ends[..self.ends_used],
             };
+            // The first row sets the width, but is not data if it is the header.
             if !std::mem::take(&mut self.header) {
                 collector.columns(self.line, row, &columns, width);
             }
@@ -158,6 +162,7 @@ impl Delimited {
         self.parser = parser(self.separator);
         self.forget_row();
 
+        // Give up only the first line, and parse the rest again. That is limited, so that the time stays linear.
         let first_line_end = memchr(b'\n', &rest[..rest.len().min(MAX_ROW_BYTES)]);
         if self.backtracks < MAX_BACKTRACKS
             && let Some(end) = first_line_end
@@ -247,7 +252,8 @@ fn line_ends(row: &[u8]) -> u64 {
 /// Reads the first rows of a file with their columns, to guess its layout. An incomplete row is left out.
 pub(crate) fn sample_rows(start: &[u8], separator: u8, max_rows: usize) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
-    let mut file = Delimited::new(separator, false);
+    let has_header = false;
+    let mut file = Delimited::new(separator, has_header);
     let mut rest = start;
     while rows.len() < max_rows && file.parse(rest) {
         rest = &rest[file.taken..];

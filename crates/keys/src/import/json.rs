@@ -11,7 +11,7 @@ use std::borrow::Cow;
 use std::fmt;
 
 /// The largest depth of a path.
-const MAX_STEPS: usize = 16;
+const MAX_DEPTH: usize = 16;
 
 /// The number of fields in a layout: key, weight, timestamp, partition, value and topic.
 const FIELDS: usize = 6;
@@ -34,6 +34,7 @@ pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<RowFields<'a>, 
         Some(Field::Column(_)) | None => None,
     });
     let [key, weight, timestamp, partition, value, topic] = find(line, &paths)?;
+    // Each value is still raw JSON. `text` unquotes it, and fails with the given kind for an object or an array.
     let is_not_null = |written: &&str| *written != "null";
     let weight = match (&layout.weight, weight.filter(is_not_null)) {
         (Some(_), None) => return Err(BadKind::MissingField),
@@ -61,6 +62,7 @@ pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<RowFields<'a>, 
 
 /// Finds the values at these paths. The line must be an object, unless the path of the key is empty.
 fn find<'a>(line: &'a str, paths: &[Option<&str>; FIELDS]) -> Result<RawFields<'a>, BadKind> {
+    // The first path is that of the key. If it is empty, the whole line is the key, and there are no other fields.
     if paths[0] == Some("") {
         let whole: &RawValue = serde_json::from_str(line).map_err(|_| BadKind::NotJson)?;
         return Ok([Some(whole.get()), None, None, None, None, None]);
@@ -77,7 +79,7 @@ fn find<'a>(line: &'a str, paths: &[Option<&str>; FIELDS]) -> Result<RawFields<'
         line,
         Wanted {
             paths: *paths,
-            steps: 0,
+            depth: 0,
         },
     )
     .map_err(|_| BadKind::NotJson)
@@ -112,7 +114,7 @@ fn text(written: &str, otherwise: BadKind) -> Result<Cow<'_, str>, BadKind> {
 #[derive(Clone, Copy)]
 struct Wanted<'p> {
     paths: [Option<&'p str>; FIELDS],
-    steps: usize,
+    depth: usize,
 }
 
 /// The relation of an object's field to a path.
@@ -145,6 +147,7 @@ impl<'de> Visitor<'de> for Wanted<'_> {
 
     fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<RawFields<'de>, A::Error> {
         let mut found = [None; FIELDS];
+        // Each field's name is read as one `Step` per wanted path: the path ends there, leads inside, or passes it by.
         while let Some(steps) = object.next_key_seed(Name(self.paths))? {
             if steps.iter().all(|step| matches!(step, Step::Aside)) {
                 object.next_value::<IgnoredAny>()?;
@@ -160,10 +163,10 @@ impl<'de> Visitor<'de> for Wanted<'_> {
                     None
                 }
             });
-            if inside.iter().any(Option::is_some) && value.starts_with('{') && self.steps < MAX_STEPS {
+            if inside.iter().any(Option::is_some) && value.starts_with('{') && self.depth < MAX_DEPTH {
                 let wanted = Wanted {
                     paths: inside,
-                    steps: self.steps + 1,
+                    depth: self.depth + 1,
                 };
                 let found_inside = find_in(value, wanted).map_err(A::Error::custom)?;
                 for (field, inside) in found.iter_mut().zip(found_inside) {
@@ -209,21 +212,21 @@ impl<'p> Visitor<'_> for Name<'p> {
 pub(crate) fn fields(line: &str, max_fields: usize) -> Option<Vec<(String, Option<String>)>> {
     if !line.trim_start().starts_with('{') {
         let whole: &RawValue = serde_json::from_str(line).ok()?;
-        return Some(vec![(String::new(), shown(whole.get())?)]);
+        return Some(vec![(String::new(), scalar_text(whole.get())?)]);
     }
     let mut fields = Vec::new();
     let listing = Listing {
         prefix: "",
         fields: &mut fields,
         max_fields,
-        steps: 0,
+        depth: 0,
     };
     list_in(line, listing).ok()?;
     Some(fields)
 }
 
 /// Returns the text of a JSON value: `Some(None)` for null, and `None` for an object or array.
-fn shown(value: &str) -> Option<Option<String>> {
+fn scalar_text(value: &str) -> Option<Option<String>> {
     let text = text(value, BadKind::NotAKey).ok()?;
     Some((value != "null").then(|| text.into_owned()))
 }
@@ -238,7 +241,7 @@ struct Listing<'l> {
     prefix: &'l str,
     fields: &'l mut Vec<(String, Option<String>)>,
     max_fields: usize,
-    steps: usize,
+    depth: usize,
 }
 
 impl<'de> Visitor<'de> for Listing<'_> {
@@ -256,21 +259,22 @@ impl<'de> Visitor<'de> for Listing<'_> {
                 [self.prefix, &name].join(".")
             };
             let value = value.get();
+            // A record key is listed even if it is an object or an array, so that no other field is taken for it.
             if value.starts_with(['{', '[']) && is_key(&path) && self.fields.len() < self.max_fields {
                 self.fields.push((path.clone(), Some(value.to_owned())));
             }
-            if value.starts_with('{') && self.steps < MAX_STEPS {
+            if value.starts_with('{') && self.depth < MAX_DEPTH {
                 let listing = Listing {
                     prefix: &path,
                     fields: self.fields,
                     max_fields: self.max_fields,
-                    steps: self.steps + 1,
+                    depth: self.depth + 1,
                 };
                 list_in(value, listing).map_err(A::Error::custom)?;
-            } else if let Some(shown) = shown(value)
+            } else if let Some(text) = scalar_text(value)
                 && self.fields.len() < self.max_fields
             {
-                self.fields.push((path, shown));
+                self.fields.push((path, text));
             }
         }
         Ok(())

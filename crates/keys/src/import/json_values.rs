@@ -71,6 +71,7 @@ impl JsonValues {
             let step = match self.state {
                 State::Between => self.between(rest, at_end, collector),
                 State::Row(end, looked_at) => self.row(rest, end, looked_at, at_end, collector),
+                // A value that is not a row is skipped.
                 State::Aside(mut end) => {
                     let found = end.find(rest);
                     self.state = if found.is_some() {
@@ -89,7 +90,7 @@ impl JsonValues {
             };
             match step {
                 Step::Done(bytes) => {
-                    self.go_on(&rest[..bytes]);
+                    self.advance_position(&rest[..bytes]);
                     start += bytes;
                 }
                 Step::More => break,
@@ -99,7 +100,7 @@ impl JsonValues {
     }
 
     /// Updates the line number and the distance from the start of the line.
-    fn go_on(&mut self, bytes: &[u8]) {
+    fn advance_position(&mut self, bytes: &[u8]) {
         let lines = memchr_iter(b'\n', bytes);
         let (count, last) = lines.fold((0, None), |(count, _), at| (count + 1, Some(at)));
         self.line += count;
@@ -123,7 +124,8 @@ impl JsonValues {
         if space > 0 {
             return Step::Done(space);
         }
-        // A message of a tool can begin with a bracket, too.
+        // At the start of a line, skip a message that a tool has printed between the records. It can begin with `[`,
+        // too.
         if self.indent == 0 && !matches!(rest[0], b'{' | b'}' | b']' | b'"') {
             match memchr(b'\n', &rest[..rest.len().min(LONGEST_NOTICE)]) {
                 Some(end) if is_notice(&rest[..end]) => {
@@ -138,6 +140,7 @@ impl JsonValues {
                 _ => {}
             }
         }
+        // `around` has the open brackets that enclose the rows. A value outside the rows is skipped as `Aside`.
         match rest[0] {
             b'}' | b']' if self.around.pop().is_some() => return Step::Done(1),
             bracket @ (b'{' | b'[') if self.is_around_rows(bracket) => {
@@ -207,6 +210,8 @@ impl JsonValues {
         collector.bad(self.line, kind, rest);
         self.state = State::Lost(self.indent);
         self.backtracks += 1;
+        // Skipping a single byte reads the rest again. Skipping all of it keeps the time linear in the size of the
+        // file.
         Step::Done(if self.backtracks > MAX_BACKTRACKS {
             rest.len().min(MAX_ROW_BYTES)
         } else {
@@ -217,6 +222,7 @@ impl JsonValues {
     /// Resynchronises after an unterminated value: searches for a line with `{` at the same indentation.
     fn lost(&mut self, rest: &[u8], indent: usize, at_end: bool) -> Step {
         for line_feed in memchr_iter(b'\n', rest) {
+            // The indentation of the next line, and one more byte.
             let Some(line_start) = rest.get(line_feed + 1..line_feed + indent + 2) else {
                 // The start of the next line has not arrived yet, so keep its line feed for the next chunk.
                 return match line_feed {

@@ -37,6 +37,7 @@ impl Lines {
     pub(super) fn read(&mut self, buffer: &[u8], at_end: bool, collector: &mut Collector) -> usize {
         let mut start = 0;
         loop {
+            // The last call has already searched the first `searched` bytes, and found no row end.
             let rest = buffer.get(start + self.searched..).unwrap_or_default();
             let (row_end, next_start) = match find(rest, &self.end) {
                 Some(found) => (
@@ -53,6 +54,7 @@ impl Lines {
         }
         // The buffer may end in the middle of a row end, so its last bytes are searched again.
         self.searched = (buffer.len() - start).saturating_sub(self.end.len() - 1);
+        // An over-long row is reported and consumed before its end arrives, so that the buffer stays bounded.
         if self.searched > MAX_ROW_BYTES {
             let done = start + self.searched;
             self.too_long(&buffer[start..done], collector);
@@ -88,6 +90,7 @@ impl Lines {
         }
         if is_too_long {
             self.too_long(row, collector);
+            // The row is complete, so there is no rest to skip.
             self.skipping = false;
             return;
         }

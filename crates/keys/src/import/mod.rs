@@ -229,8 +229,10 @@ impl Importer {
         self.collector.progress(self.bytes)
     }
 
+    /// Reads the complete rows in the buffer, and keeps the rest for the next chunk. `at_end` says that none follows.
     fn read(&mut self, at_end: bool) {
         if !self.begun {
+            // The first chunk may end inside a byte order mark.
             if self.buffer.len() < BYTE_ORDER_MARK.len() && BYTE_ORDER_MARK.starts_with(&self.buffer) && !at_end {
                 return;
             }
@@ -239,12 +241,12 @@ impl Importer {
                 self.buffer.drain(..BYTE_ORDER_MARK.len());
             }
         }
-        let done = match &mut self.reader {
+        let consumed = match &mut self.reader {
             Reader::Lines(lines) => lines.read(&self.buffer, at_end, &mut self.collector),
             Reader::Delimited(delimited) => delimited.read(&self.buffer, at_end, &mut self.collector),
             Reader::JsonValues(values) => values.read(&self.buffer, at_end, &mut self.collector),
         };
-        self.buffer.drain(..done.min(self.buffer.len()));
+        self.buffer.drain(..consumed.min(self.buffer.len()));
     }
 }
 

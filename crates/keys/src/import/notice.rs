@@ -5,7 +5,8 @@
 /// Since Kafka 4.2, `kafka-console-consumer` writes its warning about `--property` to standard output. The other
 /// messages go to standard error. They are in a file that was written with `2>&1` or copied from a terminal.
 pub(crate) fn is_notice(line: &[u8]) -> bool {
-    // The first byte is enough to rule out most lines.
+    // The first byte is enough to rule out most lines. This list must have the first byte of each message that is
+    // recognised below.
     if !matches!(
         line.first(),
         Some(b'P' | b'O' | b'T' | b'[' | b'%' | b'^' | b'o' | b'j' | b'C' | b'\t' | b'S' | b'D' | b'U')

@@ -66,12 +66,15 @@ impl PatternRows {
             let continues = self.value_may_continue && self.pattern.ends_with_value() && !self.pattern.begins(line);
             return Err(if continues { NoRecord::More } else { NoRecord::Unknown });
         };
+        // If the pattern spans several lines, a match can contain the start of the next record.
         if self.pattern.swallows_record(line) {
             return Err(NoRecord::Unknown);
         }
+        // `uniq -c` also counts the messages of a tool, which then look like keys.
         if self.counted_key.is_some_and(|key| is_notice(cells[key])) {
             return Err(NoRecord::Notice);
         }
+        // Note whether the next line can belong to this value. Only complete JSON rules that out.
         self.unfinished_json = self.json_at_end.is_some_and(|value| is_begun(cells[value]));
         let is_json = self.json_at_end.is_some_and(|value| cells[value].starts_with(b"{"));
         self.value_may_continue = self.unfinished_json || !is_json;

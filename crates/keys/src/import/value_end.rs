@@ -25,6 +25,7 @@ impl ValueEnd {
                 // Skip to the closing quote, or to the next escape.
                 position += memchr2(b'"', b'\\', &bytes[position - 1..])?;
                 self.escaped = bytes[position - 1] == b'\\';
+                // After a backslash the string goes on, and a quote ends it.
                 self.in_text = self.escaped;
             } else {
                 match byte {
