@@ -81,6 +81,7 @@ impl Call<'_> {
         };
 
         let password = credential(properties, "password").unwrap_or_default();
+        // The cluster normally stores a hash, but the default password is stored as it is.
         if stored.is_some_and(|stored| stored == password || stored == password_hash(password)) {
             self.user = Some(user.to_owned());
             return Ok(());

@@ -156,7 +156,8 @@ impl Call<'_> {
     }
 
     /// Connects to the first running server in the comma-separated `servers`. `first_port` is the port of the first
-    /// broker, or of the first controller.
+    /// broker, or of the first controller. `client` names the client in the log, and `failure` is the message of the
+    /// exception that wraps a bad address.
     pub(crate) fn connect_to(&mut self, servers: &str, first_port: u32, client: &str, failure: &str) -> Outcome {
         let fail =
             |message: &str| JavaException::config(message).wrapped_in(&JavaException::kafka("").class, Some(failure));
@@ -164,6 +165,7 @@ impl Call<'_> {
         for server in servers.split(',').map(str::trim) {
             match resolve(server, first_port, self.location, self.world()) {
                 Resolved::Own(broker) => brokers.push((broker, None)),
+                // A foreign address, such as one from a tutorial, stands for one of our brokers.
                 Resolved::Mapped(broker) => brokers.push((broker, Some(server))),
                 Resolved::Unknown(host) => {
                     let message = format!(
@@ -322,6 +324,7 @@ impl Call<'_> {
             return Ok(Ok(()));
         };
         match last.error {
+            // `PolicyViolation` usually stands for a limit of the simulator, so it is reported as unsupported.
             Some(error) if error != ErrorCode::PolicyViolation => Ok(Err(error)),
             // Kafka stores such a quota, for clients that come later.
             None if last.why == World::NO_CLIENT_WITH_ID => {

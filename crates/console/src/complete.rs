@@ -19,6 +19,7 @@ pub struct Completion {
 
 /// Completes the last word of `line`, which is the text before the cursor.
 pub(crate) fn complete(line: &str, world: &World, files: &StringMap) -> Completion {
+    // Only the last command of the line matters. Of a list or a path, only the last part is completed: `prefix`.
     let command = line.rsplit(['|', ';', '&']).next().unwrap_or_default();
     let prefix = command.rsplit([' ', ',', '/']).next().unwrap_or_default();
     let before = &line[..line.len() - prefix.len()];
@@ -41,9 +42,11 @@ pub(crate) fn complete(line: &str, world: &World, files: &StringMap) -> Completi
         .take_while(|(a, b)| a == b)
         .map(|(a, _)| a)
         .collect();
+    // A space follows a unique match, unless a value or more of a path is still to come.
     let is_whole = choices.len() == 1 && !common_prefix.ends_with(['=', ':', '/']);
     let line = format!("{before}{common_prefix}{}", if is_whole { " " } else { "" });
     if choices.len() == 1 {
+        // A unique match is in the line already, and is not listed.
         choices.clear();
     }
     Completion { line, choices }
@@ -94,6 +97,7 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
             .collect()
     };
     let has = |word: &str| words.iter().any(|given| given == word);
+    // `spec.value` is the placeholder for the option's value in the help text, such as `FILE` or `a|b`.
     let spec = specs(tool.options).find(|spec| last.strip_prefix("--") == Some(spec.name));
     match (last.as_str(), spec.map_or("", |spec| spec.value)) {
         ("--bootstrap-server" | "-b", _) => brokers.map(Call::address).collect(),
@@ -128,10 +132,12 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
         ("--files", _) => crate::data_folder::names_in(world, path),
         (_, "FILE") => files.keys().cloned().collect(),
         (_, choices) if choices.contains('|') => list(choices),
+        // The option needs a value that cannot be guessed. One in brackets is optional, so another option may follow.
         (_, value) if !value.is_empty() && !value.starts_with('[') => Vec::new(),
         _ => match tool.syntax.filter(|syntax| !syntax.commands.is_empty()) {
             Some(syntax) => syntax.words(words),
             None if tool.name == "kcat" => list("-b -t -L -P -C -Q -e -o -p -c -f -K -J"),
+            // Options without a description are hidden, as in `--help`.
             None => specs(tool.options)
                 .filter(|spec| !spec.about.is_empty())
                 .map(|spec| format!("--{}", spec.name))

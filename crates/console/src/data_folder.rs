@@ -77,6 +77,7 @@ impl Location {
     /// Lists a partition's folder, or a folder that looks like a broker's log directory. Returns `None` for other
     /// paths.
     pub(crate) fn list(&self, path: &str, world: &World) -> Option<Vec<String>> {
+        // Matches the usual names of log directories, such as `/data-1` and `/kraft-combined-logs`.
         static DATA: LazyLock<Regex> = LazyLock::new(|| pattern(r"/(data|(kafka|kraft)-[a-z-]*logs?)[-\d]*$"));
         let folder = self.absolute(path);
         if let Some((_, log)) = self.log(&folder, world) {
@@ -84,7 +85,8 @@ impl Location {
             let names = log.segments().iter().flat_map(|segment| files(segment.base));
             return Some(names.chain([EPOCHS_FILE.to_owned()]).collect());
         }
-        // This may fix the numbering of the container's name, so it comes before the check of the folder.
+        // Looking up a container's name may settle how container names map to brokers, so it comes before the early
+        // return.
         let broker = self.broker(&folder, world);
         if !DATA.is_match(&folder) {
             return None;
@@ -109,6 +111,7 @@ pub(crate) fn names_in(world: &World, path: &str) -> Vec<String> {
         }
         _ => Location::default().list(path, world).unwrap_or_default(),
     };
+    // The name of a segment file is its base offset, padded with zeros to 20 digits.
     let is_file = |name: &str| name.starts_with("0000") || name == EPOCHS_FILE;
     names
         .into_iter()

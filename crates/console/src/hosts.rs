@@ -47,6 +47,7 @@ pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location,
     } else {
         None
     };
+    // `own` is the simulated broker that listens on this port, and `other` is the one of the container.
     match (nth(port.checked_sub(first_port)), of_container) {
         (Some(own), Some(other)) if port == first_port && own != other => return Resolved::Mapped(other),
         (Some(own), _) if is_local => return Resolved::Own(own),

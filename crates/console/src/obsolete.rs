@@ -87,9 +87,11 @@ pub(crate) fn replacement(words: &[String], errors: &str) -> Option<&'static str
     if errors.contains("the kafka-configs tool can be used") {
         return Some("Use kafka-configs --alter --topic NAME --add-config NAME=VALUE.");
     }
+    // `kafka-dump-log` reads a broker's files, so the hint about the terminal's own files would mislead.
     if errors.contains("NoSuchFileException") && !words[0].ends_with("dump-log") {
         return Some(NO_FILE);
     }
+    // An obsolete word must also be the reason for the error. Two old options have errors of their own.
     let is_reason = |word: &str| match word {
         "--path-to-json-file" => errors.contains("option(s): election-type"),
         "--delete-config" => errors.contains("delete-config option"),

@@ -58,6 +58,7 @@ impl Options {
                 let message = format!("{name} is not a recognized option");
                 return Err(JavaException::new("joptsimple.UnrecognizedOptionException", &message));
             };
+            // `spec.value` is the placeholder in the help: empty for a flag, and `[NAME]` for an optional value.
             let value = match (spec.value, value) {
                 ("", _) => None,
                 (_, Some(value)) => Some(value.to_owned()),

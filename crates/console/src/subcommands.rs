@@ -44,6 +44,7 @@ impl Syntax {
     /// Parses the arguments into `call.options`, and returns the name of the subcommand. On an error, prints the usage
     /// and exits.
     pub(crate) fn parse(&self, call: &mut Call) -> Outcome<&'static str> {
+        // The name and the usage string of the subcommand, once it is read.
         let mut command = None::<(&'static str, &'static str)>;
         let mut given = Options::default();
         let mut words = call.words.iter().skip(1);
@@ -69,6 +70,8 @@ impl Syntax {
             let (option, value) = option
                 .split_once('=')
                 .map_or((option, None), |(name, value)| (name, Some(value)));
+            // The known options are the tool's, or after a subcommand that one's: each with its name, whether it takes
+            // a value, and whether it is required. A unique prefix is enough to name one.
             let known = || options(command.map_or(self.usage, |(_, usage)| usage));
             let abbreviated = only_item(known().filter(|(name, ..)| name.starts_with(option)));
             let Some((name, takes_value, _)) = known().find(|(name, ..)| *name == option).or(abbreviated) else {
@@ -103,6 +106,7 @@ impl Syntax {
     }
 
     /// Prints the usage of the tool or of a subcommand, and a message.
+    /// `command` has the name and the usage string of the subcommand, if there is one.
     pub(crate) fn error(&self, call: &Call, command: Option<(&str, &str)>, message: &str) -> Stop {
         let parts = match command {
             Some((name, usage)) => format!("{}|{name} [-h]|{usage}", self.before),

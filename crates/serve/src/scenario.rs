@@ -47,6 +47,7 @@ fn setup_of(text: &str, settings: &[(String, String)]) -> Result<Setup, ServeErr
 /// override.
 pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, ServeError> {
     let setup = setup_of(text, &[])?;
+    // If the clients create all topics, overrides of topic settings would have no effect, and are refused.
     let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
         || changes.iter().any(|change| change.contains(Setting::CREATED_BY.name));
 

@@ -35,6 +35,7 @@ struct Row<'t> {
 }
 
 impl Row<'_> {
+    /// Evaluates one term: a column, a variable or a literal. A comma in `print` becomes a space.
     fn value(&self, term: &str) -> Outcome<String> {
         let column = |index: usize| self.columns.get(index).copied().unwrap_or_default().to_owned();
         Ok(match term {
@@ -71,12 +72,15 @@ impl Row<'_> {
     }
 }
 
+/// Runs `awk [-F separator] program [files]`. The program has the form `when { print … } END { print end }`, or has
+/// `name += added` as its action. Each part is optional.
 pub(super) fn awk(call: &mut Call) -> Outcome {
     let (separator, rest) = match &call.words[1..] {
         [option, separator, rest @ ..] if option == "-F" => (separator.as_str(), rest),
         [option, rest @ ..] if option.starts_with("-F") => (&option[2..], rest),
         rest => (" ", rest),
     };
+    // As in awk, a space splits at any whitespace, one character is literal, and anything longer is a regex.
     let separator = match separator {
         " " => None,
         one if one.len() == 1 => Some(regex(&regex_lite::escape(one))?),
@@ -86,6 +90,7 @@ pub(super) fn awk(call: &mut Call) -> Outcome {
     let (program, files) = rest.split_first().ok_or_else(refusal)?;
     let program = PROGRAM.captures(program).ok_or_else(refusal)?;
     let part = |name: &str| program.name(name).map(|found| found.as_str());
+    // Each condition has its text, and a regex if it is `/pattern/` or `!/pattern/`.
     let mut conditions = Vec::new();
     for condition in program["when"].split("&&").map(str::trim).filter(|one| !one.is_empty()) {
         let after_slash = condition.trim_start_matches('!').strip_prefix('/');
@@ -120,6 +125,7 @@ pub(super) fn awk(call: &mut Call) -> Outcome {
         match (part("added"), part("print")) {
             // Text that is not a number, such as a header, adds 0.
             (Some(added), _) => row.sum += row.value(added)?.parse().unwrap_or(0.0),
+            // Without an action, a condition prints the whole line, and a program with only `END` prints nothing here.
             (_, None) if conditions.is_empty() => {}
             (_, terms) => call.out(&row.printed(terms.unwrap_or_default())?),
         }

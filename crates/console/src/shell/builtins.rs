@@ -80,6 +80,7 @@ fn print(call: &mut Call) -> Outcome {
             call.err(&format!(
                 "Error: Could not find or load main class {class}\n{cause}: {class}"
             ));
+            // For an obsolete class, the terminal adds a hint of its own that names the replacement.
             if crate::obsolete::replacement(call.words, class).is_none() {
                 call.note("Only the classes of Kafka's tools are here. Type help to see the tools.");
             }
@@ -126,6 +127,7 @@ fn date(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `seq`. The length of the format and the count of the numbers are limited, which bounds the output.
 fn seq(call: &mut Call) -> Outcome {
     let (format, words) = match &call.words[1..] {
         [option, format, rest @ ..] if option == "-f" && format.len() < 200 => (format.as_str(), rest),
@@ -148,6 +150,7 @@ fn seq(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `echo` or `printf`. `printf` repeats its format for the values, so its output needs a limit.
 fn echo(call: &mut Call) -> Outcome {
     let is_printf = call.words[0] == "printf";
     let flag = call

@@ -23,6 +23,7 @@ pub(super) fn test(call: &mut Call) -> Outcome {
     Err(Stop::Exit(result.map_or(2, |holds| i32::from(!holds))))
 }
 
+/// Evaluates the words between the brackets. Returns `None` if the test is not supported, or a number is invalid.
 fn holds(call: &Call, words: &[&str]) -> Option<bool> {
     Some(match *words {
         [] => false,

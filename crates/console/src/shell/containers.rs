@@ -44,6 +44,8 @@ fn skip_options<'w>(mut words: &'w [String], with_value: &str) -> &'w [String] {
 
 /// Decides what a command of the container tool `tool` means here. `arguments` are the words after its name.
 pub(super) fn launch(tool: &str, arguments: &[String], names: &BrokerNames, world: &World) -> Launch {
+    // Find the verb behind the global options, and behind `compose` or `container` with theirs. The letters are the
+    // short options that take a value.
     let mut words = skip_options(arguments, "fpHcn");
     while words.first().is_some_and(|word| is_among(word, "compose container")) {
         words = skip_options(&words[1..], "fp");
@@ -51,11 +53,13 @@ pub(super) fn launch(tool: &str, arguments: &[String], names: &BrokerNames, worl
     let (verb, rest) = words.split_first().map_or(("", words), |(verb, rest)| (verb, rest));
     let has = |word: &str| rest.iter().any(|given| given == word);
     let is_of_pods = |kind: &String| is_among(kind.split('/').next().unwrap_or_default(), "pod pods po");
+    // The flag of `control_brokers` and `list` says whether the containers are pods. A note ends with its exit status.
     match verb {
         "exec" | "run" | "rsh" | "debug" => inside(tool, verb, rest),
         "stop" | "kill" | "start" | "restart" | "pause" | "unpause" | "rm" => {
             control_brokers(verb, rest, false, names, world)
         }
+        // Kubernetes replaces a deleted pod, so its broker starts again.
         "delete" if rest.iter().any(is_of_pods) => control_brokers(
             if has("--force") { "kill-pod" } else { "restart" },
             rest,
@@ -103,6 +107,7 @@ pub(super) fn launch(tool: &str, arguments: &[String], names: &BrokerNames, worl
 
 /// Finds the container and the command to run in it, for `exec` and `run`.
 fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
+    // The letters are the short options that take a value.
     let Some((name, after)) = skip_options(rest, "euwvphlmcnf").split_first() else {
         return Launch::Note(format!("Write {tool} {verb} NAME COMMAND."), 1);
     };
@@ -120,6 +125,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
             "" => rest.get(index + 1).map(String::as_str),
             value => value.strip_prefix('='),
         });
+    // If `name` is an image, this is the tool that it is named after: `kcat` for `confluentinc/cp-kcat:7`.
     let image = command_name(name)
         .split(':')
         .next()
@@ -200,6 +206,7 @@ fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &Brok
     let mut shown_lines = Vec::new();
     let mut mappings = Vec::new();
     let grace = grace_seconds(rest, are_pods);
+    // The options `-t`, `-s`, `-n` and `-l` take a value, which is not a name.
     while let [name, after @ ..] = skip_options(rest, "tsnl") {
         rest = after;
         let other_services = ["zoo", "-ui", "connect", "registry", "client", "operator", "rest"];
@@ -210,6 +217,7 @@ fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &Brok
             continue;
         }
 
+        // The suffix `.svc` marks the name of a pod, whose number counts from 0.
         let address = format!("{}{}", command_name(name), if are_pods { ".svc" } else { "" });
         let broker = match names.broker(&address, world) {
             Some(broker) => broker,

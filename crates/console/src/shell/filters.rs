@@ -11,6 +11,7 @@ pub(super) fn text(call: &Call, files: &[&String]) -> Outcome<String> {
         return Ok(call.input.unwrap_or_default().to_owned());
     }
     let read = |name: &&String| {
+        // A `leader-epoch-checkpoint` file is generated from the replica's log.
         if let Some(text) = call.location.leader_epochs(name, call.world()) {
             return Ok(text);
         }
@@ -52,6 +53,7 @@ impl<'w> Flags<'w> {
                     rest.push(word);
                 }
             } else if word.starts_with("--color") || word == "--line-buffered" {
+                // These options make no difference here.
                 continue;
             } else if known.contains("n:") && letters.parse::<u32>().is_ok() {
                 given.push(('n', std::mem::take(&mut letters)));
@@ -73,6 +75,7 @@ impl<'w> Flags<'w> {
                         words[0]
                     )));
                 }
+                // A value is the rest of the word, as in `-n5`, or else the next word.
                 given.push(match (known.contains(&format!("{letter}:")), letters) {
                     (false, _) => (letter, ""),
                     (true, "") => (letter, arguments.next().map_or("", String::as_str)),
@@ -212,6 +215,7 @@ pub(super) fn sort(call: &mut Call) -> Outcome {
     // A sort key can carry its own flags, as in `-k3,3nr`.
     let key_spec = flags.value('k').unwrap_or("1");
     let has = |letter: char| flags.has(letter) || key_spec.contains(letter);
+    // The key is `FIRST[,LAST]`, with columns counted from 1.
     let mut bounds = key_spec
         .split(',')
         .map(|part| part.trim_end_matches(['n', 'r']).parse::<usize>().ok());
@@ -293,6 +297,7 @@ pub(super) fn cut(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `tr FROM [TO]`: replaces characters, deletes them with `-d`, and squeezes repeats with `-s`.
 pub(super) fn tr(call: &mut Call) -> Outcome {
     let mut flags = Flags::parse(call.words, "ds")?;
     let [from, to] = [(); 2].map(|()| {
@@ -303,6 +308,7 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
             .replace("\\r", "\r");
         set.chars().collect::<Vec<_>>()
     });
+    // A range such as `a-z` or a class such as `[:upper:]` has at least three characters.
     if from.len() > 2 && from.iter().any(|next| matches!(next, '-' | '[')) {
         return Err(Stop::Unsupported(
             "This tr takes single characters, and no ranges.".to_owned(),
@@ -327,6 +333,7 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
         || Stop::Unsupported("This sed knows only s/OLD/NEW/ and s/OLD/NEW/g, on a pipe or a file.".to_owned());
     let mut flags = Flags::parse(call.words, "eEr").map_err(|_| refusal())?;
     let script = flags.take_first().strip_prefix('s').ok_or_else(refusal)?;
+    // The character after the `s` is the delimiter, as in `s/OLD/NEW/` or `s|OLD|NEW|`.
     let parts: Vec<&str> = script.split(script.chars().next().ok_or_else(refusal)?).collect();
     let ["", old, new, modifier @ ("" | "g")] = parts[..] else {
         return Err(refusal());
@@ -347,6 +354,7 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
         new.replace(&format!("\\{group}"), &format!("${{{group}}}"))
     });
     let text = text(call, &flags.rest)?;
+    // The product estimates the largest output, in which each character is replaced.
     if text.len().saturating_mul(new.len()) > 100_000_000 {
         return Err(Stop::Unsupported("That is too much for this sed.".to_owned()));
     }

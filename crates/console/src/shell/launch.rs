@@ -60,6 +60,7 @@ pub(super) fn is_command(word: &str) -> bool {
 /// empty.
 pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session, world: &World) -> Launch {
     let name = command_name(&words[0]).to_owned();
+    // Text from a web page can have typographic dashes in place of `--`. The arguments of these commands stay as given.
     let mut words = if is_among(&name, "echo printf [ [[ test") {
         words
     } else {
@@ -81,6 +82,7 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
                 .collect();
             Launch::Command(vec!["echo".to_owned(), lines.join("\n")])
         }
+        // Skip the user and the options before `-c`.
         "su" => shell(
             &rest[rest.iter().position(|word| word == "-c").unwrap_or(rest.len())..],
             input,
@@ -88,6 +90,8 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
         ),
         _ if is_among(&name, SHELLS) => shell(rest, input, session),
         _ if is_container_tool(&name) => containers::launch(&name, rest, &session.names, world),
+        // A wrapper such as `sudo` runs the command after its options. Without a command, it opens an interactive
+        // shell.
         _ if is_among(&name, PREFIXES) => {
             let inner = from_command().unwrap_or(rest);
             if inner.first().is_some_and(|word| !word.starts_with('-')) {
@@ -96,6 +100,7 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
                 Launch::Shell
             }
         }
+        // Skip the options and the host. The remote command can be one quoted word.
         "ssh" => {
             let first = rest
                 .iter()
@@ -132,6 +137,7 @@ fn again(words: &[String]) -> Launch {
 
 /// Decides what a shell such as `bash` runs: the text after `-c`, a file, or standard input.
 fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
+    // `-c` can be one of a few combined letters, as in `-lc`. The other forms are those of `cmd` and PowerShell.
     let is_command_option = |word: &String| {
         let is_short = word.starts_with('-') && !word.starts_with("--") && word.contains('c') && word.len() <= 5;
         is_short || is_among(&word.to_ascii_lowercase(), "/c /k -command")
@@ -153,6 +159,7 @@ fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
     }
 }
 
+/// Handles `timeout [OPTIONS] SECONDS COMMAND`. The options are ignored.
 fn timeout(rest: &[String]) -> Launch {
     let seconds = |word: &String| parse_seconds(word.trim_end_matches('s')).ok();
     match rest
@@ -165,10 +172,12 @@ fn timeout(rest: &[String]) -> Launch {
             program.timeout_us = Some(time_us);
             Launch::Program(program, None)
         }
+        // `timeout` exits with 125 if it fails itself.
         None => Launch::Note("Write timeout SECONDS COMMAND.".to_owned(), 125),
     }
 }
 
+/// Turns `watch [-n SECONDS] COMMAND` into an endless loop of the command and a `sleep`. Other options are ignored.
 fn watch(mut rest: &[String]) -> Launch {
     let mut seconds = "2";
     while let [option, after @ ..] = rest
@@ -197,6 +206,7 @@ fn watch(mut rest: &[String]) -> Launch {
     )
 }
 
+/// Builds the commands that `xargs` runs for the items in `input`. `rest` has its options, and then the command.
 fn xargs(mut rest: &[String], input: &str) -> Launch {
     let mut placeholder = None;
     let mut per_command = usize::MAX;
@@ -221,6 +231,7 @@ fn xargs(mut rest: &[String], input: &str) -> Launch {
                 per_command = count;
                 by_lines |= letter == "L";
             }
+            // These options are accepted, but have no effect.
             ("r" | "t" | "P", _) => {}
             _ => return Launch::Note(format!("This xargs has no {option}. It has -I, -n and -L."), 1),
         }
@@ -229,6 +240,7 @@ fn xargs(mut rest: &[String], input: &str) -> Launch {
     let items = input.split(|next: char| next == '\n' || !by_lines && next.is_whitespace());
     let items: Vec<&str> = items.map(str::trim).filter(|item| !item.is_empty()).collect();
     let command_bytes = rest.iter().map(String::len).sum::<usize>();
+    // The product bounds the size of all commands together, because each can repeat the whole input.
     if items.len() > MAX_NUMBERS || command_bytes.saturating_mul(input.len()) > 100_000_000 {
         return Launch::Note(
             "That is too much for this xargs. It takes 10,000 short items.".to_owned(),

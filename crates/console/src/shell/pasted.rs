@@ -55,6 +55,7 @@ pub(super) fn mend_dashes(words: Vec<String>, is_command: fn(&str) -> bool) -> V
     let mut words = words.into_iter().peekable();
     while let Some(word) = words.next() {
         let (name, value) = word.split_at(word.find('=').unwrap_or(word.len()));
+        // The first of `DASHES` is the ASCII one, so the name must have one of the others.
         let is_typographic = name.starts_with(DASHES) && name.contains(&DASHES[1..]) && !name.contains(' ');
         if !is_typographic {
             mended.push(word);

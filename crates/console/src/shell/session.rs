@@ -105,6 +105,7 @@ impl Session {
     pub(crate) fn run(&mut self, words: &[String], input: &str, screen: &Screen) -> bool {
         let mut names = words[1..].iter().filter(|word| !word.starts_with('-'));
         match words[0].as_str() {
+            // The folder does not depend on a container, so `location` is given none.
             "pwd" => screen.line(Stream::Out, &self.location(None).folder),
             "cd" => {
                 let folder = self.location(None).absolute(names.next().map_or(HOME, String::as_str));

@@ -140,6 +140,7 @@ impl Terminal {
         loop {
             let prompt = self.prompt();
             if let Some(script) = &mut self.script {
+                // A running tool that asks for a record gets the next typed line, or `None` for Ctrl-D.
                 if prompt == Prompt::Record
                     && let Some(line) = self.typed.pop_front()
                 {
@@ -190,6 +191,7 @@ impl Terminal {
             Some(before) => joined_lines(&before, line),
             None => without_prompt(line),
         };
+        // Parse the text without running it, only to see whether its last command is complete.
         let mut rest = text.clone();
         while !rest.is_empty() {
             match first_pipeline(&rest, &self.session.variables, None) {

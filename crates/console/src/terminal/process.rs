@@ -140,6 +140,7 @@ impl Process {
         };
 
         let is_start = matches!(self.state, State::Due(_));
+        // `Ok` means that a job goes on. A command that has finished yields `Stop::Exit`.
         let outcome = match &mut self.state {
             State::Runs(job) if is_interrupted => job.interrupt(&mut call),
             State::Runs(job) => job.poll(&mut call),
@@ -153,6 +154,7 @@ impl Process {
         self.broker = call.broker;
         self.user.clone_from(&call.user);
 
+        // Prints an exception as the tool would, and returns the exit status.
         let report = |call: &Call, thrown: &JavaException| self.tool.map_or(1, |tool| (tool.report)(call, thrown));
         let status = match outcome {
             Ok(()) => return self.release(),
@@ -161,6 +163,7 @@ impl Process {
                 return self.release();
             }
             Err(Stop::Wait { why, .. }) if waited_us < TIMEOUT_US => {
+                // Most waits are short, so the reason is printed only after `SILENT_US`, and only once.
                 let says_why = waited_us >= SILENT_US && !std::mem::replace(&mut self.has_said_why, true);
                 if is_start {
                     self.state = State::Due(now + RETRY_US);
@@ -196,6 +199,7 @@ impl Process {
             }
         };
 
+        // A tool that has requested changes ends only once they are confirmed. Its output is held until then.
         if call.has_acted && is_start {
             let offset = call.world().metadata().offset;
             let refusals = refusals.max(call.world().refused_requests());
@@ -225,6 +229,7 @@ impl Process {
     }
 }
 
+/// Runs a Kafka tool or a shell builtin. A well-known command that this terminal lacks gets advice instead.
 fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
     let name = &call.words[0];
     match (tool, builtin(name)) {
@@ -236,6 +241,7 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
         }
         _ => {
             call.err(&format!("{name}: command not found"));
+            // An obsolete command gets a better hint when the output is released.
             if obsolete::replacement(call.words, name).is_none() {
                 call.note("Type help to see the commands of this terminal.");
             }
@@ -245,7 +251,8 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
 }
 
 /// Checks that a tool's changes are committed and known to its broker. Returns `Stop::Wait` until then, or the
-/// exception if a request was rejected.
+/// exception if a request was rejected. `offset` is the metadata offset and `refusals` the number of refused requests,
+/// both from just after the tool had acted.
 fn await_commit(call: &Call, offset: Offset, refusals: u64) -> Outcome {
     let world = call.world();
     if world.refused_requests() > refusals

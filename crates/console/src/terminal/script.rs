@@ -136,6 +136,7 @@ impl Script {
                     }
                     Running::Ended(screen, status) => (Some(*status), screen.take()),
                 };
+                // Much output uses up the budget, too.
                 let bytes: usize = output.iter().map(|(_, text)| text.len()).sum();
                 *budget = budget.saturating_sub((bytes / BYTES_PER_PIPELINE) as u32);
                 self.pass_on(output, session);
@@ -145,6 +146,7 @@ impl Script {
                 };
                 self.end_stage(status, session, run.world());
             } else if std::mem::take(&mut self.is_negated) {
+                // A pipeline with `!` in front has ended.
                 self.status = i32::from(self.status == 0);
             } else if self.rest.is_some() {
                 *budget = budget.checked_sub(1)?;
@@ -163,6 +165,7 @@ impl Script {
                     }
                 }
             } else if let Some(branch) = self.program.branch.take() {
+                // The condition of an `if` or a loop has run, and its status decides what follows.
                 self.follow(branch);
             } else {
                 return Some(if self.has_timed_out {
@@ -185,6 +188,7 @@ impl Script {
         }
     }
 
+    /// Parses the next pipeline of `rest`, and starts it if the `&&` or `||` in front of it allows.
     fn start_pipeline(&mut self, session: &mut Session, world: &World) {
         let Some((operator, text)) = self.rest.take() else {
             return;
@@ -192,6 +196,7 @@ impl Script {
         let brokers = (1..=world.setup().brokers).map(|broker| Call::address(BrokerId(broker)));
         self.previous_status = self.status;
         session.pipelines += 1;
+        // `$RANDOM` has the range that it has in Bash, but is the same in each session.
         let random = Random::named(session.pipelines, "shell").below(32_768);
         let variables = &mut session.variables;
         variables
@@ -208,6 +213,7 @@ impl Script {
         // A skipped pipeline is still parsed to find its end, but its substitutions do not run.
         match first_pipeline(&text, variables, should_run.then_some(&self.outputs)) {
             Ok((stages, next, rest)) => {
+                // An assignment exits with the status of its last `$(…)`, or with 0 if it has none.
                 if std::mem::take(&mut self.outputs).is_empty() {
                     self.output_status = 0;
                 }
@@ -269,6 +275,7 @@ impl Script {
         let Some(mut stage) = self.stages.pop_front() else {
             return;
         };
+        // All variables belong to the session, so `export` is just its assignments. It always succeeds.
         if stage.words.first().is_some_and(|name| name == "export") {
             stage.words.remove(0);
             self.output_status = 0;
@@ -288,6 +295,7 @@ impl Script {
             }
             from => from.and_then(|name| find_file(&session.files, &name).map(str::to_owned)),
         };
+        // A file takes precedence over a here-document, and that over the pipe.
         let input = input.or(stage.here.take()).or(piped);
 
         let block = stage.block.take();
@@ -338,6 +346,7 @@ impl Script {
                     container = Some(name);
                     words = inner;
                 }
+                // The session itself runs built-in commands such as `cd`, and returns `false` for all others.
                 Launch::Command(words) if session.run(&words, input.as_deref().unwrap_or_default(), &screen) => {
                     return Some(Running::Ended(screen, 0));
                 }
@@ -349,6 +358,7 @@ impl Script {
                     if let Some(line) = &note {
                         self.screen.line(Stream::Note, line);
                     }
+                    // A program that was built from the input has used it up.
                     let input = if program.takes_input { None } else { input };
                     // Unlike a block, this is a new shell, in which no command has run yet.
                     let mut running = self.inner(program, input, 0, world).map(Running::Script);
@@ -382,6 +392,7 @@ impl Script {
             } else {
                 None
             };
+            // `&1` is from `2>&1`, which sends errors wherever standard output goes.
             match redirection {
                 Some(file) if file != "&1" => session.append(file, &text, &self.screen),
                 merged if (stream == Stream::Out || merged.is_some()) && is_piped => {
@@ -405,19 +416,22 @@ impl Script {
             return;
         }
 
-        let is_shown = self.stages.len() == 1 && next.to.is_none() && self.stage.to.is_none();
+        let is_last_and_on_screen = self.stages.len() == 1 && next.to.is_none() && self.stage.to.is_none();
         match next.words.first().map_or("", String::as_str) {
             "head" => {
+                // As in getopt, `n:` is an option with a value. Without it, `head` takes 10 lines.
                 let count = Flags::parse(&next.words, "n:").and_then(|flags| flags.number('n'));
                 if self.piped.lines().count() >= count.ok().flatten().unwrap_or(10) {
                     self.interrupt_command(run, session);
                 }
             }
-            "grep" | "jq" if is_shown && !next.words.contains(&"-c".to_owned()) => {
+            // The filter runs anew on each piece of output, which would not work for the total of `grep -c`.
+            "grep" | "jq" if is_last_and_on_screen && !next.words.contains(&"-c".to_owned()) => {
                 let input = Some(std::mem::take(&mut self.piped));
                 let mut filter = Process::new(next.words.clone(), input, session.location(None));
                 filter.poll(run, &session.files);
                 for (stream, text) in filter.take_output() {
+                    // A note is shown only once for each command.
                     if stream != Stream::Note || !std::mem::replace(&mut self.has_explained_pipe, true) {
                         self.screen.write(stream, &text);
                     }

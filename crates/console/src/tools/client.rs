@@ -43,6 +43,7 @@ pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -
     }
     for (name, value) in properties.iter() {
         match ConfigDefinition::all(table).find(|definition| definition.name == name && name != USER) {
+            // The login properties have had their effect through `USER`, so they are not reported as ignored.
             None if user.is_some() && (name.starts_with("sasl.") || name == Setting::SECURITY_PROTOCOL.name) => {}
             Some(definition) => {
                 let value = value.unwrap_or_default().trim();
@@ -128,6 +129,7 @@ pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties:
     if gets_id || !is_idempotent(properties) || properties.get(Setting::TRANSACTIONAL_ID).is_some() {
         return Err(not_authorized(topic));
     }
+    // The producer gets no id, so it fails before it tries to write to the topic.
     let thrown = JavaException::from_error(ErrorCode::ClusterAuthorizationFailed);
     let line = format!("[{client}] Aborting producer batches due to fatal error");
     call.log("ERROR", &line, "clients.producer.internals.Sender");

@@ -42,6 +42,7 @@ pub(super) static TOOL: Tool = Tool {
 const HEADER: &str = "start.time, end.time, data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, \
     rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec";
 
+/// Checks the options, and hands over to a [`ConsumerPerfJob`], which the terminal polls until it is done.
 fn run(call: &mut Call) -> Outcome {
     call.options.require("bootstrap-server")?;
     for [first, second] in [["topic", "include"], ["messages", "num-records"]] {
@@ -63,11 +64,13 @@ fn run(call: &mut Call) -> Outcome {
         .clamp(0, 86_400_000)
         .cast_unsigned();
 
+    // The options for single properties and for a file, each followed by its deprecated name, if any.
     let given = properties(
         call,
         ["command-property", "", "command-config", "consumer.config"],
         "Warning:",
     )?;
+    // Keep only the properties that are simulated. The group id comes from `--group` alone.
     let mut fields = simulated(call, &given, CONSUMER_PROPERTIES)?;
     fields.0.retain(|(name, _)| name != Setting::GROUP_ID.name);
     let mut random = Random::named(
@@ -88,6 +91,7 @@ fn run(call: &mut Call) -> Outcome {
         ));
     }
 
+    // The inner error is the exception that the first `poll()` throws.
     subscribe(call, (&client, &group), &given, &mut fields)??;
     fields.set(Setting::CLIENT_ID, &"perf-consumer-client");
     fields.set(
@@ -142,6 +146,7 @@ impl ConsumerPerfJob {
         Err(Stop::Exit(status))
     }
 
+    /// Prints the result row. The rates come twice: over the whole time, and without the time to join the group.
     fn print(&self, call: &Call, records: u64, bytes: u64, end_us: Micros) {
         let [start, end] = [self.start_us, end_us].map(|at| clock::date(at).replace(',', ":"));
         let since_start = |at_us: Micros| (at_us / 1_000).saturating_sub(self.start_us / 1_000);
@@ -161,6 +166,7 @@ impl ConsumerPerfJob {
 
 impl Job for ConsumerPerfJob {
     fn poll(&mut self, call: &mut Call) -> Outcome {
+        // Start the consumer as soon as its topic exists. It gets the highest consumer number.
         if self.consumer.is_none()
             && let Some(topic) = self.fields.get("topic")
             && !call.partitions(topic).is_empty()
@@ -171,6 +177,7 @@ impl Job for ConsumerPerfJob {
         }
 
         let world = call.world();
+        // The printer counts what the consumer has read. `times_us` has the times of the first and the last record.
         let printer = self
             .consumer
             .and_then(|number| world.consumer_app(number))

@@ -53,6 +53,7 @@ fn run(call: &mut Call) -> Outcome {
     }
 
     call.out("Executing records delete operation\nRecords delete operation completed:");
+    // The real tool prints the partitions in the order of a Java `HashMap`.
     partitions_by_hash(&mut partitions);
     for partition in &partitions {
         let offset = offsets
@@ -71,7 +72,9 @@ fn run(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Parses the file of `--offset-json-file`: `{"partitions": [{"topic": "orders", "partition": 0, "offset": 5}]}`.
 fn offsets(text: &str) -> Result<Vec<(TopicPartition, i64)>, JavaException> {
+    // This tool has its own message for a syntax error, in place of that of `json::parse`.
     if serde_json::from_str::<Value>(text).is_err() {
         return Err(json::operation("The input string is not a valid JSON"));
     }
@@ -117,6 +120,7 @@ fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<R
     Ok(done.map(|()| start))
 }
 
+/// Prints the real tool's log line and result for a partition that has failed, and explains them in notes.
 fn report(call: &Call, partition: &TopicPartition, error: ErrorCode) {
     let kind = if error == ErrorCode::TopicAuthorizationFailed {
         ""

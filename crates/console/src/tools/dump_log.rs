@@ -77,6 +77,7 @@ fn dump(call: &Call, path: &str) -> Outcome {
 
     let replica = call.location.log(folder, call.world());
     let base_offset = match name {
+        // A `*` in place of the base offset stands for the first segment.
         "*" => replica
             .and_then(|(_, log)| log.segments().first())
             .map_or(0, |first| first.base),
@@ -137,6 +138,7 @@ fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
         } else {
             format!("offset: {base} position: 0")
         });
+        // The real tool compares that entry with the last offset of the first batch, and reports a mismatch.
         if let Some(last) = log
             .entries_from(base)
             .next()
@@ -204,6 +206,7 @@ fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
     Ok(())
 }
 
+/// Formats the line of a batch. `position` is the byte at which it starts in the segment.
 fn batch_line(entry: &LogEntry, position: i64, timestamp_type: &str) -> String {
     let batch = &entry.batch;
     let first = entry.base_offset;
@@ -245,6 +248,7 @@ fn sequence(entry: &LogEntry, offset_delta: u32) -> i64 {
         .map_or(-1, |sequence| i64::from(sequence.base) + i64::from(offset_delta))
 }
 
+/// Prints a line for each record of a batch, or for its transaction marker. `prints_data` adds keys and values.
 fn records(call: &Call, entry: &LogEntry, timestamp_type: &str, prints_data: bool) {
     let batch = &entry.batch;
     let prints_metadata = !call.options.has("skip-record-metadata");
@@ -273,6 +277,7 @@ fn records(call: &Call, entry: &LogEntry, timestamp_type: &str, prints_data: boo
                 joined(names, ",")
             );
         }
+        // For a committed offset, `json` is `{"key":…,"value":…}`. For any other record it is empty.
         let decoded = shown
             .json
             .strip_prefix(r#"{"key":"#)

@@ -159,6 +159,7 @@ fn describe(call: &Call) -> Outcome {
             Feature::Metadata => metadata_name(level).map_or(format!("UNKNOWN {level}"), str::to_owned),
             _ => level.to_string(),
         });
+        // A feature that this Kafka version does not have is left out.
         if max > 0 {
             call.out(&format!(
                 "Feature: {name:40}  SupportedMinVersion: {min:15}  SupportedMaxVersion: {max_text:15}  \
@@ -169,6 +170,7 @@ fn describe(call: &Call) -> Outcome {
     Ok(())
 }
 
+/// Returns the level to set for each feature: those that the options name, or all those of a release.
 fn wanted_levels(call: &Call, command: &str) -> Outcome<Levels> {
     let mut levels = named_levels(call, command != "disable")?;
     if let Some(name) = call.options.value("metadata")? {
@@ -180,8 +182,9 @@ fn wanted_levels(call: &Call, command: &str) -> Outcome<Levels> {
         Some(name) => {
             let metadata = release_level(call, &name)?;
             let all = Feature::ALL.map(|feature| (feature.name().to_owned(), feature.level_at(metadata)));
-            let is_named = |(_, level): &(String, u8)| *level > 0 || command != "upgrade";
-            Ok(all.into_iter().filter(is_named).collect())
+            // Level 0 turns a feature off, so an upgrade leaves it out.
+            let is_requested = |(_, level): &(String, u8)| *level > 0 || command != "upgrade";
+            Ok(all.into_iter().filter(is_requested).collect())
         }
         None if levels.is_empty() => Err(JavaException::illegal("Feature updates can not be null or empty.").into()),
         None => Ok(levels),
@@ -205,8 +208,9 @@ fn update(call: &mut Call, command: &str) -> Outcome {
         fields.set(name, level);
     }
     // The action cannot carry an unknown feature, so the controller would not reject the update because of it.
-    let is_complete = fields.0.len() == wanted.len() || refusals.len() < wanted.len();
-    if !is_dry_run && is_complete {
+    // So nothing is sent if there is such a feature and the whole update is refused.
+    let may_send = fields.0.len() == wanted.len() || refusals.len() < wanted.len();
+    if !is_dry_run && may_send {
         _ = call.try_admin(AdminCall::UpdateFeatures, kind.name(), fields)?;
     }
 

@@ -82,6 +82,7 @@ fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
                 JavaException::illegal("--topic-partitions cannot be used with --topic or --partitions").into(),
             );
         }
+        // A rule is `topic`, `topic:3` or `topic:0-3`, whose end is exclusive. Any part may be left out.
         for rule in rules.split(',') {
             let (topic, partitions) = rule.split_once(':').unwrap_or((rule, ""));
             let bound = |text: &str, default: i64| {

@@ -22,6 +22,7 @@ pub(super) fn parse(text: &str) -> Result<Value, JavaException> {
         };
         let source = "REDACTED (`StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION` disabled)";
         let message = format!("{problem}\n at [Source: {source}; line: {}, column: {}]", error.line(), error.column());
+        // The tools wrap it in an `AdminOperationException`, of which only the class name is needed here.
         JavaException::new("com.fasterxml.jackson.core.JsonParseException", &message).wrapped_in(&operation("").class, Some(&message))
     })?;
     match json["version"].as_i64() {

@@ -25,6 +25,8 @@ pub(super) static TOOL: Tool = Tool {
     run,
 };
 
+/// Elects leaders for the partitions that need it, and prints each outcome in the order of the real tool, which keeps
+/// them in hash maps.
 fn run(call: &mut Call) -> Outcome {
     let (kind, listed) = check(call)?;
     call.connect()?;
@@ -49,7 +51,9 @@ fn run(call: &mut Call) -> Outcome {
         .iter()
         .filter(|one| call.state(one).is_some())
         .for_each(|one| fields.add(&one.to_string()));
+    // Skip the call if no existing partition needs an election.
     if !fields.0.is_empty() {
+        // An empty list asks the controller for all partitions.
         let fields = if listed.is_some() { fields } else { Fields::default() };
         call.admin(AdminCall::ElectLeaders, &kind.to_ascii_lowercase(), fields)?;
     }

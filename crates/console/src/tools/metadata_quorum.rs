@@ -41,6 +41,7 @@ const NO_DIRECTORY: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
 fn run(call: &mut Call) -> Outcome {
     let command = SYNTAX.parse(call)?;
+    // These errors are one line, without a stack trace.
     let terse = |call: &Call, line: &str| {
         call.err(line);
         Err(Stop::Exit(1))
@@ -66,6 +67,7 @@ fn run(call: &mut Call) -> Outcome {
     if command != "describe" {
         call.note("The voters of this cluster are fixed. The setting controllers changes their number.");
     }
+    // `among` returns those of the named options that were given, in this order.
     match (command, &call.options.among("status replication human-readable")[..]) {
         ("add-controller", _) => terse(
             call,
@@ -108,6 +110,7 @@ fn replicas(call: &Call) -> Outcome<Vec<QuorumReplica>> {
     call.world().quorum_replicas().ok_or(Stop::Exit(1))
 }
 
+/// Prints the summary of `describe --status`. The first of the replicas is the leader.
 fn status(call: &Call) -> Outcome {
     let replicas = replicas(call)?;
     let leader = call.world().quorum_leader().ok_or(Stop::Exit(1))?;
@@ -147,6 +150,7 @@ fn status(call: &Call) -> Outcome {
         &voters,
         &observers,
     ]);
+    // These are the labels of the values above, in the same order.
     let names = "ClusterId: LeaderId: LeaderEpoch: HighWatermark: MaxFollowerLag: MaxFollowerLagTimeMs: CurrentVoters: CurrentObservers:";
     names
         .split(' ')
@@ -168,6 +172,7 @@ fn voter_directory(call: &Call, id: u32) -> Option<String> {
     (call.world().features().of(Feature::Kraft) > 0).then(|| super::uuid(&id.to_string()))
 }
 
+/// Prints the table of `describe --replication`. The time of the last fetch also serves as that of catching up.
 fn replication(call: &Call) -> Outcome {
     let replicas = replicas(call)?;
     let line = |replica: &QuorumReplica| {
@@ -176,6 +181,7 @@ fn replication(call: &Call) -> Outcome {
             Some(at) if call.options.has("human-readable") => format!("{} ms ago", (call.world().now() - at) / 1_000),
             Some(at) => clock::millis(at).to_string(),
         };
+        // The first replica is the leader.
         let lag = replicas[0].log_end - replica.log_end;
         row(&[
             &replica.id,

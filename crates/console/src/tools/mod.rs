@@ -94,6 +94,8 @@ pub(crate) fn with_class(class: &str) -> Option<&'static str> {
 }
 
 impl Tool {
+    /// Handles `--version` and `--help`, parses the options, and runs the tool. A tool with a `syntax` parses its own
+    /// arguments. The special cases copy the differences between the real tools.
     pub(crate) fn start(&self, call: &mut Call) -> Outcome {
         let has = |option: &str| call.words.iter().any(|word| word == option);
         let is_transactions = self.name == transactions::TOOL.name;
@@ -114,7 +116,8 @@ impl Tool {
             if call.words.len() == 1 || has("--help") {
                 return usage(&format!("{}: {}", self.name, self.about));
             }
-            let options = Options::parse(self.options, &call.words[1..], self.name == "kafka-get-offsets");
+            let allows_abbreviations = self.name == "kafka-get-offsets";
+            let options = Options::parse(self.options, &call.words[1..], allows_abbreviations);
             call.options = options.map_err(|thrown| (self.report_option_error)(call, &thrown))?;
         }
         (self.run)(call)

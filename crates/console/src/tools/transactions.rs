@@ -78,6 +78,8 @@ fn run(call: &mut Call) -> Outcome {
         "describe-producers" => describe_producers(call),
         "abort" => abort(call),
         "find-hanging" => find_hanging(call),
+        // The only other subcommand is `forceTerminateTransaction`. It fences the producer, and waits for that as a
+        // job.
         _ => {
             let id = call.options.text("transactionalId")?;
             for api in [AdminApi::DescribeTransactions, AdminApi::FenceProducers] {
@@ -120,6 +122,7 @@ fn list(call: &Call) -> Outcome {
     let longer_ms = call.options.number("duration-filter")?.unwrap_or(-1);
     let mut ids: Vec<String> = call.world().transactions().map(|(id, _)| id.to_string()).collect();
     ids.retain(|id| call.may(AdminApi::DescribeTransactions, id));
+    // The ids are listed coordinator by coordinator, each in the order of a Java `HashMap`.
     names_by_hash(&mut ids);
     sort_by_key(&mut ids, |id| call.world().transaction_coordinator(id));
     let line = |id: &String| {
@@ -194,6 +197,7 @@ fn producers(call: &Call, partition: &TopicPartition) -> Outcome<Vec<(ProducerId
         );
         return fail_to(&what, &why);
     }
+    // This is `None` without the option, and `Some(None)` if no such broker is registered.
     let broker = call.options.number("broker-id")?.map(|id| call.registered(id));
     let replica = match (call.state(partition), broker) {
         (Some(_), None) => Some(call.leader(partition)?),

@@ -65,6 +65,7 @@ fn fits(filter: &DeleteAclsFilter, acl: &Acl) -> bool {
     let code_matches = |wanted: i8, actual: i8| wanted == ANY || wanted == actual;
     let text_matches =
         |wanted: &Option<StrBytes>, actual: &str| wanted.as_deref().is_none_or(|wanted| wanted == actual);
+    // The wire codes of the pattern types count up from `ANY`, in the order of the enum.
     let pattern = PatternType::ALL
         .into_iter()
         .find(|kind| *kind as i8 + ANY == filter.pattern_type_filter);
@@ -98,6 +99,7 @@ fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), Admin
 }
 
 pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> TranslatedRequest<DescribeAclsResponse> {
+    // The request has the same fields as a filter of DeleteAcls, so both share the code that matches ACLs.
     let filter = DeleteAclsFilter::default()
         .with_resource_type_filter(request.resource_type_filter)
         .with_resource_name_filter(request.resource_name_filter)
@@ -108,6 +110,7 @@ pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Transla
         .with_permission_type(request.permission_type);
     TranslatedRequest::new([], move |_, cx| {
         let response = DescribeAclsResponse::default();
+        // The codes have no upper limit here. One that is too high matches no ACL.
         if let Err((error, message)) = admit(AdminApi::DescribeAcls, cx).and(check_filter(&filter, [i8::MAX; 4])) {
             return Ok(response.with_error_code(error).with_error_message(message));
         }
@@ -180,7 +183,8 @@ pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Translated
         let acl = new_acl(wanted).ok_or_else(invalid_field)?;
         Ok(altering(&acl, true))
     });
-    forward_all(changes, false, |outcomes, _| {
+    let validate_only = false;
+    forward_all(changes, validate_only, |outcomes, _| {
         let result = |(error, message)| {
             AclCreationResult::default()
                 .with_error_code(error)
@@ -199,8 +203,10 @@ pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Translated
         Ok(Vec::from_iter(unmatched.extract_if(.., |acl| fits(filter, acl))))
     };
     let found: Vec<Result<_, AdminOutcome>> = request.filters.iter().map(found).collect();
+    // Request the removal of each ACL that a valid filter has matched. The outcomes come back in the same order.
     let changes = Vec::from_iter(found.iter().flatten().flatten().map(|acl| Ok(altering(acl, false))));
-    forward_all(changes, false, move |mut outcomes, _| {
+    let validate_only = false;
+    forward_all(changes, validate_only, move |mut outcomes, _| {
         let mut response = DeleteAclsResponse::default();
         for acls in found {
             let mut result = DeleteAclsFilterResult::default();

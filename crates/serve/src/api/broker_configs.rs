@@ -61,6 +61,7 @@ fn static_value(name: &str, image: &MetadataImage, cx: &Context) -> Option<Strin
         "broker.rack" => Some(image.brokers.get(&broker)?.rack.as_deref()?.to_owned()),
         "log.dirs" => Some(log_dir(cx.node_id(broker).0)),
         "listeners" | "advertised.listeners" => Some(format!("PLAINTEXT://{}:{}", cx.host(), cx.port(broker))),
+        // The setting has the roles of the controllers. If they have no other role, a broker is only a broker.
         "process.roles" => Some(Setting::PROCESS_ROLES.read(setup)).map(|roles| match &*roles {
             "controller" => "broker".to_owned(),
             _ => roles,
@@ -121,12 +122,14 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
         {
             synonyms.insert(index, (STATIC, name.clone(), value));
         }
+        // The config has no value of its own if the first synonym has another name, or if there is none.
         match synonyms.first() {
             Some((_, own, value)) if own == name => config.value.clone_from(value),
             _ => *config = without_value(name),
         }
     }
 
+    // Kafka lists the `UNLISTED` configs only where they are set.
     configs.retain(|config| match id {
         "" => config.source().starts_with("DYNAMIC"),
         _ => !config.is_default() || !UNLISTED.iter().any(|end| config.name.ends_with(end)),
@@ -147,6 +150,7 @@ pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context
             .iter()
             .any(|start| name.starts_with(start))
     };
+    // The table has the configs that the engine lacks. Its dynamic ones can be set only for a single broker.
     let per_broker = Vec::from_iter(table().filter(|config| config.is_dynamic).map(|config| config.name));
     let needs_broker_id =
         |name: &str| per_broker.contains(&name) || name.starts_with("listener.name.") && name.contains(".ssl.");

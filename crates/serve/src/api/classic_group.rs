@@ -134,6 +134,7 @@ pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> TranslatedR
         let mut response = LeaveGroupResponse::default();
         for member in members {
             let error = next!(responses, LeaveGroup);
+            // These errors are about the coordinator or the group, and not about one member.
             if cx.version < 3 || error.is_retriable() || error == ErrorCode::InvalidGroupId {
                 return Ok(LeaveGroupResponse::default().with_error_code(error as i16));
             }

@@ -29,6 +29,7 @@ pub(super) fn list(
         } else if !(types.iter()).all(|kind| ALL_TYPES.contains(kind)) {
             return response.with_error_code(ErrorCode::UnsupportedVersion as i16);
         }
+        // The configs of a group are stored under the resource `groups/<name>`.
         let groups = image
             .configs
             .all()

@@ -68,6 +68,7 @@ fn check_broker_id(name: &str, (subject, expected): (&str, &str), cx: &Context) 
     }
 }
 
+/// Returns all configs of the resource of type `kind`, or the error code and message for the client.
 fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Result<Vec<DescribedConfig>, AdminOutcome> {
     let (api, ..) = AdminApi::for_configs(&resource(kind, name));
     cx.authorize(api, name).map_err(|error| (error as i16, None))?;
@@ -86,6 +87,7 @@ fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Resu
             Ok(topic_configs(name, image, cx))
         }
         BROKER => {
+            // The two strings are parts of the error messages.
             check_broker_id(name, ("Broker", " or empty string"), cx).map(|()| broker_configs::all(name, image, cx))
         }
         GROUP if name.is_empty() => Err(invalid("Group name must not be empty")),
@@ -110,6 +112,7 @@ pub(super) fn describe(
         own.resource_type != BROKER || brokers <= 16
     });
     TranslatedRequest::from_image(move |image, cx| {
+        // One resource of an unknown type fails all resources of the request.
         let has_unknown_type = request
             .resources
             .iter()
@@ -138,12 +141,14 @@ pub(super) fn describe(
     })
 }
 
+/// Builds the entry of one config in a DescribeConfigs response. `kind` is the type of its resource.
 fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> DescribeConfigsResourceResult {
     // The config types in the order of their wire codes, which begin at 1. 0 means unknown.
     const TYPES: [&str; 9] = [
         "BOOLEAN", "STRING", "INT", "SHORT", "LONG", "DOUBLE", "LIST", "CLASS", "PASSWORD",
     ];
     let mut others = ConfigDefinition::of_topics().chain(ConfigDefinition::of_groups());
+    // The config's type, and whether it is dynamic. The configs of topics and groups all are.
     let definition = match kind {
         BROKER => broker_configs::definition(&config.name),
         _ => others.find(|own| own.name == config.name).map(|own| (own.kind, true)),
@@ -175,6 +180,8 @@ fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> Describ
 
 /// Returns the documentation of a config, taken from the matching setting of the simulator.
 fn documentation(name: &str) -> StrBytes {
+    // A broker's default for a topic config has another name than that config, and the simulator's setting can have
+    // either, or the prefix `log.` or `group.`. The first of `names` that exists wins.
     let of_topic = ConfigDefinition::from_synonym(name).map_or(name, |own| own.name);
     let names = [
         format!("log.{of_topic}"),
@@ -238,6 +245,7 @@ fn alteration((kind, name, configs): &ResourceChanges, replaces_all: bool, cx: &
     match *kind {
         TOPIC if name.is_empty() => return Err(invalid("Default topic resources are not allowed.")),
         GROUP if name.is_empty() => return Err(invalid("Default group resources are not allowed.")),
+        // Without the permission, the request is forwarded unchecked, and is refused there.
         BROKER if cx.authorize(AdminApi::AlterClusterConfigs, "").is_ok() => {
             check_broker_id(name, ("Node", ""), cx)?;
             broker_configs::check(name, &changes, cx)?;
@@ -261,6 +269,7 @@ fn alterations(wanted: &[ResourceChanges], replaces_all: bool, cx: &Context) -> 
     wanted.iter().map(change).collect()
 }
 
+/// Handles AlterConfigs, which replaces all configs of each resource.
 pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> TranslatedRequest<AlterConfigsResponse> {
     let wanted = request.resources.iter().map(|own| {
         let configs = own
@@ -269,7 +278,8 @@ pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> Translate
             .map(|config| (&*config.name, SET, config.value.as_deref()));
         (own.resource_type, &*own.resource_name, configs.collect())
     });
-    let changes = alterations(&Vec::from_iter(wanted), true, cx);
+    let replaces_all = true;
+    let changes = alterations(&Vec::from_iter(wanted), replaces_all, cx);
     forward_all(changes, request.validate_only, move |outcomes, _| {
         let results = request
             .resources
@@ -286,6 +296,7 @@ pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> Translate
     })
 }
 
+/// Handles IncrementalAlterConfigs, which leaves the configs that it does not name unchanged.
 pub(super) fn alter_incrementally(
     request: IncrementalAlterConfigsRequest,
     cx: &mut Context,
@@ -295,7 +306,8 @@ pub(super) fn alter_incrementally(
             (own.configs.iter()).map(|config| (&*config.name, config.config_operation, config.value.as_deref()));
         (own.resource_type, &*own.resource_name, configs.collect())
     });
-    let changes = alterations(&Vec::from_iter(wanted), false, cx);
+    let replaces_all = false;
+    let changes = alterations(&Vec::from_iter(wanted), replaces_all, cx);
     forward_all(changes, request.validate_only, move |outcomes, _| {
         let results = request
             .resources

@@ -46,6 +46,8 @@ fn subscription(
     // A regex silently skips the topics that the client may not describe.
     let topics = cx.world.metadata().topics.values().map(|topic| &*topic.name);
     let hidden = BTreeSet::from_iter(topics.filter(|name| cx.authorize(AdminApi::DescribeTopics, name).is_err()));
+    // A heartbeat carries the subscription only if it has changed, so the connection remembers it. It is resolved again
+    // each time, because topics come and go.
     let by_member = &mut cx.state.subscriptions.0;
     let member = request.member_id.as_str();
     let has_subscription = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
@@ -88,6 +90,7 @@ fn subscription(
 fn validation_error(request: &ConsumerGroupHeartbeatRequest) -> Option<&'static str> {
     let is_blank = |text: Option<&str>| text.is_some_and(|text| text.trim().is_empty());
     let has_subscription = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
+    // The member epoch is 0 to join, -1 to leave, and -2 for a static member that leaves temporarily.
     Some(match request.member_epoch {
         _ if is_blank(Some(&request.member_id)) => "MemberId can't be empty.",
         _ if is_blank(Some(&request.group_id)) => "GroupId can't be empty.",
@@ -110,6 +113,8 @@ fn validation_error(request: &ConsumerGroupHeartbeatRequest) -> Option<&'static 
 /// `group.consumer.migration.policy` is `disabled`.
 const IS_CLASSIC: &str = "The group has members of the classic protocol, and Partitura does not mix the two protocols.";
 
+/// Translates a heartbeat for the simulated coordinator, and its reply for the client. An invalid request is answered
+/// at once.
 pub(super) fn heartbeat(
     request: ConsumerGroupHeartbeatRequest,
     cx: &mut Context,
@@ -136,6 +141,7 @@ pub(super) fn heartbeat(
 
     let named = |name: &str| ServerAssignor::ALL.into_iter().find(|assignor| assignor.name() == name);
     let assignor = request.server_assignor.as_deref().map(named);
+    // The request names an assignor, but an unknown one.
     if assignor == Some(None) {
         return refused(
             ResponseError::UnsupportedAssignor,

@@ -31,6 +31,8 @@ fn write(message: &impl Encodable) -> Bytes {
         .map_or_else(|_| Bytes::new(), |()| bytes.into())
 }
 
+/// Decodes a member's subscription, and keeps its bytes. `is_consumer` says whether the group's protocol type is
+/// `consumer`. The bytes of any other type are not decoded.
 pub(super) fn subscription(bytes: &Bytes, is_consumer: bool, cx: &Context) -> Subscription {
     let decoded: ConsumerProtocolSubscription = if is_consumer { read(bytes) } else { Default::default() };
     Subscription {

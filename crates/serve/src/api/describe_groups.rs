@@ -79,6 +79,7 @@ pub(super) fn describe_classic(
         let mut response = DescribeGroupsResponse::default();
         for id in request.groups {
             let found = next!(responses, DescribeGroups);
+            // For a group that was found, the message says that it has the wrong type.
             let message = Some(not_found(&id, "classic", found.is_ok()));
             let described = DescribedGroup::default().with_group_id(id);
             response.groups.push(match of_type(found, "classic") {

@@ -34,6 +34,7 @@ fn producers_of(topic: &str, index: i32, cx: &Context) -> Result<Vec<producers::
     Ok(all.collect())
 }
 
+/// Handles DescribeProducers from the state of the partitions, without a request to the simulated broker.
 pub(super) fn describe_producers(
     request: DescribeProducersRequest,
     _: &mut Context,
@@ -65,6 +66,7 @@ fn start_ms(state: &TransactionMetadata, cx: &Context) -> i64 {
     cx.millis((state.state != TransactionState::Empty).then(|| state.started_us.cast_signed()))
 }
 
+/// Describes a transactional id that this broker coordinates, without the topics that the user may not describe.
 fn transaction(id: &str, cx: &Context) -> Result<described::TransactionState, ErrorCode> {
     cx.authorize(AdminApi::DescribeTransactions, id)?;
     let (_, state) = own_transactions(cx).find(|(own, _)| *own == id).ok_or(match id {
@@ -102,6 +104,8 @@ pub(super) fn describe(
     })
 }
 
+/// Handles ListTransactions from the state of this broker's coordinator, without a request to the simulated broker. An
+/// empty filter and a negative duration match every transaction.
 pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> TranslatedRequest<ListTransactionsResponse> {
     TranslatedRequest::new([], move |_, cx| {
         let response = ListTransactionsResponse::default();
@@ -133,10 +137,13 @@ pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> Transla
     })
 }
 
+/// Handles WriteTxnMarkers, with one request to the simulated broker for each marker.
 pub(super) fn write_markers(
     request: WriteTxnMarkersRequest,
     cx: &mut Context,
 ) -> TranslatedRequest<WriteTxnMarkersResponse> {
+    // The simulated broker refuses an unauthorised request, too, but its response then lists no partition that could
+    // carry the error.
     let allowed = cx.authorize(AdminApi::AbortTransaction, "");
     let requests = request.markers.iter().map(|requested| {
         let marker = Marker {

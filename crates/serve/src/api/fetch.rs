@@ -42,11 +42,13 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         .topics
         .iter_mut()
         .map(|own| ((&own.topic, own.topic_id), &mut own.partitions));
+    // If a partition is listed twice, its last entry counts.
     keep_last_of_all(lists, |own| own.partition);
 
     // Only a follower sets a replica id, and a real client is never a follower.
     let is_replica = request.replica_id.0 >= 0 || request.replica_state.replica_id.0 >= 0;
-    // Derive the id from the time, so that it is unlikely to match a session of an earlier connection.
+    // An incremental fetch is expanded to all partitions of its session. A new session gets its id from the time, so
+    // that it is unlikely to match a session of an earlier connection.
     let fresh_id = (cx.world.now() % i32::MAX as u64) as i32;
     let session = match cx.state.fetch_sessions.expand_request(&mut request, fresh_id) {
         Ok(id) => id,
@@ -64,7 +66,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         };
         partitions.extend(topic.partitions.iter().map(|wanted| wire::FetchPartition {
             partition: cx.partition(id, wanted.partition),
-            // A negative offset is out of range, too.
+            // A negative offset becomes one far beyond the end of any log, so that it is out of range, too.
             fetch_offset: wanted.fetch_offset.try_into().unwrap_or(Offset::MAX / 2),
             current_leader_epoch: optional(wanted.current_leader_epoch),
             last_fetched_epoch: optional(wanted.last_fetched_epoch),
@@ -111,6 +113,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
                     .with_partitions(partitions),
             );
         }
+        // In a session, only the first response (epoch 0) has all partitions. Later ones have those that changed.
         cx.state
             .fetch_sessions
             .trim_response(session, request.session_epoch == 0, &mut response);
@@ -126,6 +129,7 @@ fn partition_data(
     is_replica: bool,
     cx: &mut Context,
 ) -> Result<PartitionData, String> {
+    // A partition with an error has no high watermark.
     let mut data = PartitionData::default().with_high_watermark(-1);
     data.error_code = match fetched.error {
         ErrorCode::UnknownTopicOrPartition if is_gone => ResponseError::UnknownTopicId.code(),
@@ -190,6 +194,7 @@ pub(super) fn list_offsets(
         .topics
         .iter_mut()
         .map(|own| (own.name.clone(), &mut own.partitions));
+    // A partition that is listed twice is looked up once, and answered with an error.
     let duplicates = keep_last_of_all(lists, |own| own.partition_index);
     let mut partitions = Vec::new();
     for topic in &request.topics {
@@ -204,6 +209,8 @@ pub(super) fn list_offsets(
                 -4 => OffsetSpec::EarliestLocal,
                 -5 => OffsetSpec::LatestTiered,
                 -6 => OffsetSpec::EarliestPendingUpload,
+                // An unknown special timestamp gets `UNSUPPORTED_VERSION` below, so the result of this lookup is not
+                // used.
                 ..0 => OffsetSpec::Since(i64::MAX),
                 millis => OffsetSpec::Since(timestamp_since(cx.world.setup().start_ms, millis)),
             },

@@ -30,7 +30,7 @@ pub(super) struct FetchSessions(BTreeMap<i32, Session>);
 struct Session {
     next_epoch: i32,
     partitions: BTreeMap<Key, Cached>,
-    last_turn: u64,
+    last_fetch_order: u64,
 }
 
 #[derive(Debug, Default)]
@@ -50,6 +50,7 @@ impl FetchSessions {
     /// # Errors
     /// Kafka's error for an unknown session or a wrong epoch.
     pub(super) fn expand_request(&mut self, request: &mut FetchRequest, fresh_id: i32) -> Result<i32, ResponseError> {
+        // The session is put back only on success, so an error or the final epoch closes it.
         let earlier = self.0.remove(&request.session_id);
         let (id, mut session) = match (request.session_epoch, earlier) {
             (FINAL_EPOCH, _) => return Ok(0),
@@ -64,6 +65,7 @@ impl FetchSessions {
             (_, Some(existing)) => (request.session_id, existing),
         };
         if !self.has_capacity_for(&session, request) {
+            // Without room, a new client fetches without a session, and an existing session is evicted.
             return match request.session_epoch {
                 INITIAL_EPOCH => Ok(0),
                 _ => Err(ResponseError::FetchSessionIdNotFound),
@@ -77,6 +79,7 @@ impl FetchSessions {
         Ok(id)
     }
 
+    /// Whether `session`, which is not in the cache at the moment, fits into it with the request's new partitions.
     fn has_capacity_for(&self, session: &Session, request: &FetchRequest) -> bool {
         let cached: usize = self.0.values().chain([session]).map(|own| own.partitions.len()).sum();
         let is_new = |topic: &FetchTopic, own: &FetchPartition| {
@@ -95,7 +98,7 @@ impl FetchSessions {
     }
 
     /// Caches the offsets in a fetch response, and removes the unchanged partitions from it unless it is the first
-    /// response of the session.
+    /// response of the session. `id` is 0 for a fetch without a session.
     pub(super) fn trim_response(&mut self, id: i32, is_first: bool, response: &mut FetchResponse) {
         let Some(session) = self.0.get_mut(&id) else {
             // The client has closed the session while this fetch waited, and wants nothing more.
@@ -123,6 +126,7 @@ impl FetchSessions {
 }
 
 impl Session {
+    /// Advances the epoch, adds or updates the partitions that the request lists, and removes those that it forgets.
     fn update(&mut self, request: &FetchRequest) {
         self.next_epoch = self.next_epoch.checked_add(1).unwrap_or(1);
         for topic in &request.topics {
@@ -131,12 +135,13 @@ impl Session {
             for wanted in &topic.partitions {
                 let key = (name.clone(), topic.topic_id, wanted.partition);
                 let cached = self.partitions.entry(key).or_insert_with(|| {
-                    self.last_turn += 1;
+                    self.last_fetch_order += 1;
                     Cached {
-                        fetch_order: self.last_turn,
+                        fetch_order: self.last_fetch_order,
                         ..Cached::default()
                     }
                 });
+                // Unknown tagged fields would keep the request's bytes alive, too.
                 cached.wanted = wanted.clone().with_unknown_tagged_fields(BTreeMap::new());
             }
         }
@@ -169,8 +174,8 @@ impl Session {
         };
         let has_records = data.records.as_ref().is_some_and(|records| !records.is_empty());
         if has_records {
-            self.last_turn += 1;
-            cached.fetch_order = self.last_turn;
+            self.last_fetch_order += 1;
+            cached.fetch_order = self.last_fetch_order;
         }
         // An error clears the cached offsets, so the next response includes the partition again.
         let offsets = (data.error_code == 0).then_some((data.high_watermark, data.log_start_offset));

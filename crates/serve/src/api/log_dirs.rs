@@ -23,6 +23,7 @@ pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> Tran
             return Ok(DescribeLogDirsResponse::default().with_error_code(error as i16));
         }
         let broker = cx.state.endpoint.broker;
+        // The ids are sorted. `None` asks for all partitions.
         let wanted = request
             .topics
             .map(|topics| cx.partitions(topics.iter().map(|own| (cx.topic(&own.topic), &own.partitions))));

@@ -52,6 +52,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
 
     let named = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
     let missing = named.filter(|name| request.allow_auto_topic_creation && cx.topic(name).is_none());
+    // The broker gets only the names of the topics to create automatically. It responds with all of its metadata.
     let metadata_request = ExternalRequest::TopicMetadata(missing.map(|name| shared(name)).collect());
 
     // An injected error applies only if the request covers its topic, or any topic if it names none.
@@ -159,6 +160,8 @@ fn missing_topic(name: &str, image: &MetadataImage, cx: &Context) -> i16 {
     }) as i16
 }
 
+/// Returns the metadata of a topic that the client has requested by id or by name, or the error if it is unknown or
+/// hidden from the user.
 fn wanted_topic(wanted: MetadataRequestTopic, image: &MetadataImage, cx: &Context) -> MetadataResponseTopic {
     let missing = MetadataResponseTopic::default();
     if !wanted.topic_id.is_nil() {
@@ -226,6 +229,7 @@ pub(super) fn describe_topic_partitions(
         let mut names: BTreeSet<&str> = request.topics.iter().map(|topic| topic.name.as_str()).collect();
         let (first_topic, first_index) =
             (request.cursor.as_ref()).map_or(("", 0), |own| (own.topic_name.as_str(), own.partition_index));
+        // A request without names is for all topics. Otherwise the cursor must point at one of the named topics.
         let is_cursor_invalid =
             first_index < 0 || request.cursor.is_some() && !names.is_empty() && !names.contains(first_topic);
         if names.is_empty() && !is_cursor_invalid {
@@ -253,6 +257,7 @@ pub(super) fn describe_topic_partitions(
                     .with_last_known_elr(Some(cx.node_ids(state.last_known_leader.as_slice())))
             });
             topic
+                // This API always reports the operations, without being asked.
                 .with_topic_authorized_operations(cx.operations(true, ResourceType::Topic, name))
                 .with_topic_id(cx.uuid(id))
                 .with_is_internal(is_internal_topic(name))
@@ -269,6 +274,7 @@ pub(super) fn describe_topic_partitions(
             topic
                 .partitions
                 .retain(|own| name != first_topic || own.partition_index >= first_index);
+            // The response is full. The cursor points at the first partition that does not fit.
             if let Some(next) = topic.partitions.get(capacity) {
                 let cursor = Cursor::default().with_topic_name(text(name).into());
                 response.next_cursor = Some(cursor.with_partition_index(next.partition_index));
@@ -340,6 +346,7 @@ pub(super) fn find_coordinator(
                 Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found)) => {
                     (found.error, found.coordinator)
                 }
+                // No request was sent, because the key type is unknown.
                 _ => (ErrorCode::InvalidRequest, None),
             };
             let coordinator = Coordinator::default()

@@ -201,6 +201,7 @@ apis! {
 /// # Errors
 /// The reason why the server does not accept the frame.
 pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<TranslatedRequest, String> {
+    // After a SASL handshake of version 0, the tokens arrive without a request header.
     if cx.state.authentication.awaits_bare_message() {
         (cx.state.authentication).admit(ApiKey::SaslAuthenticate, frame.len(), cx.world.now())?;
         return Ok(sasl::bare(&frame, cx));
@@ -216,7 +217,8 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
     }
 
     let header_version = key.request_header_version(version);
-    let header: RequestHeader = guard::decode(&mut frame, header_version, header_version >= 2)
+    let is_flexible = header_version >= 2;
+    let header: RequestHeader = guard::decode(&mut frame, header_version, is_flexible)
         .map_err(|why| format!("the header of {key:?} is damaged: {why}"))?;
     cx.state.note_client_id(header.client_id.as_deref());
     cx.version = version;
@@ -224,7 +226,8 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
     match dispatch(key, frame, correlation_id, cx) {
         Some(Err(why)) => Err(format!("{key:?} version {version} is refused: {why}")),
         Some(Ok(mut call)) => {
-            // Metadata picks its own injected error, because only its translation knows which topics the request names.
+            // Attach an error that was injected for such a request, if there is one. Metadata picks its own, because
+            // only its translation knows which topics the request names.
             if key != ApiKey::Metadata {
                 let image = cx.world.metadata();
                 let is_for = |error: &InjectedError| call.requests.iter().any(|own| error.is_for(own, image));
@@ -249,7 +252,8 @@ fn framed<Q: Request<Response: 'static>>(
     cx: &mut Context,
 ) -> Result<TranslatedRequest, String> {
     let version = cx.version;
-    let request = guard::decode(&mut body, version, Q::header_version(version) >= 2)?;
+    let is_flexible = Q::header_version(version) >= 2;
+    let request = guard::decode(&mut body, version, is_flexible)?;
     let TranslatedRequest {
         requests,
         answer,
@@ -260,6 +264,7 @@ fn framed<Q: Request<Response: 'static>>(
         return Err(format!("it has more than {} parts", ServeLimits::PARTS_OF_REQUEST));
     }
     let answer = Box::new(move |responses, cx: &mut Context| {
+        // Other requests may have changed the version in the meantime.
         cx.version = version;
         frame_of(&answer(responses, cx)?, correlation_id, version)
     });

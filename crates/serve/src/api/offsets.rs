@@ -63,6 +63,7 @@ impl OffsetCommitBuilder {
         } else if committed.is_too_large() {
             return ResponseError::OffsetMetadataTooLarge.code();
         }
+        // The last request is that of the current topic, or the only one if all topics share it.
         if let Some(offsets) = self.requests.last_mut() {
             offsets.push((partition, committed));
         }
@@ -70,6 +71,7 @@ impl OffsetCommitBuilder {
     }
 }
 
+/// Handles OffsetCommit. An invalid partition gets its own error, and all others get the coordinator's result.
 pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> TranslatedRequest<OffsetCommitResponse> {
     let mut response = OffsetCommitResponse::default();
     let mut offsets = OffsetCommitBuilder::new(cx);
@@ -123,17 +125,18 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
             // There is a response for each topic, or only one, whose error then applies to all topics.
             if responses.len() > 0 && !is_too_old {
                 error = match next!(responses, OffsetCommit).error {
+                    // From version 9, an unknown group has an error code of its own.
                     ErrorCode::IllegalGeneration if cx.version >= 9 && cx.group(&request.group_id).is_none() => {
                         ErrorCode::GroupIdNotFound
                     }
                     error => error,
                 } as i16;
             }
-            let passed = topic
+            let forwarded = topic
                 .partitions
                 .iter_mut()
                 .filter(|partition| partition.error_code == 0);
-            passed.for_each(|partition| partition.error_code = error);
+            forwarded.for_each(|partition| partition.error_code = error);
         }
         Ok(response)
     })
@@ -142,8 +145,10 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
 /// The requested partitions by topic; `None` for all that have an offset.
 type RequestedPartitions = Option<Vec<(TopicName, Vec<i32>)>>;
 
+/// Handles OffsetFetch. The coordinator returns all offsets of a group, and the requested ones are picked from them.
 pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> TranslatedRequest<OffsetFetchResponse> {
-    // Before version 8, a request is for one group.
+    // Each group, with the error from validating the member that asks, if the request names one. Before version 8, a
+    // request is for one group.
     let groups: Vec<(GroupId, ErrorCode, RequestedPartitions)> = if cx.version < 8 {
         vec![(
             request.group_id,
@@ -156,8 +161,8 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Translated
         let groups = request.groups.into_iter();
         groups
             .map(|group| {
-                let is_named = group.member_id.is_some() || group.member_epoch >= 0;
-                let member_error = if is_named && let Some(coordinated) = cx.group(&group.group_id) {
+                let names_member = group.member_id.is_some() || group.member_epoch >= 0;
+                let member_error = if names_member && let Some(coordinated) = cx.group(&group.group_id) {
                     coordinated
                         .check_fetching_member(group.member_id.as_deref().unwrap_or_default(), group.member_epoch)
                 } else {
@@ -181,6 +186,7 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Translated
             if found.error == ErrorCode::None {
                 found.error = member_error;
             }
+            // An offset is unstable while a transactional commit is pending. That is an error only on request.
             if !request.require_stable {
                 found.unstable.clear();
             }
@@ -213,6 +219,7 @@ fn offsets_of(
     wanted: RequestedPartitions,
     cx: &Context,
 ) -> Vec<OffsetFetchResponseTopics> {
+    // A request without a list of topics asks for all partitions that have a committed offset.
     let wanted = wanted.unwrap_or_else(|| {
         let committed: Vec<PartitionId> = found.offsets.iter().map(|(id, _)| *id).collect();
         let existing = by_topic(&committed)

@@ -18,6 +18,8 @@ use partitura_engine::wire::{
 /// From this version on, a request has topic ids instead of names.
 const WITH_TOPIC_IDS: i16 = 13;
 
+/// Handles Produce. The response first gets a result for each partition, with the error of any batch that is refused
+/// here. The simulated broker's results are filled in later.
 pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRequest<ProduceResponse> {
     let acks = match request.acks {
         0 => Some(Acks::None),
@@ -32,6 +34,7 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
         batches: Vec::new(),
     };
     let mut response = ProduceResponse::default();
+    // This limits how much the batches of one request may unpack to.
     let mut budget = DecompressionBudget::default();
     let mut last_refusal = None;
     let transactional_id = request.transactional_id.as_ref().map(|id| id.as_str());
@@ -94,14 +97,15 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
                 .filter(|(partition, _)| *partition == appended.partition);
             // The only other per-record error is an invalid timestamp, which has its own error code. So `InvalidRecord`
             // means a missing key.
-            let name = || {
+            let partition_name = || {
                 format!(
                     "{}-{}",
                     cx.world.names().topic(appended.partition.topic),
                     appended.partition.index
                 )
             };
-            let message = (appended.error == ErrorCode::InvalidRecord).then(|| key_is_required(name()).into());
+            let message =
+                (appended.error == ErrorCode::InvalidRecord).then(|| key_is_required(partition_name()).into());
             let error = BatchIndexAndErrorMessage::default().with_batch_index_error_message(message);
             result.record_errors = record_errors
                 .map(|(_, index)| error.clone().with_batch_index(index.cast_signed()))
@@ -109,6 +113,7 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
         }
         Ok(response.with_throttle_time_ms(produced.throttle_ms.try_into().unwrap_or(i32::MAX)))
     });
+    // With acks=0 no response can carry an error, so the connection is closed instead.
     if acks == Some(Acks::None) {
         call.then_close = last_refusal.map(|why| format!("a write with acks=0 has failed: {why}"));
     }

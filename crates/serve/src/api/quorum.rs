@@ -16,6 +16,7 @@ pub(super) fn describe(request: DescribeQuorumRequest, _: &mut Context) -> Trans
         if let Err(error) = cx.authorize(AdminApi::DescribeMetadataQuorum, "") {
             return Ok(response.with_error_code(error as i16));
         }
+        // The metadata partition is described only if the request names no other partition.
         let is_alone = matches!(&request.topics[..], [only] if only.partitions.len() == 1);
         let topics = request.topics.into_iter().map(|topic| {
             let partitions = topic.partitions.iter().map(|own| {
@@ -34,6 +35,7 @@ pub(super) fn describe(request: DescribeQuorumRequest, _: &mut Context) -> Trans
     })
 }
 
+/// Describes the replicas of the metadata log. `None` while the quorum has no leader.
 fn metadata_log(cx: &Context) -> Option<PartitionData> {
     let leader = cx.world.quorum_leader()?;
     let replicas = cx.world.quorum_replicas()?;
@@ -48,6 +50,7 @@ fn metadata_log(cx: &Context) -> Option<PartitionData> {
     let (observers, voters): (Vec<_>, Vec<_>) = replicas.iter().partition(|own| own.status == "Observer");
     Some(
         PartitionData::default()
+            // `quorum_replicas` lists the leader first.
             .with_leader_id(replicas[0].id.cast_signed().into())
             .with_leader_epoch(leader.epoch().cast_signed())
             .with_high_watermark(leader.high_watermark().cast_signed())

@@ -85,10 +85,11 @@ fn matching(
     let resources = image.configs.all().chunk_by(|a, b| a.resource == b.resource);
     let entries = resources.filter_map(|configs| {
         let entity = entities(&configs[0].resource)?;
-        let fits = filters.iter().all(|filter| {
+        let matches_filters = filters.iter().all(|filter| {
             let own = entity.iter().find(|own| own.entity_type == filter.entity_type);
             own.is_some_and(|own| filter.match_type == ANY || own.entity_name == filter._match)
         });
+        // A user's SCRAM password is a config of the same resource, but no quota.
         let quotas = configs.iter().filter(|config| !config.name.starts_with("SCRAM"));
         let values = Vec::from_iter(quotas.filter_map(|config| {
             let value = described::ValueData::default().with_key(text(&config.name));
@@ -96,7 +97,7 @@ fn matching(
         }));
         // A strict request excludes entities that have a type without a filter.
         let has_allowed_types = !request.strict || entity.len() == filters.len();
-        if !fits || !has_allowed_types || values.is_empty() {
+        if !matches_filters || !has_allowed_types || values.is_empty() {
             return None;
         }
         Some(described::EntryData::default().with_entity(entity).with_values(values))
@@ -125,6 +126,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
         entry.entity.iter().map(|own| own.entity_type.as_str()),
         ErrorCode::InvalidRequest,
     )?;
+    // Build the resource name, such as `users/a/clients/b`. The default entity gets an empty name.
     let mut parts = Vec::new();
     for (kind, in_resource) in TYPES {
         let own = entry.entity.iter().find(|own| own.entity_type == *kind);
@@ -172,10 +174,12 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
     })
 }
 
+/// Validates each entry of the request, forwards the valid ones to the controller, and responds with a result for each.
 pub(super) fn alter(
     mut request: AlterClientQuotasRequest,
     cx: &mut Context,
 ) -> TranslatedRequest<AlterClientQuotasResponse> {
+    // Kafka reads these lists into maps, so the last item with each key wins. A repeated entity is also an error.
     for entry in &mut request.entries {
         keep_last(&mut entry.entity, |own| own.entity_type.clone());
     }

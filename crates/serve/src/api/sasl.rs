@@ -8,7 +8,10 @@ use kafka_protocol::messages::{
 };
 use partitura_engine::base::{ErrorCode, Micros};
 
+/// Handles SaslHandshake: begins an exchange with the requested mechanism. The response lists the supported mechanisms,
+/// unless no handshake is allowed now.
 pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> TranslatedRequest<SaslHandshakeResponse> {
+    // After a handshake of version 0, the SASL tokens arrive without a Kafka request header.
     let begun = match cx.users.must_authenticate() {
         true => cx.state.authentication.begin(&request.mechanism, cx.version == 0),
         false => Err(ErrorCode::IllegalSaslState),
@@ -36,6 +39,7 @@ fn step(message: &[u8], cx: &mut Context) -> Result<String, String> {
     cx.state.authentication.step(message, cx.users, ends_us)
 }
 
+/// Handles SaslAuthenticate, one step of the exchange. Only the response to the last step has the session lifetime.
 pub(super) fn authenticate(
     request: SaslAuthenticateRequest,
     cx: &mut Context,

@@ -22,6 +22,8 @@ const MAX_ITERATIONS: u32 = 16_384;
 const MAX_USERS: usize = 1_000;
 const LONGEST: usize = 1_000;
 
+/// Lists the mechanisms and iterations of the named users, or of all if none is named. The server holds the credentials
+/// itself, so it needs no request to the simulated broker.
 pub(super) fn describe(
     request: DescribeUserScramCredentialsRequest,
     _: &mut Context,
@@ -68,11 +70,14 @@ pub(super) fn describe(
 /// A change to a SCRAM credential: the code of the mechanism, and the new credential or `None` to delete it.
 type Change<'r> = (i8, Option<&'r ScramCredentialUpsertion>);
 
+/// Adds, replaces or deletes credentials, and responds with a result for each user. The server holds the credentials
+/// itself, so it needs no request to the simulated broker.
 pub(super) fn alter(
     request: AlterUserScramCredentialsRequest,
     _: &mut Context,
 ) -> TranslatedRequest<AlterUserScramCredentialsResponse> {
     TranslatedRequest::new([], move |_, cx| {
+        // A change is a mechanism with its new credential, or with `None` to delete it.
         let deletions = request.deletions.iter().map(|one| (&one.name, (one.mechanism, None)));
         let upsertions = (request.upsertions.iter()).map(|one| (&one.name, (one.mechanism, Some(one))));
         let mut by_user: BTreeMap<&str, Vec<Change>> = BTreeMap::new();

@@ -22,6 +22,7 @@ pub(super) fn fetch(request: ShareFetchRequest, cx: &mut Context) -> TranslatedR
     exchange(&request, true, cx, |response| response)
 }
 
+/// Translates a ShareAcknowledge, by converting it to a ShareFetch and the response back.
 pub(super) fn acknowledge(
     request: ShareAcknowledgeRequest,
     cx: &mut Context,
@@ -47,7 +48,8 @@ pub(super) fn acknowledge(
         .with_member_id(request.member_id)
         .with_share_session_epoch(request.share_session_epoch)
         .with_topics(topics.collect());
-    exchange(&as_fetch, false, cx, |response| {
+    let is_fetch = false;
+    exchange(&as_fetch, is_fetch, cx, |response| {
         let topics = response.responses.into_iter().map(|topic| {
             let partitions = topic.partitions.iter().map(|own| {
                 let mut data = acknowledged::PartitionData::default();
@@ -99,6 +101,7 @@ fn exchange<R: 'static>(
         }
         let lock_us = cx.world.share_group_config(&group).record_lock_duration_us;
         let mut response = ShareFetchResponse::default().with_acquisition_lock_timeout_ms((lock_us / 1_000) as i32);
+        // The results are sorted by topic, so the partitions of one topic follow each other.
         for ((topic, index), mut data) in results {
             (data.current_leader.leader_id, data.current_leader.leader_epoch) = NO_LEADER;
             let data = data.with_partition_index(index);
@@ -116,7 +119,7 @@ fn exchange<R: 'static>(
 }
 
 /// Validates a ShareFetch and advances its share session. Returns the request for the broker, and the partition results
-/// known so far.
+/// known so far. `is_fetch` is false for a ShareAcknowledge in the form of a ShareFetch.
 fn for_broker(
     request: &ShareFetchRequest,
     is_fetch: bool,
@@ -136,6 +139,7 @@ fn for_broker(
 
     let member = member(group, id);
     let epoch = request.share_session_epoch;
+    // Only a fetch can open a session, and a new session has nothing to acknowledge.
     match epoch {
         INITIAL_EPOCH if !is_fetch => return Err(ResponseError::InvalidShareSessionEpoch),
         INITIAL_EPOCH if listed.values().any(|own| !own.is_empty()) => return Err(ResponseError::InvalidRequest),
@@ -152,6 +156,8 @@ fn for_broker(
 
     let mut results: BTreeMap<Key, PartitionData> = listed.keys().map(|key| (*key, PartitionData::default())).collect();
     let mut partitions = Vec::new();
+    // Adds a partition to the request, and with `fetch` reads from it. An unknown partition is left out, and invalid
+    // acknowledgements are dropped. Both get their error here.
     let mut add = |key: Key, batches: &[&AcknowledgementBatch], fetch: bool| {
         let partition = find(key, cx);
         let acknowledgements = acknowledgements(batches);
@@ -235,8 +241,10 @@ fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::Ackno
     Ok(all)
 }
 
+/// Copies the broker's result for one partition into `data`, with the records in Kafka's binary format.
 fn fill(data: &mut PartitionData, fetched: &SharePartitionResponse, cx: &mut Context) -> Result<(), String> {
     data.error_code = fetched.error as i16;
+    // Keep the error of acknowledgements that were found invalid before the request reached the broker.
     if data.acknowledge_error_code == 0 {
         data.acknowledge_error_code = fetched.acknowledge_error as i16;
     }

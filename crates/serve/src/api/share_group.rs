@@ -82,6 +82,7 @@ pub(super) fn describe(
     TranslatedRequest::new(describing(&request.group_ids), move |mut responses, cx| {
         let mut response = ShareGroupDescribeResponse::default();
         for id in request.group_ids {
+            // This fails unless the group is a share group, and the client may describe all its assigned topics.
             let described = match visible(next!(responses, DescribeGroups), &id, "share", cx) {
                 Err((error, message)) => DescribedGroup::default()
                     .with_error_code(error as i16)

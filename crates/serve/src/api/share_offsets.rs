@@ -54,6 +54,7 @@ fn start_offsets(
     let states = cx.world.share_states();
     let topics: Vec<(TopicName, Vec<i32>)> = match wanted.topics {
         Some(named) => named.into_iter().map(|own| (own.topic_name, own.partitions)).collect(),
+        // Without a list, describe all topics of the group that the client may see.
         None => (by_topic(&Vec::from_iter(states.partitions_of(&group))).into_iter())
             .filter(|(id, _)| allowed_topic(AdminApi::DescribeTopics, &cx.topic_name(*id), cx) == Ok(*id))
             .map(|(id, indexes)| (cx.topic_name(id), indexes))
@@ -88,14 +89,15 @@ pub(super) fn alter(
     for own in request.topics {
         let topic = allowed_topic(AdminApi::AlterOffsetsOfTopic, &own.topic_name, cx);
         let partitions = own.partitions.iter().map(|own| {
-            let done = topic.and_then(|topic| match cx.partition(Some(topic), own.partition_index) {
+            let change = topic.and_then(|topic| match cx.partition(Some(topic), own.partition_index) {
                 UNKNOWN => Err(ErrorCode::UnknownTopicOrPartition),
+                // A negative offset becomes `None`, which deletes the state of the partition.
                 partition => Ok((partition, own.start_offset.try_into().ok())),
             });
-            offsets.extend(done);
+            offsets.extend(change);
             AlterShareGroupOffsetsResponsePartition::default()
                 .with_partition_index(own.partition_index)
-                .with_error_code(code(&done))
+                .with_error_code(code(&change))
         });
         results.push(
             AlterShareGroupOffsetsResponseTopic::default()
@@ -128,6 +130,7 @@ pub(super) fn delete(
         match allowed_topic(AdminApi::AlterOffsetsOfTopic, &own.topic_name, cx).map(|id| (id, stored.remove(&id))) {
             Ok((id, Some(indexes))) => {
                 result.topic_id = cx.uuid(id);
+                // An offset of `None` deletes the state of the partition.
                 offsets.extend(indexes.into_iter().map(|index| (cx.partition(Some(id), index), None)));
             }
             Ok((_, None)) => {

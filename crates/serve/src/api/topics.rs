@@ -53,13 +53,13 @@ const NAME_TWICE: &str = "Duplicate topic name.";
 /// Validates a requested topic, and returns the request that creates it. A count of -1 asks for the default.
 fn creation(topic: &mut WantedTopic, cx: &Context) -> AdminChange {
     let misplaced = |message: &str| Err(refusal(ResponseError::InvalidReplicaAssignment, message));
-    if let Some(index) = keep_last(&mut topic.assignments, |own| own.partition_index).first() {
+    if let Some(index) = keep_last(&mut topic.assignments, |assignment| assignment.partition_index).first() {
         return misplaced(&format!(
             "Found multiple manual partition assignments for partition {index}"
         ));
     }
-    topic.assignments.sort_by_key(|own| own.partition_index);
-    if (topic.assignments.iter().zip(0..)).any(|(own, position)| own.partition_index != position) {
+    topic.assignments.sort_by_key(|assignment| assignment.partition_index);
+    if (topic.assignments.iter().zip(0..)).any(|(assignment, position)| assignment.partition_index != position) {
         return misplaced("partitions should be a consecutive 0-based integer sequence");
     }
     keep_last(&mut topic.configs, |config| config.name.clone());
@@ -187,6 +187,7 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Translat
         results.push(result.with_topic_id(id.map_or(topic.topic_id, |id| cx.uuid(id))));
         deletions.push(deletion);
     }
+    // DeleteTopics has no `validate_only`.
     forward_all(deletions, false, move |outcomes, _| {
         for (result, outcome) in results.iter_mut().zip(outcomes) {
             (result.error_code, result.error_message) = outcome;
@@ -205,7 +206,8 @@ pub(super) fn create_partitions(
             return Err(invalid(NAME_TWICE));
         }
         check_timeout(request.timeout_ms)?;
-        // The controller would treat an empty list of assignments as absent, so validate it here.
+        // The controller would treat an empty list of assignments as absent, so validate it here. The request of a
+        // client without permission is forwarded, and refused for that.
         if topic.assignments.as_ref().is_some_and(Vec::is_empty)
             && cx.authorize(AdminApi::CreatePartitions, &topic.name).is_ok()
         {
@@ -216,7 +218,7 @@ pub(super) fn create_partitions(
         Ok(ForwardedRequest::CreatePartitions {
             topic: shared(&topic.name),
             count: topic.count.clamp(0, u16::MAX.into()) as u16,
-            replicas: lists.map(|own| cx.brokers(&own.broker_ids)).collect(),
+            replicas: lists.map(|assignment| cx.brokers(&assignment.broker_ids)).collect(),
         })
     });
     forward_all(Vec::from_iter(changes), request.validate_only, move |outcomes, _| {
@@ -239,25 +241,25 @@ pub(super) fn delete_records(
     cx: &mut Context,
 ) -> TranslatedRequest<DeleteRecordsResponse> {
     let lists = request.topics.iter_mut().map(|own| (&own.name, &mut own.partitions));
-    keep_last_of_all(lists, |own| own.partition_index);
+    keep_last_of_all(lists, |wanted| wanted.partition_index);
     let all = request
         .topics
         .iter()
-        .flat_map(|topic| topic.partitions.iter().map(move |own| (topic, own)));
-    let deletions = all.map(|(topic, own)| {
+        .flat_map(|topic| topic.partitions.iter().map(move |wanted| (topic, wanted)));
+    let deletions = all.map(|(topic, wanted)| {
         // The offset -1 stands for the high watermark.
-        let before = (own.offset != -1).then_some(own.offset.cast_unsigned());
-        ExternalRequest::DeleteRecords((cx.partition(cx.topic(&topic.name), own.partition_index), before))
+        let before = (wanted.offset != -1).then_some(wanted.offset.cast_unsigned());
+        ExternalRequest::DeleteRecords((cx.partition(cx.topic(&topic.name), wanted.partition_index), before))
     });
     TranslatedRequest::new(Vec::from_iter(deletions), move |mut responses, _| {
         let mut response = DeleteRecordsResponse::default();
         for topic in request.topics {
             let mut result = DeleteRecordsTopicResult::default().with_name(topic.name);
-            for own in topic.partitions {
+            for wanted in topic.partitions {
                 let start = next!(responses, DeleteRecords);
                 result.partitions.push(
                     DeleteRecordsPartitionResult::default()
-                        .with_partition_index(own.partition_index)
+                        .with_partition_index(wanted.partition_index)
                         .with_error_code(code(&start))
                         .with_low_watermark(start.map_or(-1, u64::cast_signed)),
                 );
@@ -270,6 +272,7 @@ pub(super) fn delete_records(
 
 pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> TranslatedRequest<ElectLeadersResponse> {
     let is_for_all = request.topic_partitions.is_none();
+    // Type 0 is a preferred election, and type 1 an unclean one.
     let unclean = request.election_type == 1;
     let topics: Vec<(TopicName, Vec<i32>)> = match request.topic_partitions {
         Some(topics) => topics.into_iter().map(|own| (own.topic, own.partitions)).collect(),
@@ -290,6 +293,7 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> T
             .clone()
             .map(|()| ForwardedRequest::ElectLeader { partition, unclean })
     };
+    // This request has no `validate_only`.
     forward_all(
         Vec::from_iter(partitions.map(election)),
         false,
@@ -331,28 +335,30 @@ pub(super) fn reassign(
     let all = request
         .topics
         .iter()
-        .flat_map(|topic| topic.partitions.iter().map(move |own| (topic, own)));
-    let moves = all.map(|(topic, own)| {
+        .flat_map(|topic| topic.partitions.iter().map(move |wanted| (topic, wanted)));
+    let moves = all.map(|(topic, wanted)| {
         check_timeout(request.timeout_ms).map(|()| ForwardedRequest::Reassign {
-            partition: cx.partition(cx.topic(&topic.name), own.partition_index),
-            replicas: own.replicas.as_deref().map(|ids| cx.brokers(ids)),
+            partition: cx.partition(cx.topic(&topic.name), wanted.partition_index),
+            replicas: wanted.replicas.as_deref().map(|ids| cx.brokers(ids)),
             allows_other_factor: request.allow_replication_factor_change,
         })
     });
+    // This request has no `validate_only`.
     forward_all(Vec::from_iter(moves), false, move |mut outcomes, cx| {
         let mut response = AlterPartitionReassignmentsResponse::default()
             .with_allow_replication_factor_change(request.allow_replication_factor_change);
         (response.error_code, response.error_message) = check_timeout(request.timeout_ms).err().unwrap_or_default();
+        // The permission is on the cluster, so it needs no resource name.
         if let Err(error) = cx.authorize(AdminApi::AlterPartitionReassignments, "") {
             response.error_code = error as i16;
             response.error_message = Some(missing_permission_message("ALTER").into());
         }
         for topic in request.topics {
             let mut result = ReassignableTopicResponse::default().with_name(topic.name);
-            for (own, (error, message)) in topic.partitions.into_iter().zip(&mut outcomes) {
+            for (wanted, (error, message)) in topic.partitions.into_iter().zip(&mut outcomes) {
                 result.partitions.push(
                     ReassignablePartitionResponse::default()
-                        .with_partition_index(own.partition_index)
+                        .with_partition_index(wanted.partition_index)
                         .with_error_code(error)
                         .with_error_message(message),
                 );

@@ -50,6 +50,8 @@ fn numbers(error: ErrorCode, producer_id: u64, epoch: u16) -> (ProducerId, i16) 
     }
 }
 
+/// Handles InitProducerId, for an idempotent or a transactional producer. A client knows `TRANSACTION_ABORTABLE` from
+/// version 5, and `PRODUCER_FENCED` from version 4.
 pub(super) fn init_producer_id(
     request: InitProducerIdRequest,
     cx: &mut Context,
@@ -71,6 +73,7 @@ pub(super) fn init_producer_id(
             Ok(answer(reply.error, reply.producer_id, reply.epoch, cx))
         });
     };
+    // -1 does not convert, so this is `None` for a producer that has no id yet.
     let current = request
         .producer_id
         .0
@@ -104,11 +107,12 @@ pub(super) fn add_partitions(
             .iter()
             .map(|index| cx.partition(cx.topic(&topic.name), *index))
     }));
+    let bumps_epoch = false;
     let producer = producer(
         &request.v3_and_below_transactional_id,
         request.v3_and_below_producer_id,
         request.v3_and_below_producer_epoch,
-        false,
+        bumps_epoch,
     );
     let are_known = !partitions.contains(&UNKNOWN) && !topics.iter().any(|topic| is_internal_topic(&topic.name));
     let add = wire::AddPartitionsRequest {
@@ -120,6 +124,7 @@ pub(super) fn add_partitions(
         are_known.then_some(ExternalRequest::AddPartitionsToTxn(add)),
         move |mut responses, cx| {
             let error = if are_known {
+                // No client gets `TRANSACTION_ABORTABLE` here. It knows `PRODUCER_FENCED` from version 2.
                 compatible_error_code(next!(responses, AddPartitionsToTxn), false, cx.version >= 2)
             } else {
                 ResponseError::OperationNotAttempted.code()
@@ -127,6 +132,7 @@ pub(super) fn add_partitions(
             let mut ids = partitions.into_iter();
             let topics = topics.into_iter().map(|topic| {
                 let results = topic.partitions.iter().zip(&mut ids).map(|(index, id)| {
+                    // Only the partitions at fault get the error. The others were not attempted.
                     let error = if is_internal_topic(&topic.name) {
                         ErrorCode::TopicAuthorizationFailed as i16
                     } else if id == UNKNOWN {
@@ -149,6 +155,7 @@ pub(super) fn add_partitions(
     )
 }
 
+/// Handles AddOffsetsToTxn. A client knows `TRANSACTION_ABORTABLE` from version 4, and `PRODUCER_FENCED` from 2.
 pub(super) fn add_offsets(
     request: AddOffsetsToTxnRequest,
     _: &mut Context,
@@ -160,8 +167,9 @@ pub(super) fn add_offsets(
         group_id,
         ..
     } = request;
+    let bumps_epoch = false;
     let add = wire::AddOffsetsRequest {
-        producer: producer(&transactional_id, producer_id, producer_epoch, false),
+        producer: producer(&transactional_id, producer_id, producer_epoch, bumps_epoch),
         group: shared(&group_id),
     };
     TranslatedRequest::new([ExternalRequest::AddOffsetsToTxn(add)], |mut responses, cx| {
@@ -175,6 +183,8 @@ pub(super) fn add_offsets(
     })
 }
 
+/// Handles TxnOffsetCommit. An offset with an unknown partition or oversized metadata gets its error at once. The
+/// others get the coordinator's.
 pub(super) fn commit_offsets(
     request: TxnOffsetCommitRequest,
     cx: &mut Context,
@@ -226,6 +236,7 @@ pub(super) fn commit_offsets(
                 error = match next!(responses, TxnOffsetCommit) {
                     // A producer does not know the errors of KIP-848.
                     ErrorCode::StaleMemberEpoch => ErrorCode::IllegalGeneration as i16,
+                    // A client knows `TRANSACTION_ABORTABLE` from version 4, and never gets `PRODUCER_FENCED` here.
                     error => compatible_error_code(error, cx.version >= 4, false),
                 };
             }
@@ -239,6 +250,7 @@ pub(super) fn commit_offsets(
     })
 }
 
+/// Handles EndTxn. A client knows `TRANSACTION_ABORTABLE` from version 4, and `PRODUCER_FENCED` from version 2.
 pub(super) fn end(request: EndTxnRequest, cx: &mut Context) -> TranslatedRequest<EndTxnResponse> {
     let EndTxnRequest {
         transactional_id,

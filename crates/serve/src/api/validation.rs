@@ -46,6 +46,7 @@ pub(super) fn forward_all<R>(
 ) -> TranslatedRequest<R> {
     let mut requests = Vec::new();
     let send = |change: AdminChange| change.map(|change| requests.push(forwarded(change, validate_only)));
+    // Each entry is `Ok(())` if the change was forwarded and takes the next response, or else has its rejection.
     let sent = Vec::from_iter(changes.into_iter().map(send));
     TranslatedRequest::new(requests, move |mut responses, cx| {
         let outcomes = sent

@@ -132,6 +132,8 @@ fn leader(partition: PartitionId, world: &World) -> Result<&Replica, String> {
     leader.ok_or_else(|| format!("{} has no leader that runs", name(partition, world)))
 }
 
+/// Checks that the group has committed past every readable record of `topic`, or without one of all partitions that it
+/// is assigned or has committed. The error says what is still missing.
 fn no_lag(group: &str, topic: Option<&str>, world: &World) -> Result<(), String> {
     let group = find_group(group, world)?;
     let consumed = || {

@@ -55,6 +55,7 @@ impl JournalFile {
         }
     }
 
+    /// Appends the buffer to the file. A write error ends the recording, and is kept as the reason.
     pub(crate) fn flush(&mut self) {
         if self.buffer.is_empty() {
             return;

@@ -111,6 +111,7 @@ impl Gateway {
             outgoing: Vec::new(),
             next_digest_us: 0,
         };
+        // The world collects output for real clients only from the first call on.
         gateway.world.take_output();
         gateway.advance_to(ready_us);
         Ok(gateway)
@@ -143,6 +144,7 @@ impl Gateway {
             storage.limits,
         )?;
         let verdict = self.finish();
+        // The sockets of the old run have yet to get their last messages, so the new gateway sends them.
         let closed = self.take_outgoing();
         *self = new.with_users(users);
         self.outgoing = closed;
@@ -197,7 +199,7 @@ impl Gateway {
             users: &mut self.users,
             errors: &mut self.errors,
             state: &mut connection.state,
-            version: 0,
+            version: 0, // `translate` reads the API version from the request header.
         };
         let translated = match api::translate(frame, &mut context) {
             Ok(translated) => translated,
@@ -206,8 +208,10 @@ impl Gateway {
 
         let broker = connection.state.endpoint.broker;
         let client_id = connection.state.client_id.clone();
+        // The simulation learns of a connection only with its first request, which carries the `client.id`.
         let is_first = !std::mem::replace(&mut connection.is_in_world, true);
         let authentication = &mut connection.state.authentication;
+        // This is `Some` if a SASL exchange has just ended, with its user if there is one.
         let authenticated = authentication
             .take_unreported_result()
             .then(|| authentication.user().cloned());
@@ -234,6 +238,7 @@ impl Gateway {
         if let Some(user) = authenticated {
             self.inject(ExternalInput::Authenticated(socket, user));
         }
+        // `injected` is an error with which a test wants this request to fail.
         match translated.injected {
             Some(error) => self.inject(ExternalInput::Failing(socket, translated.requests, error)),
             None => (translated.requests.into_iter())
@@ -283,10 +288,13 @@ impl Gateway {
         }
         read_action(action, &self.world).map_err(ActionError::Invalid)?;
         let not_done = |world: &World| world.refused_requests() + world.actions_without_effect();
+        // Handle what is already due first, so that only this action can change the number.
         self.world.run_until(self.world.now());
         let before = not_done(&self.world);
+        // This writes the action to the journal, and performs it.
         self.record(JournalInput::Action(action.to_owned()));
-        // `last_not_done` may be left over from an earlier action, so it counts only if the number has grown.
+        // `last_not_done` may be left over from an earlier action, so it counts only if the number has grown. With
+        // `is_stored` the action has still changed something, such as a config that is stored but not simulated.
         if not_done(&self.world) > before
             && let Some(last) = self.world.last_not_done()
             && !last.is_stored
@@ -369,6 +377,8 @@ impl Gateway {
         }
     }
 
+    /// Takes a response of the simulated broker. One request frame can become several simulated requests, so the
+    /// response frame is built and queued only with the last of their responses.
     fn on_response(&mut self, socket: SocketId, body: ResponseBody) {
         let Some(connection) = self.connections.get_mut(&socket) else {
             return;
@@ -382,7 +392,7 @@ impl Gateway {
             users: &mut self.users,
             errors: &mut self.errors,
             state: &mut connection.state,
-            version: 0,
+            version: 0, // `answer` restores the API version of its request.
         };
         match answer(responses.into_iter(), &mut context) {
             Ok(frame) => self.outgoing.push((socket, Outgoing::Response(frame))),

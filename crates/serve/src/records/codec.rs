@@ -29,6 +29,8 @@ pub(super) fn unpack(codec: Codec, packed: &[u8], max_bytes: usize) -> Result<Co
                 read(frame, max_bytes, &mut plain)?;
             }
         }
+        // snappy-java writes its magic bytes, two 4-byte versions, and then blocks that each begin with their length.
+        // Other clients send one raw block.
         Codec::Snappy => match packed.strip_prefix(XERIAL_MAGIC).and_then(|rest| rest.get(8..)) {
             None => snappy_block(packed, max_bytes, &mut plain)?,
             Some(mut blocks) => {

@@ -101,6 +101,7 @@ impl DecompressionBudget {
         })
     }
 
+    /// Decodes the records in the decompressed bytes `plain`, and charges their number to the budget.
     fn records(&mut self, header: &BatchHeader, mut plain: &[u8]) -> Result<Vec<ExternalRecord>, BatchRefusal> {
         if header.records < 1 || header.last_offset_delta != header.records - 1 {
             return Err(BatchRefusal::invalid(
@@ -109,12 +110,14 @@ impl DecompressionBudget {
         }
         let count = header.records as usize;
         self.records = self.records.checked_sub(count).ok_or_else(BatchRefusal::too_large)?;
+        // The count comes from the client, so the size of the data limits the allocation.
         let mut records = Vec::with_capacity(count.min(plain.len()));
         for index in 0..count {
             let record = RecordBytes::take(&mut plain).filter(|record| record.offset_delta == index as i64);
             let record =
                 record.ok_or_else(|| BatchRefusal::invalid(&format!("Record {index} of the batch is damaged.")))?;
             let bare = ExternalRecord::new(record.key, record.value, record.timestamp_delta_ms);
+            // Leave out the headers that differ between attempts to send the same record, such as trace ids.
             let headers = record.headers().filter(|(name, _)| !HEADERS_OF_ATTEMPT.contains(name));
             records.push(headers.fold(bare, |external, (name, value)| external.with_header(name, value)));
         }

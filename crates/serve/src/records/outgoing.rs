@@ -44,6 +44,7 @@ fn damaged() -> String {
 fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchHeader, Vec<u8>), String> {
     let mut stored = payloads.load(id).map_err(|error| format!("{}: {error}", damaged()))?;
     let (mut header, packed) = BatchHeader::read(&stored).map_err(|_| damaged())?;
+    // The batch still has a record for each of its offsets, so compaction has removed none.
     if batch.len() == batch.offsets() {
         stored.drain(..BatchHeader::BYTES);
         return Ok((header, stored));
@@ -95,6 +96,7 @@ fn simulated(
             None => headers_of(record, dictionary),
         };
 
+        // A dead letter of a real client's record takes its key and value from the stored bytes of the original.
         if let Some(source) = dead_letter.and_then(|dead_letter| dead_letter.copied_from) {
             let copy = |_: &BatchHeader, original: RecordBytes| {
                 write_record(deltas, (original.key, original.value), &headers, &mut records);

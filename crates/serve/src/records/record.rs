@@ -22,7 +22,8 @@ impl<'a> RecordBytes<'a> {
     /// Parses the first record and advances `bytes` past it. `None` if they do not begin with a valid record.
     pub(super) fn take(bytes: &mut &'a [u8]) -> Option<Self> {
         let all = *bytes;
-        let mut fields = take_bytes(bytes)??.get(1..)?; // The attributes are unused.
+        // A record can be neither truncated nor null. Its first byte, the attributes, is unused.
+        let mut fields = take_bytes(bytes)??.get(1..)?;
         let record = Self {
             whole: &all[..all.len() - bytes.len()],
             timestamp_delta_ms: take_number(&mut fields)?,
@@ -31,6 +32,7 @@ impl<'a> RecordBytes<'a> {
             value: take_bytes(&mut fields)?,
             headers: &[],
         };
+        // The headers are only validated here, and kept as bytes.
         let count = u32::try_from(take_number(&mut fields)?).ok()?;
         let headers = fields;
         for _ in 0..count {
@@ -77,7 +79,7 @@ pub(super) fn write_record(
     headers: &[Header],
     out: &mut Vec<u8>,
 ) {
-    let mut fields = vec![0];
+    let mut fields = vec![0]; // The attributes, which are unused.
     fields.extend(timestamp_delta_ms.encode_var_vec());
     fields.extend(i64::from(offset_delta).encode_var_vec());
     put_bytes(key, &mut fields);
@@ -87,6 +89,7 @@ pub(super) fn write_record(
         put_bytes(Some(name), &mut fields);
         put_bytes(*value, &mut fields);
     }
+    // Like a key or a value, the whole record is prefixed with its length.
     put_bytes(Some(&fields), out);
 }
 

@@ -104,9 +104,9 @@ impl Authentication {
     pub(crate) fn step(&mut self, message: &[u8], users: &Users, ends_us: Option<Micros>) -> Result<String, String> {
         let stage = std::mem::take(&mut self.stage);
         let (stage, user, answer) = next(stage, str::from_utf8(message).unwrap_or_default(), users, ends_us)
-            .and_then(|step| match (&self.user, &step.1) {
+            .and_then(|(stage, user, answer)| match (&self.user, &user) {
                 (Some(old), Some(new)) if old != new => Err("Cannot change principals during re-authentication".into()),
-                _ => Ok(step),
+                _ => Ok((stage, user, answer)),
             })
             .inspect_err(|why| self.fail(why))?;
         self.stage = stage;

@@ -126,6 +126,7 @@ impl Challenge {
 
     /// Returns the server's last message; `None` if the client has not proved its password.
     pub(super) fn verify(&self, client_final: &str) -> Option<String> {
+        // The message is `c=<channel binding>,r=<nonce>,p=<proof>`.
         let (without_proof, proof) = client_final.rsplit_once(",p=")?;
         let nonce = without_proof.split(',').nth(1)?.strip_prefix("r=")?;
         let credential = &self.credential;
@@ -134,6 +135,7 @@ impl Challenge {
         let client_signature = credential
             .mechanism
             .sign(&credential.stored_key, auth_message.as_bytes());
+        // The proof is the client key XOR the signature, and the hash of the client key is what is stored.
         let client_key = Vec::from_iter(proof.iter().zip(&client_signature).map(|(a, b)| a ^ b));
         // Kafka allows text before the nonce, because older librdkafka repeats the client nonce.
         let is_proved = nonce.ends_with(&self.nonce)

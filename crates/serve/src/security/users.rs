@@ -29,6 +29,7 @@ impl Users {
             return Err(ServeError::InvalidInput(format!("duplicate user {name}")));
         }
         let salt = crate::random_text()?;
+        // For PLAIN, keep only an HMAC of the password, which can be verified in constant time.
         let key = hmac::Key::new(hmac::HMAC_SHA256, salt.as_bytes());
         let tag = hmac::sign(&key, password.as_bytes());
         self.plain.insert(name.to_owned(), (key, tag));

@@ -70,6 +70,8 @@ impl Cluster {
     pub(super) async fn run(mut self, mut inbox: Receiver<ClusterMessage>) -> ServeVerdict {
         let mut end_us = None;
         while end_us.is_none_or(|end_us| now_us() < end_us && !(self.sockets.is_empty() && inbox.is_empty())) {
+            // Sleep until a message comes, or until the next event is well within the lookahead: events are handled up
+            // to `LOOKAHEAD_US` ahead of the wall clock, because the runtime's timers are too coarse for them.
             let next_us = self
                 .gateway
                 .world()
@@ -79,6 +81,8 @@ impl Cluster {
             let wait = Duration::from_micros(next_us.saturating_sub(self.wall_us()).min(ROUND_US));
             let message = tokio::time::timeout(wait, inbox.recv()).await.ok().flatten();
 
+            // Catch up with the wall clock first, in limited steps, so that the message takes effect at the present
+            // time.
             let target_us = self.wall_us().min(self.gateway.world().now() + MAX_STEP_US);
             self.gateway.advance_to(target_us);
             match message {
@@ -111,10 +115,12 @@ impl Cluster {
         self.gateway.finish()
     }
 
+    /// Passes the responses of the gateway to their sockets, and closes the connections that it has ended.
     fn send(&mut self) {
         for (id, outgoing) in self.gateway.take_outgoing() {
             let Some(handle) = self.sockets.get(&id) else { continue };
             match outgoing {
+                // A request without a response still frees its place among the requests in flight.
                 Outgoing::Nothing => handle.release_permit(),
                 Outgoing::Response(frame) => {
                     if let Err(why) = handle.send(frame) {
@@ -132,6 +138,8 @@ impl Cluster {
         }
     }
 
+    /// Tells the user when writes begin or cease to be refused at a resource limit. Once in each `ROUND_US`, also
+    /// measures the memory and renews the allowance of notices.
     fn check_limits(&mut self) {
         if self.gateway.refusal() != self.told_refusal.as_deref() {
             self.told_refusal = self.gateway.refusal().map(str::to_owned);

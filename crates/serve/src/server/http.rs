@@ -71,6 +71,7 @@ pub(super) fn router(control: Control, visitors: ApiAccess, page: Option<PathBuf
         .route("/api/actions", post(act))
         .route("/api/errors", post(inject_error))
         .route("/api/reset", post(reset))
+        // A layer covers only the routes above it. So only the requests that change the cluster need the token.
         .route_layer(middleware::from_fn_with_state(api.clone(), only_with_token))
         .route("/api/wait", post(wait))
         .route("/api/status", get(status))
@@ -180,6 +181,7 @@ async fn reset(State(api): State<Arc<Api>>) -> Response {
     or_ended(verdict.map(|verdict| or_failure(StatusCode::INTERNAL_SERVER_ERROR, verdict)))
 }
 
+/// Responds once a condition holds. The body is the condition as JSON, with an optional `timeout_ms`.
 async fn wait(State(api): State<Arc<Api>>, body: String) -> Response {
     let asked = read(&body).and_then(|mut fields: Map<String, Value>| {
         let limit_ms = fields.remove("timeout_ms").map_or(Some(WAIT_MS), |ms| ms.as_u64());
@@ -215,6 +217,7 @@ struct Position {
     from: u64,
 }
 
+/// Returns a chunk of the journal, starting at the byte `from`.
 async fn journal(State(api): State<Arc<Api>>, Query(Position { from }): Query<Position>) -> Response {
     let answer = move |gateway: &mut Gateway, _: &Ports| {
         let bytes = match gateway.journal(from, JOURNAL_BYTES) {
@@ -229,6 +232,7 @@ async fn journal(State(api): State<Arc<Api>>, Query(Position { from }): Query<Po
         let world = gateway.world();
         let journal = &gateway.storage.journal;
         let mut headers = HeaderMap::new();
+        // The start time serves as the id of the run, so that the page notices a restart.
         headers.insert("partitura-run", world.setup().start_ms.into());
         if let Some(why) = journal.ended().and_then(|why| why.parse().ok()) {
             headers.insert("partitura-journal-ended", why);

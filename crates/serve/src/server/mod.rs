@@ -147,10 +147,13 @@ struct Server {
 }
 
 impl Server {
+    /// Creates the cluster, opens the ports of its brokers, and starts the HTTP API.
     async fn open(mut options: ServeOptions) -> Result<Self, ServeError> {
         if options.users.must_authenticate() {
             scenario::with_authorizer(&mut options.scenario)?;
         }
+        // A generated certificate is valid for these names, and comes with a temporary file that holds its certificate
+        // authority.
         let names = ["localhost", "127.0.0.1", "::1", &options.host.to_string()].map(str::to_owned);
         let names = names.into_iter().chain(options.advertised_host.clone()).collect();
         let (tls, authority) = options
@@ -177,6 +180,7 @@ impl Server {
             .port();
         let access = api_access::ApiAccess::new(options.advertised_host, options.token)?;
         let url = format!("http://{}", ports.address(http_port));
+        // A page on another machine needs the token, so the link carries it.
         let token = if options.host.is_loopback() {
             String::new()
         } else {
@@ -197,6 +201,7 @@ impl Server {
             control,
             cluster: Cluster::new(gateway, ports),
             inbox,
+            // The file is deleted when this is dropped.
             _authority: authority,
         })
     }
@@ -211,6 +216,7 @@ impl Server {
     }
 }
 
+/// Starts the command under test, if there is one, with the cluster's addresses in its environment.
 fn start(command: &[OsString], ready: &ServerAddresses) -> Result<Option<Child>, ServeError> {
     let Some((program, arguments)) = command.split_first() else {
         return Ok(None);
@@ -228,6 +234,8 @@ fn start(command: &[OsString], ready: &ServerAddresses) -> Result<Option<Child>,
         .map_err(ServeError::io(format!("run {}", program.display())))
 }
 
+/// Waits for the command under test to exit, and returns its status. An interruption is passed on to it, and it is
+/// killed after `GRACE`. Without a command, waits for the interruption.
 async fn wait(child: Option<Child>, interrupted: impl Future<Output = Interruption>) -> Option<ExitStatus> {
     let Some(mut child) = child else {
         interrupted.await;

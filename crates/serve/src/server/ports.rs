@@ -79,7 +79,7 @@ impl Ports {
         let mut tries = if first == 0 { 100 } else { 1 };
         loop {
             if first == 0 {
-                // Stay below the range of ephemeral ports.
+                // Pick one of 600 blocks of 20 ports, enough for all brokers, below the range of ephemeral ports.
                 this.first = 20_000 + (getrandom::u32().unwrap_or(tries) % 600) as u16 * 20;
             }
             let bind = |port| {
@@ -189,6 +189,8 @@ impl Ports {
         notices
     }
 
+    /// Spawns the task that accepts the connections to `broker`. Without an advertised host, each client is given the
+    /// address that it has connected to.
     fn accept(&self, listener: TcpListener, broker: BrokerId) -> Port {
         let shared = self.shared.clone();
         let advertised = self.advertised.clone();

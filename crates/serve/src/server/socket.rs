@@ -91,19 +91,21 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
             },
         ))
         .await;
-    let why = match (with_hang_up_probe(stream), &shared.tls) {
+    let end_reason = match (with_hang_up_probe(stream), &shared.tls) {
         (Err(error), _) => Some(error.to_string()),
         (Ok((stream, probe)), None) => talk(stream, probe, id, queue, &flow, &shared).await,
         (Ok((stream, probe)), Some(tls)) => tokio::select! {
-            shaken = tls.accept(stream) => match shaken {
+            handshake = tls.accept(stream) => match handshake {
                 Ok(stream) => talk(stream, probe, id, queue, &flow, &shared).await,
+                // Only a client that sends invalid data gets a reason reported, and not one that just goes away.
                 Err(error) if error.kind() != io::ErrorKind::InvalidData => None,
                 Err(error) => Some(format!("this port speaks only TLS, and its handshake has failed: {error}")),
             },
+            // The cluster has dropped its handle during the handshake, which closes the connection.
             _ = queue.recv() => None,
         },
     };
-    _ = shared.to_cluster.send(ClusterMessage::Ended(id, why)).await;
+    _ = shared.to_cluster.send(ClusterMessage::Ended(id, end_reason)).await;
 }
 
 /// Returns the stream with a second handle to its socket. That handle detects a hang-up while the stream is not being
@@ -143,6 +145,7 @@ async fn read(
     loop {
         tokio::select! {
             biased;
+            // Each request in flight uses up a permit, which is added again once the request is answered.
             permit = flow.requests.acquire() => permit.ok()?.forget(),
             // No response can reach the client now. The cluster must learn that, so read the remaining requests without
             // waiting for permits.

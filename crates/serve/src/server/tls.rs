@@ -71,11 +71,14 @@ fn read(chain: &Path, key: &Path) -> Result<Identity, String> {
     Ok((all, key))
 }
 
+/// Generates a CA, and a certificate for `names` that it signs. Returns that certificate with its key, and the CA
+/// certificate as PEM.
 fn make(names: Vec<String>) -> Result<(Identity, String), rcgen::Error> {
     let mut authority = CertificateParams::default();
     authority
         .distinguished_name
         .push(DnType::CommonName, "Partitura test authority");
+    // A path length of 0 allows no intermediate CA.
     authority.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     authority.key_usages = vec![KeyUsagePurpose::KeyCertSign];
     let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate()?)?;

@@ -15,6 +15,8 @@ fn find_unquoted(text: &str, mut is_end: impl FnMut(&str, &str) -> bool) -> Resu
     let mut characters = text.char_indices();
     while let Some((at, next)) = characters.next() {
         match (quote, next) {
+            // A backslash escapes the next character, except in single quotes. A comment is skipped to the end of its
+            // line.
             (None | Some('"'), '\\') => _ = characters.next(),
             (None, '\'' | '"') => quote = Some(next),
             (None, '#') if text[..at].ends_with(char::is_whitespace) => _ = characters.find(|(_, next)| *next == '\n'),
@@ -63,6 +65,7 @@ fn if_program(text: &str) -> Result<Program, ShellParseError> {
     // The `;` makes an `if` right after `then` count as a keyword.
     let rest = format!(";{}", &rest["then".len()..]);
     let (chosen, other) = split_at_keyword(&rest, &["else", "elif"]).unwrap_or((&rest, ""));
+    // An `elif` becomes a nested `if` in the `else` branch.
     let on_failure = match other.strip_prefix("elif") {
         Some(further) => Some(format!("if{further}fi")),
         None => other.strip_prefix("else").map(str::to_owned),
@@ -133,6 +136,7 @@ impl Parser<'_> {
         }
         let head = self.loop_head()?;
         let body = self.until_keyword("do", "done")?;
+        // The usual `IFS=` before `read` is ignored.
         let words: Vec<&str> = head
             .iter()
             .map(String::as_str)
@@ -160,6 +164,7 @@ impl Parser<'_> {
         let text: String = self.ahead().collect();
         let condition = &text[..find_unquoted(&text, |before, rest| is_keyword(before, rest, "do"))?];
         let start = condition.trim().trim_end_matches(';').trim_end();
+        // `IFS=` may precede `read`, and the caller rejects arithmetic in `((`.
         if matches!(start, "true" | ":") || ["read ", "IFS=", "(("].iter().any(|word| start.starts_with(word)) {
             return Ok(None);
         }
@@ -173,24 +178,25 @@ impl Parser<'_> {
         Ok(Some(Program::branching(condition, branch)))
     }
 
-    /// Parses the words of a loop header, up to `do`. Returns an empty list if the header contains an operator.
+    /// Parses the words of a loop header, up to a `do` that follows a `;` or a line break. Splits unquoted variables
+    /// into words, and expands ranges. Returns an empty list if the header contains an operator.
     fn loop_head(&mut self) -> Result<Vec<String>, ShellParseError> {
         let mut words = Vec::new();
         let mut is_plain = true;
-        let mut has_ended = false;
+        let mut has_separator = false;
         loop {
             self.skip_spaces()?;
             let next = *self.rest.last().ok_or(ShellParseError::Incomplete)?;
             match next {
                 ';' | '\n' => {
-                    has_ended = true;
+                    has_separator = true;
                     self.rest.pop();
                 }
                 '|' | '&' | '<' | '>' => {
                     is_plain = false;
                     self.rest.pop();
                 }
-                _ if has_ended && self.take_keyword("do") => return Ok(if is_plain { words } else { Vec::new() }),
+                _ if has_separator && self.take_keyword("do") => return Ok(if is_plain { words } else { Vec::new() }),
                 // Besides `NAME in`, there are enough words for the caller to reject the loop, so drop the others.
                 _ if words.len() > MAX_NUMBERS + 2 => _ = self.read_words(true)?,
                 _ => words.extend(self.read_words(true)?.into_iter().flat_map(expand_range)),

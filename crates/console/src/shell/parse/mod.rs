@@ -88,6 +88,7 @@ pub(crate) fn first_pipeline(
     let list_operator = loop {
         parser.skip_spaces()?;
         parser.refuse_process_substitution()?;
+        // The `<` of a placeholder such as `<broker-host>` is not a redirection.
         let is_placeholder = parser.placeholder_length().is_some();
         match OPERATORS
             .into_iter()
@@ -95,6 +96,7 @@ pub(crate) fn first_pipeline(
         {
             Some("&&") => break ListOperator::IfSuccess,
             Some("||") => break ListOperator::IfFailure,
+            // A line break after `|` continues the pipeline.
             Some("\n") if stage.is_empty() && !stages.is_empty() => {}
             Some(";" | "\n") => break ListOperator::Always,
             Some("#") => while parser.rest.pop_if(|next| *next != '\n').is_some() {},
@@ -111,6 +113,7 @@ pub(crate) fn first_pipeline(
             Some("2>") if parser.take("&1") => stage.errors_to = Some("&1".to_owned()),
             Some("2>" | "2>>") => stage.errors_to = Some(parser.one_word()?),
             Some(">&2" | "1>&2") => {}
+            // The flag beside the file says whether to append.
             Some("&>") => {
                 stage.to = Some((parser.one_word()?, false));
                 stage.errors_to = Some("&1".to_owned());
@@ -166,6 +169,7 @@ impl Parser<'_> {
         let is_space = |next: &char| *next != '\n' && next.is_whitespace();
         loop {
             while self.rest.pop_if(|next| is_space(next)).is_some() {}
+            // `rest` is reversed, so its last character is the next one.
             let Some(mark @ ('\\' | '^' | '`')) = self.rest.last().copied() else {
                 return Ok(());
             };
@@ -200,6 +204,7 @@ impl Parser<'_> {
 
     /// Reads the next word, expands it, and adds the resulting words to `stage`.
     fn add_words_to(&mut self, stage: &mut Stage) -> Result<(), ShellParseError> {
+        // The start of the word as it is written, before expansion. Only its beginning matters.
         let raw: String = self
             .ahead()
             .take_while(|next| !next.is_whitespace())
@@ -209,15 +214,16 @@ impl Parser<'_> {
         // The value of an assignment is not split at spaces.
         let mut words = self.read_words(!is_assignment)?;
 
-        // The variable is unset because a tutorial set it on an earlier page. Any host name works here.
+        // A bootstrap address such as `$BROKERS` is empty if the variable is unset, as when a tutorial has set it on an
+        // earlier page. Any host name works here, so the variable's name stands in for it.
         let follows_option = matches!(
             stage.words.last().map(String::as_str),
             Some("--bootstrap-server" | "-b")
         );
-        let with_value = ["--bootstrap-server=", "bootstrap.servers="]
+        let option_prefix = ["--bootstrap-server=", "bootstrap.servers="]
             .into_iter()
             .find(|start| raw.starts_with(start));
-        if let Some(start) = with_value.or(follows_option.then_some(""))
+        if let Some(start) = option_prefix.or(follows_option.then_some(""))
             && words.iter().all(|word| word.ends_with([':', '=']) || word.is_empty())
             && let Some(name) = self.unset.drain(..).next()
         {
@@ -230,6 +236,7 @@ impl Parser<'_> {
 
     /// Takes the lines of a here-document out of the text. They begin after the line of the command.
     fn here_document(&mut self) -> Result<String, ShellParseError> {
+        // `<<-` is treated like `<<`.
         self.take("-");
         self.skip_spaces()?;
         // A quoted delimiter turns off the expansion of variables.

@@ -36,15 +36,17 @@ impl Parser<'_> {
     /// Reads up to the next space or operator. With `splits`, an unquoted variable can expand to several words, or to
     /// none.
     pub(super) fn read_words(&mut self, splits: bool) -> Result<Vec<String>, ShellParseError> {
-        let raw: String = self
+        // The backslashes of a Windows path escape nothing. The start of the word is enough to recognise one.
+        let word_start: String = self
             .ahead()
             .take_while(|next| !next.is_whitespace())
             .take(300)
             .collect();
-        let has_escapes = !is_windows_path(&raw);
+        let has_escapes = !is_windows_path(&word_start);
         // The kind of the open quote, and the characters that close it. Blogs use typographic quotes.
         let mut quote: Option<(char, &str)> = None;
         loop {
+            // A placeholder such as `<broker-host>` is part of the word, and not a redirection.
             if quote.is_none()
                 && let Some(length) = self.placeholder_length()
             {
@@ -73,10 +75,12 @@ impl Parser<'_> {
                     kept if quote.is_some() && !"\"$\\`".contains(kept) => self.add(&format!("\\{kept}"))?,
                     escaped => self.add(&escaped.to_string())?,
                 },
+                // Bash's `$'…'` is a quote with escapes.
                 (None, '$') if self.take("'") => {
                     let text = self.take_until('\'')?;
                     self.add(&text.replace("\\n", "\n").replace("\\t", "\t"))?;
                 }
+                // A variable or a command substitution. cmd.exe writes a variable as `%NAME%`.
                 (None | Some('"'), '$' | '`' | '%') => {
                     let value = self.value_after(next)?;
                     if quote.is_some() || !splits {
@@ -106,6 +110,7 @@ impl Parser<'_> {
 
     /// Expands the variables in a here-document. Discards the parser's remaining input.
     pub(super) fn expand(&mut self, text: &str) -> Result<String, ShellParseError> {
+        // The input is kept in reverse, so that `pop` gives the next character.
         self.rest = text.chars().rev().collect();
         self.word = Some(String::new());
         while let Some(next) = self.rest.pop() {
@@ -182,11 +187,13 @@ impl Parser<'_> {
         let has_braces = self.take("{");
         // PowerShell writes `$env:NAME`.
         self.take("env:");
+        // The name is either `?` alone, as in `$?`, or a run of letters, digits and underscores.
         let mut name: String = self.rest.pop_if(|next| *next == '?').into_iter().collect();
         while let Some(next) = self.rest.pop_if(|next| name != "?" && is_in_name(*next)) {
             name.push(next);
         }
         let mut value = self.variables.get(&name).cloned();
+        // `${NAME:-default}` and `${NAME:=default}` give the default if the variable is unset or empty.
         if has_braces && (self.take(":-") || self.take(":=")) {
             let default = self.take_until('}')?;
             value = value.filter(|value| !value.is_empty()).or(Some(default));

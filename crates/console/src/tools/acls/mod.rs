@@ -51,6 +51,7 @@ pub(super) static TOOL: Tool = Tool {
 fn run(call: &mut Call) -> Outcome {
     let action = check(call)?;
     let patterns = patterns(call, action)?;
+    // The ACLs to add or remove, for each resource pattern.
     let changes: Vec<Vec<Acl>> = if action == "list" {
         Vec::new()
     } else {
@@ -101,14 +102,14 @@ fn check(call: &Call) -> Outcome<&'static str> {
         options.forbid(role, "operation deny-principal deny-host")?;
     }
 
-    let is_for_producer = (has("cluster") || has("transactional-id")) && !has("producer");
+    let has_stray_producer_resource = (has("cluster") || has("transactional-id")) && !has("producer");
     usage(if has("principal") && action != "list" {
         "The --principal option is only available if --list is set"
     } else if has("producer") && !has("topic") {
         "With --producer you must specify a --topic"
     } else if has("idempotent") && !has("producer") {
         "The --idempotent option is only available if --producer is set"
-    } else if has("consumer") && (!has("topic") || !has("group") || is_for_producer) {
+    } else if has("consumer") && (!has("topic") || !has("group") || has_stray_producer_resource) {
         "With --consumer you must specify a --topic and a --group and no --cluster or --transactional-id option should \
          be specified."
     } else {
@@ -160,6 +161,7 @@ fn list(call: &Call, patterns: &[ResourcePatternFilter]) -> Outcome {
     Ok(())
 }
 
+/// Adds those of `acls` that do not exist yet. Finding that out needs the permission to describe ACLs.
 fn add(call: &mut Call, pattern: &ResourcePatternFilter, mut acls: Vec<Acl>) -> Outcome {
     call.need_permission(AdminApi::DescribeAcls, "")?;
     for acl in acls.extract_if(.., |acl| call.world().authorizer().acls.contains(acl)) {
@@ -175,7 +177,8 @@ fn add(call: &mut Call, pattern: &ResourcePatternFilter, mut acls: Vec<Acl>) -> 
     if pattern.name.len() > 1 && pattern.name.ends_with('*') {
         call.note("A * after a name is no pattern. Leave it out, and add --resource-pattern-type prefixed.");
     }
-    alter(call, &acls, true)
+    let is_added = true;
+    alter(call, &acls, is_added)
 }
 
 /// Removes the ACLs that match `pattern` and one of `entries`. If `entries` is empty, removes all that match `pattern`.
@@ -196,7 +199,8 @@ fn remove(call: &mut Call, pattern: &ResourcePatternFilter, entries: &[Acl]) -> 
     acls.retain(|acl| {
         pattern.selects(acl) && (entries.is_empty() || entries.iter().any(|one| entry(one) == entry(acl)))
     });
-    alter(call, &acls, false)?;
+    let is_added = false;
+    alter(call, &acls, is_added)?;
     if acls.is_empty() {
         call.note("Nothing was removed, because no ACL is exactly like this. --list shows them.");
     }

@@ -101,6 +101,7 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<ResourcePattern
     for resource_type in ResourceType::ALL {
         let mut names = trimmed(call, resource_type.option());
         let mut kind = kind;
+        // `--cluster` and `--idempotent` take no name: the cluster has a fixed, literal one.
         let has_cluster = call.options.has("idempotent") || call.options.has("cluster") && kind == PatternType::Literal;
         if resource_type == ResourceType::Cluster && has_cluster {
             names = vec![Acl::CLUSTER.to_owned()];
@@ -125,6 +126,7 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<ResourcePattern
 
 /// Returns the operations that the options select for a resource type, in lower case.
 fn operations(call: &Call, resource_type: ResourceType) -> Vec<String> {
+    // Without `--producer` or `--consumer`, the operations are those of `--operation`, or else all.
     if call.options.among("producer consumer").is_empty() {
         let given = joined(trimmed(call, "operation"), " ").to_ascii_lowercase();
         let given = if call.options.has("operation") { &given } else { "all" };

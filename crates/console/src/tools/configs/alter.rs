@@ -30,6 +30,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let api = if has_password {
         AdminApi::AlterUserScramCredentials
     } else {
+        // The API that alters the configs, not the one that describes them.
         AdminApi::for_configs(&resource).1
     };
     call.need_permission(api, name)?;
@@ -42,6 +43,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
             .in_future()
             .into());
         }
+        // The simulated brokers have no loggers, so every name is invalid.
         "broker-loggers" => {
             return illegal(&format!(
                 "Invalid broker logger(s): {}",
@@ -65,6 +67,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         );
     }
 
+    // Validate each new value, and replace it by the form in which it is stored.
     for (config, value) in &mut changes.0 {
         let Some(text) = value else { continue };
         let refused = |thrown: JavaException| JavaException::api("InvalidConfiguration", &thrown.message).in_future();
@@ -85,6 +88,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     // Given both a user and a client, the tool reports the first `--entity-type`. With the shorthand options it prefers
     // a named entity.
     let first_type = call.options.values("entity-type").into_iter().next();
+    // `false` sorts first, so this is the last entity for which the condition does not hold.
     let reported = entities.iter().rev().min_by_key(|candidate| match &first_type {
         Some(kind) => candidate.kind != *kind,
         None => candidate.name.as_deref() == Some(""),
@@ -167,6 +171,7 @@ fn changes(call: &Call) -> Outcome<Fields> {
         next == ',' && !is_in_list
     };
     for config in added.split(ends_config).filter(|config| !config.is_empty()) {
+        // A value may contain `=` only if it is a list in brackets.
         let Some((name, value)) = config
             .split_once('=')
             .filter(|(_, value)| value.contains('[') || !value.contains('='))
@@ -186,6 +191,7 @@ fn changes(call: &Call) -> Outcome<Fields> {
     Ok(changes)
 }
 
+/// Validates a group config with Kafka's error messages, and returns the value to store.
 fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> {
     let unknown = || JavaException::config(&format!("Unknown group config name: {name}"));
     let definition = ConfigDefinition::of_groups()
@@ -206,6 +212,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> 
                 "Invalid value {value} for configuration {name}: Invalid value `{value}` for configuration {name}. \
                  The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
             )),
+            // A number that was refused is out of range. `max` is empty if there is no upper bound.
             Some((min, max)) if !max.is_empty() && value.parse::<u32>().is_ok() => {
                 JavaException::config(&format!("{name} must be in the range {min} to {max} inclusive."))
             }
@@ -215,6 +222,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> 
 
 /// Validates changes to the configs of broker `id`, or to the defaults of all brokers if `id` is empty.
 fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
+    // The broker that is named must be running, because it validates the change itself.
     if id.parse().is_ok_and(|id| {
         call.registered(id)
             .is_none_or(|broker| call.world().running_broker(broker).is_none())

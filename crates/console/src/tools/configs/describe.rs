@@ -50,6 +50,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         // The empty name stands for the defaults of all brokers.
         names.push(String::new());
     } else {
+        // The real tool lists them in the order of a Java `HashMap`.
         names_by_hash(&mut names);
     }
 
@@ -72,7 +73,8 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
             (_, true) => format!("All configs for {kind} {name} are:"),
             _ => format!("Dynamic configs for {kind} {name} are:"),
         });
-        call.need_permission(AdminApi::for_configs(&format!("{kind}s/")).0, name)?;
+        let (describe_api, ..) = AdminApi::for_configs(&format!("{kind}s/"));
+        call.need_permission(describe_api, name)?;
         let mut configs = match kind {
             "topic" if call.partitions(name).is_empty() => {
                 return Err(JavaException::api("UnknownTopicOrPartition", "").in_future().into());

@@ -129,6 +129,8 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
     let mut names = Vec::new();
     let mut shorthands = Vec::new();
     for (option, value) in &call.options.0 {
+        // An option without a value, such as `--entity-default` or `--user-defaults`, gives the empty name. That stands
+        // for the default entity.
         let name = Some(value.clone().unwrap_or_default());
         match option.trim_end_matches("-defaults") {
             "entity-type" => kinds.extend(name),

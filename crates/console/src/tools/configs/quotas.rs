@@ -84,6 +84,7 @@ pub(super) fn check_deleted(call: &Call, resource: &str, changes: &Fields) -> Ou
 /// Validates a SCRAM credential such as `iterations=8192,password=…`, and returns the value to store, with a hashed
 /// password.
 pub(super) fn credential_to_store(mechanism: &str, value: &str) -> Outcome<String> {
+    // The iterations and the password. 4096 iterations are both the default and the minimum, and are not stored.
     let parts = value
         .split_once("password=")
         .and_then(|(before, password)| match before {
@@ -129,12 +130,13 @@ pub(super) fn quota_to_store(name: &str, value: &str) -> Outcome<String> {
 /// `wanted` entities.
 fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
     let parts: Vec<&str> = resource.split('/').collect();
-    // The path has a type and a name for each entity.
+    // The path has a type and a name for each entity: `users/anna/clients/shop`. A `/` in a name is escaped as `%2F`.
     if parts.len() != 2 * wanted.len() {
         return None;
     }
 
     let mut titles = Vec::new();
+    // Java computes 31 plus the hash of a map from type to name, which is the sum of `key ^ value` over its entries.
     let mut hash = 31_i32;
     for (part, entity) in parts.chunks(2).zip(wanted) {
         let name = part[1].replace("%2F", "/");
@@ -147,6 +149,7 @@ fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
             "clients" => "client-id",
             _ => "ip",
         };
+        // In that map, the type of a user is just `user`.
         hash = hash.wrapping_add(java_hash(kind.trim_end_matches("-principal")) ^ java_hash(&name));
         titles.push(if name.is_empty() {
             format!("the default {kind}")
@@ -165,6 +168,8 @@ fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
         .configs
         .of(resource)
         .filter(|(name, _)| name.starts_with("SCRAM") == is_scram);
+    // A credential is stored as `iterations=N,password=HASH`, or as only the hash with the default of 4096 iterations.
+    // The hash is never printed.
     let format_entry = |(name, value): (&str, &str)| match value.split(',').next() {
         _ if !is_scram => format!("{name}={}", as_double(value)),
         Some(iterations) if iterations.starts_with("iterations=") => format!("{name}={iterations}"),
@@ -191,6 +196,8 @@ fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
     values
 }
 
+/// Prints the quotas of the matching entities, and for users also their SCRAM credentials. The lines come in the
+/// iteration order of the real tool's `HashMap`.
 pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     let all = call.image().configs.all().iter().map(|entry| &*entry.resource);
     let resources = sorted(all.chain([ALL_IDS]).collect());
@@ -220,6 +227,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     };
     call.need_permission(AdminApi::DescribeClusterConfigs, "")?;
     print("Quota", false);
+    // The default user, whose name is empty, cannot have credentials.
     if matches!(entities, [user] if user.kind == "users" && user.name.as_deref() != Some("")) {
         call.need_permission(AdminApi::DescribeUserScramCredentials, "")?;
         print("SCRAM credential", true);

@@ -64,6 +64,7 @@ impl FormattedRecord {
         } else {
             None
         };
+        // A coordinator's record is binary, and only the formatter for offsets can print it.
         let Some(record) = record else {
             formatted.timestamp = format!("CreateTime:{}", millis(batch.last_sent_us()));
             formatted.json = batch
@@ -85,6 +86,7 @@ impl FormattedRecord {
         };
         formatted.timestamp = format!("{timestamp_type}:{}", START_MS + batch.timestamp_at(index) / 1_000);
 
+        // The dictionary keeps the headers that a user has typed together with the record's value, one per line.
         let typed_headers = record
             .value
             .and_then(|value| dictionary.headers(value))
@@ -131,6 +133,7 @@ fn retry_headers(call: &Call, headers: &RetryHeaders) -> [String; 5] {
     ]
 }
 
+/// Formats a commit or its tombstone as `OffsetsMessageFormatter` does. Returns `None` for any other record.
 fn offset_json(call: &Call, record: &CoordinatorRecord) -> Option<String> {
     let (group, partition, commit) = match record {
         CoordinatorRecord::Offset {
@@ -172,6 +175,7 @@ impl Formatter {
             .strip_prefix("org.apache.kafka.tools.consumer.")
             .and_then(|name| name.strip_suffix("MessageFormatter"));
         let Some(kind @ ("Default" | "Logging" | "NoOp" | "Offsets")) = kind else {
+            // The usage error's message is just the name of the unknown class.
             return usage(&class);
         };
         for part in ["key", "value"] {
@@ -197,6 +201,7 @@ impl Formatter {
             _ => {}
         }
 
+        // A simulated record without a value gets a made-up one. Explain that once.
         if record.is_made_up && !std::mem::replace(&mut self.has_explained, true) {
             call.note(MADE_UP);
         }

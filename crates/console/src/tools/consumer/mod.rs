@@ -57,6 +57,8 @@ fn run(call: &mut Call) -> Outcome {
     }
     let position = position(call)?;
     call.options.require("bootstrap-server")?;
+    // The options are: the one for a single property, its deprecated name, the one for a file, and its deprecated name.
+    // "Option" begins the deprecation warning.
     let mut given = properties(
         call,
         [
@@ -77,6 +79,7 @@ fn run(call: &mut Call) -> Outcome {
     )?;
 
     let group = group(call, &mut given)?;
+    // The fields of the action that opens the consumer. The group is passed on by itself.
     let mut fields = simulated(call, &given, CONSUMER_PROPERTIES)?;
     fields.0.retain(|(name, _)| name != Setting::GROUP_ID.name);
     let classic_only = [
@@ -94,6 +97,7 @@ fn run(call: &mut Call) -> Outcome {
         fields.get(Setting::CLIENT_ID).unwrap_or("console-consumer")
     );
     call.connect_as(&client, "Failed to construct kafka consumer")?;
+    // The position is empty without `--partition`, so this consumer joins a group.
     if position.0.is_empty() && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
         call.err("The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See https://kafka.apache.org/documentation/#consumer_rebalance_protocol");
     }

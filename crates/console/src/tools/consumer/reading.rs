@@ -80,6 +80,8 @@ impl ConsoleReader {
         Ok(())
     }
 
+    /// Prints the records that the simulated consumer has read since the last call. It keeps only the latest ones, in
+    /// parts that each know how many records came `before` them, so a gap means that some were missed.
     fn print_new_records(&mut self, call: &Call) -> Result<(), JavaException> {
         let world = call.world();
         let Some(app) = self.consumer.and_then(|number| world.consumer_app(number)) else {
@@ -152,6 +154,7 @@ impl ConsoleReader {
 
 impl Job for ConsoleReader {
     fn poll(&mut self, call: &mut Call) -> Outcome {
+        // `end` is set once the tool starts to stop. It exits only when its consumer has closed.
         if self.end.is_none() {
             if self.consumer.is_none() {
                 self.start(call)?;
@@ -166,11 +169,13 @@ impl Job for ConsoleReader {
                     call.note("This is no fault: --timeout-ms has passed without a record.");
                     self.stop(call, Stop::Exit(0));
                 }
+                // After a quiet while, give the hint about `--from-beginning`, once.
                 Ok(()) if quiet_us >= IDLE_HINT_US => self.explain(call),
                 Ok(()) => {}
             }
         }
 
+        // Without a consumer, the tool is still waiting for its topic, unless it is stopping.
         let is_running = self.consumer.map_or(self.end.is_none(), |number| {
             call.world().is_alive(NodeId::Consumer(number))
         });

@@ -13,6 +13,7 @@ pub(super) const SCENARIOS: &str =
 /// Validates the options, and returns the action, such as `describe`.
 pub(super) fn check(call: &Call, kind: GroupKind) -> Outcome<&'static str> {
     let options = &call.options;
+    // Each option is available only with one of the actions beside it. Lists of options are separated by spaces.
     let unavailable = [
         ("members", "describe"),
         ("offsets", "describe"),
@@ -75,6 +76,7 @@ pub(super) fn check(call: &Call, kind: GroupKind) -> Outcome<&'static str> {
             usage("Option [delete-offsets] takes the following options: [group], [topic]")
         }
         _ => {
+            // The options that choose the new offsets, such as `--to-earliest`, exclude each other.
             SCENARIOS
                 .split(' ')
                 .try_for_each(|scenario| options.forbid(scenario, SCENARIOS))?;

@@ -16,6 +16,7 @@ use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
 pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: GroupKind) -> Outcome {
+    // The real tool reports the groups in the order of a Java `HashMap`.
     names_by_hash(&mut names);
     let mut deleted = Vec::new();
     let mut failures = String::new();
@@ -70,11 +71,12 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
         return delete_share_offsets(call, name);
     }
     let mut rows = Vec::new();
-    let mut fields = Fields::default();
+    let mut to_delete = Fields::default();
     let mut has_failed = false;
     let group = consumer_group(call.world(), name);
     for topic in sorted(call.options.values("topic")) {
         let authorized = call.authorize(AdminApi::DescribeTopics, &topic);
+        // The value is `orders` or `orders:0,1`. Only a bare name must be described to find its partitions.
         if !topic.contains(':')
             && let Err(thrown) = authorized
         {
@@ -109,7 +111,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
             };
             has_failed |= failure.is_some();
             if failure.is_none() {
-                fields.add(&partition.to_string());
+                to_delete.add(&partition.to_string());
             }
             let status = failure.map_or("Successful".to_owned(), |failure| {
                 format!("Error: {}", JavaException::from_error(failure))
@@ -129,11 +131,12 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
     }
     // The real tool sorts by name as a string, so partition 10 comes before 2.
     sort_by_key(&mut rows, |row| row[..2].concat());
+    // `:15` fits a column to its cells but is at least 15 wide, and `=10` always pads to 10.
     call.print(&format!("\n{}", spaced("TOPIC:15|PARTITION=10|STATUS=15", &rows)));
-    if fields.0.is_empty() {
+    if to_delete.0.is_empty() {
         Ok(())
     } else {
-        call.admin(AdminCall::DeleteOffsets, name, fields)
+        call.admin(AdminCall::DeleteOffsets, name, to_delete)
     }
 }
 
@@ -156,27 +159,29 @@ fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
         return Ok(());
     }
     let mut rows = Vec::new();
-    let mut fields = Fields::default();
+    let mut to_delete = Fields::default();
     for topic in sorted(call.options.values("topic")) {
         call.authorize(AdminApi::AlterOffsetsOfTopic, &topic)?;
-        let with_state: Vec<_> = partitions(call, name)
+        let with_offsets: Vec<_> = partitions(call, name)
             .into_iter()
             .filter(|partition| partition.topic == topic)
             .collect();
-        with_state
+        with_offsets
             .iter()
-            .for_each(|partition| fields.add(&partition.to_string()));
+            .for_each(|partition| to_delete.add(&partition.to_string()));
         let status = match call.partitions(&topic).len() {
             0 => "Error: This server does not host this topic-partition.",
-            _ if with_state.is_empty() => "Error: There is no offset information to delete.",
+            _ if with_offsets.is_empty() => "Error: There is no offset information to delete.",
             _ => "Successful",
         };
         rows.push(row(&[&topic, &status]));
     }
+    // `:15` makes a column at least 15 wide.
     call.print(&format!("\n{}", spaced("TOPIC:15|STATUS", &rows)));
-    if fields.0.is_empty() {
+    if to_delete.0.is_empty() {
         Ok(())
     } else {
-        call.admin(AdminCall::AlterShareOffsets, name, fields)
+        // Naming a partition without a new offset deletes its offset.
+        call.admin(AdminCall::AlterShareOffsets, name, to_delete)
     }
 }

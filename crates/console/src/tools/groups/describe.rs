@@ -14,6 +14,7 @@ use tiny_sort::stable::sort_by_key;
 /// The host shown for every group member. All simulated clients run on one machine.
 pub(super) const HOST: &str = "/127.0.0.1";
 
+/// Prints a table for each group in `names`. Fails before any output if one of them does not exist.
 pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     let find = |name: &String| {
         consumer_group(call.world(), name).ok_or_else(|| not_found(call.world(), name, GroupKind::Consumer))
@@ -132,6 +133,7 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
         return Ok(None);
     }
 
+    // In the list of columns, `NAME:15` is at least 15 wide and grows with its cells, and `NAME=15` is always 15 wide.
     let epoch = if is_verbose { "LEADER-EPOCH=15|" } else { "" };
     let columns = format!(
         "GROUP:15|TOPIC:15|PARTITION=10|{epoch}CURRENT-OFFSET=15|LOG-END-OFFSET=15|LAG=15|CONSUMER-ID:15|HOST:15|CLIENT-ID"
@@ -139,6 +141,7 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
     Ok(Some(spaced(&columns, &rows)))
 }
 
+/// Formats the table of `--members`.
 fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
     let has_instances = group.members().any(|(_, id, _)| group.instance_of(id).is_some());
     let mut rows = Vec::new();
@@ -158,6 +161,7 @@ fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
         }
         rows.push(cells);
     }
+    // In the list of columns, `NAME:15` is at least 15 wide and grows with its cells, and `NAME=15` is always 15 wide.
     let instance = if has_instances { "GROUP-INSTANCE-ID:17|" } else { "" };
     let more = if is_verbose {
         "CURRENT-EPOCH=15|CURRENT-ASSIGNMENT:20|TARGET-EPOCH=15|TARGET-ASSIGNMENT:20"
@@ -170,6 +174,7 @@ fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
     ))
 }
 
+/// Formats the table of `--state`.
 fn state(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
     // A classic group reports its assignor only while it is stable.
     let reports_assignor = group.uses_consumer_protocol() || group.state().name() == "Stable";
@@ -178,11 +183,13 @@ fn state(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
     let mut cells = row(&[group.id(), &coordinator, &or_dash(assignor), &group.state().name()]);
     if is_verbose {
         cells.extend([
+            // A classic group has no assignment epoch, and then shows no group epoch either.
             or_dash(group.assignment_epoch().map(|_| group.generation())),
             or_dash(group.assignment_epoch()),
         ]);
     }
     cells.push(group.members().count().to_string());
+    // In the list of columns, `NAME:15` is at least 15 wide and grows with its cells, and `NAME=20` is always 20 wide.
     let epochs = if is_verbose {
         "GROUP-EPOCH=15|TARGET-ASSIGNMENT-EPOCH=25|"
     } else {

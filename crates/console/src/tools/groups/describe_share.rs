@@ -10,6 +10,7 @@ use crate::tools::uuid;
 use partitura_engine::server::share::{ShareGroup, ShareOffsets};
 use partitura_engine::wire::{AdminApi, OffsetSpec};
 
+/// Prints a table for each group: its members, its state, or by default its offsets.
 pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     for name in names {
         let state = state(call.world(), name, GroupKind::Share)
@@ -22,7 +23,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
         if view.is_some() && members.is_empty() {
             call.err(&format!("\nShare group '{name}' has no active members."));
         }
-        // The columns with an epoch are only for `--verbose`.
+        // In the column lists, `:15` is a minimum width, and `=12` a fixed one.
         let (columns, mut rows) = match view {
             Some("members") => {
                 let first_number = members.iter().map(|one| one.member.node.number()).min().unwrap_or(1);
@@ -60,6 +61,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
                 offsets(call, name)?,
             ),
         };
+        // The columns with an epoch are only for `--verbose`.
         let mut columns: Vec<&str> = columns.split('|').collect();
         while let Some(index) = columns
             .iter()
@@ -92,6 +94,7 @@ pub(super) fn progress(call: &Call, name: &str, partition: &TopicPartition) -> O
     Ok(call.world().share_states().describe(id, &name.into(), end))
 }
 
+/// Returns a table row for each of the group's partitions.
 fn offsets(call: &Call, name: &str) -> Outcome<Vec<Vec<String>>> {
     let mut rows = Vec::new();
     for partition in partitions(call, name) {

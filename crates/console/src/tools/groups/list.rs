@@ -15,6 +15,7 @@ pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
     } else {
         STATES
     };
+    // The states and types to list: those that the option names, or else all valid ones.
     let states = wanted(call, "state", valid, "Invalid state list '{}'. Valid states are: ")?;
     let types = wanted(
         call,
@@ -24,6 +25,7 @@ pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
     )?;
 
     let mut names = listed(call, kind);
+    // The real tool lists the groups in the order of a Java `HashMap`.
     names_by_hash(&mut names);
     let mut rows = Vec::new();
     for name in &names {
@@ -39,6 +41,8 @@ pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
         }
     }
 
+    // The columns are those of the options given. `=20` pads a column to 20, and `:15` fits it to its cells but is at
+    // least 15 wide.
     let width = rows.iter().map(|row| row[0].len()).fold(15, usize::max) + 10;
     match &call.options.among("type state")[..] {
         [] => rows.iter().for_each(|row| call.out(&row[0])),

@@ -98,6 +98,7 @@ pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: GroupKind) -> 
             .in_future()
             .into());
     }
+    // This runs again while the tool waits, so the request is only sent if no admin call is in flight.
     if call.image().topic(OFFSETS_TOPIC).is_none() && !call.world().is_admin_busy() {
         call.admin(AdminCall::FindCoordinator, name, Fields::default())?;
     }

@@ -100,6 +100,7 @@ fn run(call: &mut Call, kind: GroupKind) -> Outcome {
     if action == "validate-regex" {
         return check::validate_regex(call);
     }
+    // The timeout is only validated.
     call.options.number("timeout")?;
     call.connect()?;
     if action == "list" {
@@ -113,6 +114,7 @@ fn run(call: &mut Call, kind: GroupKind) -> Outcome {
     for group in &groups {
         match (call.authorize(AdminApi::DescribeGroups, group), action) {
             (Ok(()), _) => _ = lookup::find_coordinator(call, group, kind)?,
+            // Each action wraps the exception as the real tool does, which shows in the printed error.
             (Err(thrown), "describe") => return Err(thrown.in_future().into()),
             (Err(thrown), "reset-offsets") => return Err(thrown.in_future().in_runtime().into()),
             // The delete actions report authorization failures for each group separately.

@@ -15,7 +15,10 @@ use partitura_engine::server::coordinator::Group;
 use partitura_engine::wire::{AdminApi, OffsetSpec, check_topic_name};
 use partitura_format::joined;
 
+/// Plans the new offsets of the groups in `names`, commits them with `--execute`, and prints them. Only a group without
+/// members can be reset.
 pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) -> Outcome {
+    // The real tool visits the groups in the order of a Java `HashMap`.
     names_by_hash(&mut names);
     // Compute all offsets before committing any, because the tool is retried from the start if a leader is missing.
     let mut plans = Vec::new();
@@ -39,6 +42,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
 
     let mut rows = Vec::new();
     for (name, plan) in plans {
+        // The arguments of the admin call: the new offset of each partition.
         let mut fields = Fields::default();
         let is_executed = call.options.has("execute");
         let refusal = if is_executed {
@@ -57,6 +61,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
                 let message = not_altered(&fields);
                 return Err(JavaException { message, ..thrown }.into());
             }
+            // A consumer group and a share group cannot have the same name.
             refuse_other_kind(call, name, kind, &fields)?;
             let what = if kind == GroupKind::Share {
                 AdminCall::AlterShareOffsets
@@ -73,6 +78,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
         rows.iter().for_each(|row| call.out(&row[skipped..].join(",")));
         call.out("");
     } else {
+        // A column with `:15` is at least that wide, and one with `=10` is padded to that width.
         call.print(&format!(
             "\n{}",
             spaced("GROUP:15|TOPIC:15|PARTITION=10|NEW-OFFSET", &rows)
@@ -114,6 +120,7 @@ pub(super) fn listed_partitions(call: &Call, topic: &str) -> Outcome<Vec<TopicPa
         ));
     }
     let partition = |index: &str| {
+        // The real tool's message ends in two quotes, too.
         let wrong = || Stop::Usage(format!("Invalid partition '{index}' specified in topic arg '{topic}''"));
         index
             .parse()
@@ -134,6 +141,7 @@ fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
         let cells: Vec<&str> = line.split(',').map(|cell| cell.trim().trim_matches('"')).collect();
         let numbers = |index: &str, offset: &str| index.parse().ok().zip(offset.parse().ok());
         match cells[..] {
+            // Skip the lines of other groups, and lines without a group unless it is clear which one is meant.
             [other, _, _, _] if other != group => {}
             [_, _, _] if call.options.values("group").len() != 1 => {}
             [topic, index, offset] | [_, topic, index, offset]
@@ -153,7 +161,7 @@ fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
 }
 
 /// Returns the partitions to reset, in the real tool's order. Fails if one is unknown, unauthorized or without a
-/// leader.
+/// leader. `file` has the offsets of `--from-file`, if that was given.
 fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64)]) -> Outcome<Vec<TopicPartition>> {
     let mut partitions: Vec<TopicPartition> = file.iter().map(|(partition, _)| partition.clone()).collect();
     match call.options.among("from-file all-topics topic").first() {
@@ -183,6 +191,8 @@ fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64
         }
     }
 
+    // The real tool gets these two errors from a future, so they are wrapped in an `ExecutionException`, and that in a
+    // `RuntimeException`.
     for one in &partitions {
         let allowed = call.authorize(AdminApi::DescribeTopics, &one.topic);
         allowed.map_err(|thrown| thrown.in_future().in_runtime())?;
@@ -232,6 +242,7 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
         Vec::new()
     };
     let partitions = scope(call, group, kind, &file)?;
+    // A scenario is the tool's word for an option that chooses the new offsets, such as `--to-earliest`.
     let Some(scenario) = call.options.among(SCENARIOS).pop() else {
         let all = joined(SCENARIOS.split(' ').map(|name| format!("[{name}]")), ", ");
         return usage(&format!(
@@ -266,6 +277,7 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
                     .ok_or(Stop::Usage(message))?
                     .saturating_add(call.options.number(scenario)?.unwrap_or(0))
             }
+            // `--to-datetime` or `--by-duration`.
             _ => offset_at(OffsetSpec::Since(clock::timestamp(since_ms(call, scenario)?)))?.unwrap_or_else(|| {
                 let TopicPartition { topic, index } = &partition;
                 call.out(&format!(
@@ -301,7 +313,7 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
     Ok(plan)
 }
 
-/// The time of `--to-datetime` or `--by-duration`, in ms since 1970.
+/// The time of `--to-datetime` or `--by-duration`, in ms since 1970. `scenario` is the name of that option.
 fn since_ms(call: &Call, scenario: &str) -> Outcome<i64> {
     let text = call.options.text(scenario)?;
     if scenario == "to-datetime" {

@@ -67,6 +67,8 @@ fn leader(call: &Call, state: &PartitionState) -> i64 {
     state.leader.map_or(-1, |leader| call.id(leader).into())
 }
 
+/// Formats the metadata as `kcat -L -J` does. `asked` is the topic on the command line. The broker that answers names
+/// itself as the controller, because with KRaft that can be any broker.
 fn json(call: &Call, asked: Option<&str>, topics: &[String]) -> String {
     let ids = |brokers: &[BrokerId]| joined(brokers.iter().map(|one| format!(r#"{{"id":{}}}"#, call.id(*one))), ",");
     let error = |is_wrong: bool, text: &str| {
@@ -86,6 +88,7 @@ fn json(call: &Call, asked: Option<&str>, topics: &[String]) -> String {
     let topic = |name: &String| {
         let partitions = joined(states(call, name).into_iter().enumerate().map(partition), ",");
         let name = Value::from(&**name);
+        // Only a topic that does not exist has no partitions.
         let error = error(partitions.is_empty(), UNKNOWN);
         format!(r#"{{"topic":{name},{error}"partitions":[{partitions}]}}"#)
     };

@@ -33,7 +33,10 @@ kcat -b HOST -Q -t TOPIC:N:TIME        the offset at a time; -1 is the end",
     run,
 };
 
+/// Connects, and runs the chosen mode: -L lists metadata, -Q queries offsets, -P produces and -C consumes. Without a
+/// mode, kcat produces if it has input, and consumes otherwise.
 fn run(call: &mut Call) -> Outcome {
+    // As for `getopt`, a colon follows each option that takes a value.
     let flags = Flags::parse(call.words, "LPCQJZVeqluvb:t:p:o:c:f:K:k:z:m:X:F:G:H:s:r:")?;
     if flags.has('V') {
         call.out("kcat - Apache Kafka producer and consumer tool\nVersion 1.7.1");
@@ -65,6 +68,7 @@ fn run(call: &mut Call) -> Outcome {
     call.connect_to(&servers, BROKER_PORT, "kcat", "Failed to acquire metadata")?;
     let mut login = Fields::default();
     for (name, value) in flags.values('X').filter_map(|given| given.split_once('=')) {
+        // librdkafka says `sasl.mechanisms` where the Java client says `sasl.mechanism`.
         login.set(name.replace("mechanisms", "mechanism"), &value);
     }
     call.authenticate(&login, "kcat")?;
@@ -101,6 +105,7 @@ fn unescaped(text: &str) -> String {
     text.replace("\\n", "\n").replace("\\t", "\t")
 }
 
+/// Prints the offset for a query of -Q, which has the form `TOPIC:PARTITION:TIME`.
 fn print_offset(call: &Call, query: &str) -> Outcome {
     let wrong = || Stop::Unsupported("Write -t TOPIC:PARTITION:TIME for a partition that exists.".to_owned());
     let [topic, index, time] = query.split(':').collect::<Vec<_>>()[..] else {
@@ -132,6 +137,8 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
         properties.set(Setting::COMPRESSION_TYPE, &codec);
     }
 
+    // -K splits each line into key and value, and -Z sends an empty one as null. -k sets a fixed key, -H a header, and
+    // -p the partition.
     if let Some(separator) = flags.value('K') {
         reader.set("parse.key", &true);
         reader.set("ignore.error", &true);
@@ -172,5 +179,6 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
         let lines = || texts.iter().flat_map(|text| text.lines()).map(str::to_owned).collect();
         job.send_only(if flags.has('l') { lines() } else { texts.clone() });
     }
+    // This is no failure: the tool keeps running as a job, which the terminal polls.
     Err(Stop::Runs(Box::new(job)))
 }

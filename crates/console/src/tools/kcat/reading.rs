@@ -36,6 +36,7 @@ struct KcatReader {
     has_explained: bool,
 }
 
+/// Starts to read the topic, as a job that the terminal polls.
 pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
     let mut partitions = call.partitions(topic);
     if partitions.is_empty() {
@@ -44,6 +45,7 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
         ));
         return Err(Stop::Exit(1));
     }
+    // `-p` chooses one partition. A negative number stands for all.
     if let Some(index @ 0..) = flags.number::<i64>('p')? {
         partitions.retain(|partition| partition.index == index);
         if partitions.is_empty() {
@@ -58,6 +60,7 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
             is_at_end: false,
         })
     };
+    // `-K` prints the key (`%k`) and its delimiter before the value (`%s`), unless `-f` gives a whole format.
     let with_key = flags
         .value('K')
         .map(|between| format!("%k{}%s\n", between.replace('%', "%%")));
@@ -73,6 +76,8 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
     })))
 }
 
+/// Returns the offset at which reading starts. `from` is the value of `-o`: `beginning`, `end`, an offset, `-N` for N
+/// offsets before the end, or `s@TIME` for a timestamp in milliseconds.
 fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<Offset> {
     let leader = call.leader(partition)?;
     let start = leader.log().start();
@@ -116,6 +121,7 @@ impl KcatReader {
         let time = START_MS + entry.batch.timestamp_at(record_index) / 1_000;
         let index = partition.index;
         let offset = shown.offset;
+        // Without a format (`-J`), the record is one line of JSON. It lists the names and values of headers in turn.
         let Some(format) = &self.format else {
             let parts = shown
                 .headers
@@ -213,6 +219,7 @@ impl KcatReader {
 impl Job for KcatReader {
     fn poll(&mut self, call: &mut Call) -> Outcome {
         for position_index in 0..self.positions.len() {
+            // The end of a partition is reported once, and again only after new records have come.
             if self.read(call, position_index)?
                 && !std::mem::replace(&mut self.positions[position_index].is_at_end, true)
             {

@@ -64,6 +64,7 @@ fn run(call: &mut Call) -> Outcome {
     if !call.options.text("bootstrap-server")?.contains([':', '<']) {
         return usage("Error while validating the bootstrap address\n");
     }
+    // Each list names the option for one property and its deprecated name, then the same two for a file of properties.
     let mut given = properties(
         call,
         [
@@ -113,9 +114,11 @@ fn run(call: &mut Call) -> Outcome {
     }
 
     let fields = simulated(call, &given, PRODUCER_PROPERTIES)?;
+    // The tool's own defaults for `linger.ms` and `request.timeout.ms`.
     check(call, &fields, [1_000, 1_500])?;
     call.connect_as(CLIENT, "Failed to construct kafka producer")?;
     let mut sending = ConsoleProducerJob::new(call, fields, reader)?;
+    // A failed authentication does not end the tool here. The job, which the terminal polls from now on, reports it.
     sending.refusal = call.authenticate(&given, CLIENT).err();
     Err(Stop::Runs(Box::new(sending)))
 }

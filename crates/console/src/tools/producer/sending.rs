@@ -54,6 +54,7 @@ pub(in crate::tools) struct ConsoleProducerJob {
 }
 
 impl ConsoleProducerJob {
+    /// Creates the job from the producer's `properties` and those of its line `reader`.
     pub(in crate::tools) fn new(call: &Call, properties: Fields, reader: Fields) -> Outcome<Self> {
         Ok(Self {
             topic: call.options.text("topic")?,
@@ -67,6 +68,7 @@ impl ConsoleProducerJob {
             unsent: Fields::default(),
             is_first_unsent: true,
             sent_us: None,
+            // Piped input is complete, so the exit status is known. Otherwise more lines can be typed.
             status: call.input.map(|_| 0),
             is_open: false,
             is_busy: false,
@@ -74,6 +76,7 @@ impl ConsoleProducerJob {
             logged_failures: 0,
             last_partition: String::new(),
             is_out_of_retries: false,
+            // A real producer has asked for API versions, metadata and a producer id before it sends.
             correlation: 5,
             failures: 0,
             refusal: None,
@@ -117,8 +120,8 @@ impl ConsoleProducerJob {
     /// Adds a record to `unsent`, or logs why it cannot be sent. The first record opens the simulated producer.
     fn send(&mut self, call: &mut Call, record: Fields) -> Outcome {
         if let Err(thrown) = self.check(call) {
-            let [key, value] = ["key", "value"].map(|field| record.get(field).map(str::len));
-            self.log_failure(call, key, value, &thrown);
+            let [key_bytes, value_bytes] = ["key", "value"].map(|field| record.get(field).map(str::len));
+            self.log_failure(call, key_bytes, value_bytes, &thrown);
             return Ok(());
         }
         if !std::mem::replace(&mut self.is_open, true) {
@@ -133,6 +136,7 @@ impl ConsoleProducerJob {
             // This field separates the records of one action.
             self.unsent.add("next");
         }
+        // With a partitioner other than Java's, the record's partition is chosen here, from the hash of its key.
         let partitions = call.partitions(&self.topic).len() as u32;
         if partitions > 0
             && let Some(partitioner) = self.partitioner
@@ -187,6 +191,7 @@ impl ConsoleProducerJob {
     /// Logs the retries and failures since the previous call.
     fn log_new_errors(&mut self, call: &Call) {
         let world = call.world();
+        // The tool retries 3 times by default.
         let retries = self.properties.number(Setting::RETRIES).unwrap_or(3);
         for event in world
             .trace()
@@ -198,6 +203,7 @@ impl ConsoleProducerJob {
             }
             if let Fact::BatchRetried { error, attempt, .. } = event.fact {
                 let partition = &self.last_partition;
+                // `attempt` is the number of the next attempt, from 1.
                 let left = (retries + 1).saturating_sub(attempt.into());
                 self.correlation += 1;
                 self.is_out_of_retries = left == 0;
@@ -213,6 +219,7 @@ impl ConsoleProducerJob {
         let producer = if self.is_open { world.console_producer() } else { None };
         let failed = producer.map_or(&[][..], |producer| producer.failed());
         for (record, exception) in failed.iter().skip(self.logged_failures) {
+            // The log has only the sizes of the key and the value.
             let key = record.key.map(|key| world.dictionary().key_bytes(key) as usize);
             let value = if record.is_tombstone() {
                 None
@@ -257,6 +264,7 @@ impl ConsoleProducerJob {
                     property_ms(Setting::MAX_BLOCK_MS.name, 60_000)
                 ),
             ),
+            // With retries left, it is `delivery.timeout.ms` that has expired.
             ErrorCode::RequestTimedOut if !self.is_out_of_retries => JavaException::api(
                 "Timeout",
                 &format!(
@@ -292,6 +300,7 @@ impl ConsoleProducerJob {
 impl Job for ConsoleProducerJob {
     fn poll(&mut self, call: &mut Call) -> Outcome {
         self.log_new_errors(call);
+        // With `--sync`, the tool waits for each record, and exits with status 1 at the first failure.
         if self.is_sync && self.failures > 0 {
             return self.close(call, 1);
         }
@@ -316,6 +325,7 @@ impl Job for ConsoleProducerJob {
             self.status = Some(1);
         }
         self.submit_unsent(call)?;
+        // There is an exit status once the input has ended. The tool exits when its last records are done.
         match self.status {
             Some(status) if !self.is_busy && self.lines.is_empty() => self.close(call, status),
             Some(_) if self.lines.is_empty() => self.flush(call),

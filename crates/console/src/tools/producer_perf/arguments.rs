@@ -27,6 +27,7 @@ pub(super) fn error<T>(call: &Call, message: &str) -> Outcome<T> {
     call.err(USAGE);
     let text = format!("{}: error: {message}\n", TOOL.name);
     let mut line = String::new();
+    // Each chunk ends where a line may break: after a run of spaces or hyphens, unless a space follows.
     for part in text
         .as_bytes()
         .chunk_by(|a, b| !matches!(a, b' ' | b'-') || matches!(b, b' ') || a == b)
@@ -40,10 +41,12 @@ pub(super) fn error<T>(call: &Call, message: &str) -> Outcome<T> {
     Err(Stop::Exit(1))
 }
 
+/// Reads the words of the command into `call.options`. An option can be abbreviated to any unique prefix.
 pub(super) fn parse(call: &mut Call) -> Outcome {
     let mut given = Options::default();
     let mut words = call.words[1..].iter().peekable();
     while let Some(word) = words.next() {
+        // No option begins with `?`, so a word without dashes is reported as unrecognised.
         let option = word.strip_prefix("--").unwrap_or("?");
         let (option, value) = option
             .split_once('=')
@@ -55,7 +58,9 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
         };
 
         let name = spec.name;
+        // `spec.value` is the placeholder in the help. It is empty for a flag, and ends with `…` for a list.
         let is_list = spec.value.ends_with('…');
+        // The payload options exclude each other.
         if let Some(other) = given
             .among(PAYLOADS)
             .first()
@@ -103,6 +108,8 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
     check_together(call)
 }
 
+/// Refuses a value that does not parse as the Java type of its option. `kind` is the placeholder in the help, such as
+/// `N`, or the choices with `|` between them.
 fn check_type(call: &Call, name: &str, kind: &str, value: &str) -> Outcome {
     let class = match kind {
         "RATE" if !value.parse::<f64>().is_ok_and(f64::is_finite) => "Double",

@@ -30,6 +30,8 @@ impl PerfTestJob {
         }
     }
 
+    /// Prints the reporting intervals and the exceptions that are new since the last call. `self.windows` and
+    /// `self.exceptions` count those that are printed.
     fn print_news(&mut self, call: &Call, report: &PerfReport) {
         for window in report.windows.iter().skip(self.windows) {
             let [rate, megabytes, mean, max_ms] = metrics(window);

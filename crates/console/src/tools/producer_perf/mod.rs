@@ -52,6 +52,7 @@ const MAX_PAYLOAD_BYTES: usize = 20_000;
 /// The maximum duration of a throttled test, in seconds. A longer one would take too long to watch or to replay.
 const LONGEST_S: f64 = 3_600.0;
 
+/// Checks the options and the access, and starts the test. `Stop::Runs` hands the terminal a job that reports on it.
 fn run(call: &mut Call) -> Outcome {
     if call.words.len() == 1 {
         call.print(&TOOL.help());
@@ -60,6 +61,7 @@ fn run(call: &mut Call) -> Outcome {
     arguments::parse(call)?;
     let given = properties(call)?;
     let payload = payload(call)?;
+    // `fields` become the arguments of the action that starts the test. Only simulated properties go into them.
     let mut fields = simulated(
         call,
         &without(&given, "bootstrap.servers transactional.id"),
@@ -68,8 +70,10 @@ fn run(call: &mut Call) -> Outcome {
     let missing =
         || JavaException::config("Missing required configuration \"bootstrap.servers\" which has no default value.");
     let servers = given.get("bootstrap.servers").ok_or_else(missing)?;
-    check(call, &fields, [5, 30_000])?;
+    let [default_linger_ms, default_request_timeout_ms] = [5, 30_000];
+    check(call, &fields, [default_linger_ms, default_request_timeout_ms])?;
 
+    // This is how log lines name the producer.
     let mut client = format!(
         "Producer clientId={}",
         given.get(Setting::CLIENT_ID).unwrap_or("perf-producer-client")
@@ -176,6 +180,7 @@ fn payload(call: &Call) -> Outcome<Fields> {
         delimiter
             .split(&text)
             .filter(|value| !value.is_empty())
+            // `set` appends, so each payload becomes a field of its own.
             .for_each(|value| fields.set("value", &value));
         call.out(&format!("Number of records read: {}", fields.0.len()));
     } else {
@@ -205,6 +210,7 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
     } else {
         u64::MAX
     };
+    // Each limit on the number of records comes with its reason. The lowest one applies.
     let limits = [
         (PerfTest::MAX_RECORDS.into(), "a test in the console has no more"),
         (max_with_text, "a test with --payload-monotonic has no more here"),

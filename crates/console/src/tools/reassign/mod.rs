@@ -70,6 +70,7 @@ fn run(call: &mut Call) -> Outcome {
     }
     for (_, required, optional) in ACTIONS.iter().filter(|(name, ..)| *name == action) {
         options.require(required)?;
+        // Option names are separated by spaces, here and in `ACTIONS`.
         let allowed = format!("{action} bootstrap-server command-config {required} {optional}");
         if let Some((other, _)) = options
             .0
@@ -149,6 +150,7 @@ fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     }
 
     let current = ReassignmentPlan::current(call, plan.partitions())?;
+    // With the call, the JSON names the real log directories instead of `any`.
     let json = current.json(Some(call));
     call.out(&format!("Current partition replica assignment\n\n{json}\n\nSave this to use as the --reassignment-json-file option during rollback"));
     if let Some(rate) = throttle.filter(|rate| *rate >= 0) {
@@ -176,6 +178,7 @@ fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
             continue;
         }
         let mut fields = Fields::default();
+        // The admin call takes the brokers separated by dots: `replicas=3.2`.
         fields.set("replicas", &joined(replicas, "."));
         call.admin(AdminCall::MovePartition, &partition.to_string(), fields)?;
     }
@@ -191,6 +194,7 @@ fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     Ok(())
 }
 
+/// Runs `--verify`: reports each partition of the plan, and removes the throttles once no partition is moving.
 fn verify(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let moving = moving(call);
     call.out("Status of partition reassignment:");
@@ -220,6 +224,7 @@ fn cancel(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
         .partition(|one| plan.partitions().contains(one));
     for partition in &listed {
         call.need_permission(AdminApi::AlterPartitionReassignments, "")?;
+        // A move without `replicas` cancels the reassignment.
         call.admin(AdminCall::MovePartition, &partition.to_string(), Fields::default())?;
     }
     call.out(&match listed.len() {
@@ -230,6 +235,7 @@ fn cancel(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
             joined(listed, ",")
         ),
     });
+    // These are moves between log directories, of which a simulated broker has only one.
     call.print("None of the specified partition moves are active.");
     if !others.is_empty() && throttle::is_set(call) && !call.options.has("preserve-throttles") {
         call.note(&format!(

@@ -166,7 +166,8 @@ pub(super) fn generate(call: &Call) -> Outcome {
     let mut random = JavaRandom::new(call.world().now().cast_signed());
     for topic in sorted(topics) {
         let ReassignmentPlan(before) = ReassignmentPlan::current(call, call.partitions(topic))?;
-        let replication_factor = before.first().ok_or_else(|| not_found(topic))?.1.len();
+        let (_, first_replicas) = before.first().ok_or_else(|| not_found(topic))?;
+        let replication_factor = first_replicas.len();
         let placed = place(&mut random, before.len() as u32, replication_factor as u32, &brokers);
         let placed = placed.map_err(|_| {
             JavaException::api(
@@ -180,6 +181,7 @@ pub(super) fn generate(call: &Call) -> Outcome {
         proposed.0.extend(call.partitions(topic).into_iter().zip(ids));
         current.0.extend(before);
     }
+    // Only the current assignment names the log directories. The proposal has `any`.
     let current = current.json(Some(call));
     let proposed = proposed.json(None);
     call.out(&format!(

@@ -84,7 +84,9 @@ pub(super) fn clear(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     );
     let brokers: Vec<String> = ids.iter().map(i64::to_string).collect();
     let mut topics = sorted(plan.partitions().into_iter().map(|partition| partition.topic).collect());
+    // The real tool prints the topics in the order of a Java `HashMap`.
     names_by_hash(&mut topics);
+    // An unknown topic is reported only after the throttles are cleared.
     let unknown = topics.iter().find(|topic| call.partitions(topic).is_empty());
     let unknown = unknown.map(|topic| {
         JavaException::api(
@@ -99,6 +101,7 @@ pub(super) fn clear(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
             joined(&names, ",")
         ));
         for resource in names.iter().map(|name| format!("{kind}s/{name}")) {
+            // A name without a value deletes that config.
             let mut fields = Fields::default();
             configs
                 .iter()

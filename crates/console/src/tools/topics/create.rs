@@ -44,6 +44,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
             JavaException::api("PolicyViolation", "Excessively large number of partitions per request.").into(),
         );
     }
+    // The empty name matches no topic, so the configs are checked against the defaults.
     check_together(call, "", &configs)?;
     if let Err(refusal) = check_new_topic(&name, call.image()) {
         let exception = match refusal.error {
@@ -81,6 +82,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
             "min.insync.replicas is above the number of replicas. Kafka then waits for all {replication_factor}."
         ));
     }
+    // Only topics of the setup can be shown in the picture.
     match call.world().setup().find_topic(&name) {
         Some(_) => call.run.show(&name, None),
         None => call.note("The picture has no room for this topic. The tools can use it."),
@@ -124,7 +126,8 @@ fn refusal(call: &Call, error: ErrorCode, replication_factor: i64) -> JavaExcept
     })
 }
 
-/// Parses `--replica-assignment` into the broker ids of each partition.
+/// Parses `--replica-assignment` into the broker ids of each partition. Commas separate the partitions, and colons
+/// their replicas: `1:2,2:3`.
 fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
     let mut lists: Vec<Vec<i64>> = Vec::new();
     for list in call.options.text("replica-assignment")?.split_terminator(',') {

@@ -10,7 +10,9 @@ use partitura_engine::setup::Setting;
 use partitura_engine::wire::{AdminApi, PartitionState};
 use partitura_format::joined;
 
+/// Prints a summary line for each chosen topic, and a line for each of its partitions that passes the filters.
 pub(super) fn describe(call: &Call) -> Outcome {
+    let must_exist = true;
     let mut topics = match call.options.value("topic-id")? {
         Some(id) => match call.topics().into_iter().find(|topic| uuid(topic) == id) {
             None if !call.options.has("if-exists") => {
@@ -18,8 +20,9 @@ pub(super) fn describe(call: &Call) -> Outcome {
             }
             found => found.into_iter().collect(),
         },
-        None => chosen(call, true)?,
+        None => chosen(call, must_exist)?,
     };
+    // Kafka's tool prints the topics in the order of a Java `HashMap`.
     topics_by_hash(&mut topics);
 
     let filters = call.options.among(FILTERS);
@@ -57,6 +60,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
                 "under-replicated-partitions" => state.isr.len() < replication_factor(state),
                 "under-min-isr-partitions" => leader.is_none() || state.isr.len() < min_isr,
                 "at-min-isr-partitions" => state.isr.len() == min_isr,
+                // `--unavailable-partitions`
                 _ => leader.is_none(),
             };
             if filters.is_empty() || filters.iter().any(passes) {

@@ -58,6 +58,7 @@ fn run(call: &mut Call) -> Outcome {
     match action {
         "create" => create::create(call),
         "list" => {
+            // `false`: for a list, it is no error if `--topic` matches nothing.
             call.out(&chosen(call, false)?.join("\n"));
             Ok(())
         }
@@ -112,6 +113,7 @@ fn check(call: &Call) -> Outcome<&'static str> {
     if action == "alter" {
         options.require("partitions")?;
     }
+    // `forbid` fails if its option is combined with one of the space-separated options.
     for name in ["config", "partitions", "replica-assignment"] {
         options.forbid(name, "list describe delete")?;
     }
