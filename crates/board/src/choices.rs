@@ -14,6 +14,7 @@ impl Choice {
     /// not in the run has none.
     #[must_use]
     pub fn all(run: &Run, part: Option<&PartId>) -> Vec<Self> {
+        // The index of the topic or group that holds the part's settings. The cluster has none, and gets 0.
         let home = part.map_or(Some(0), |id| Board::from_run(run).part(id)?.home);
         let Some(home) = home else { return Vec::new() };
         let chooser = Chooser {
@@ -49,6 +50,7 @@ impl Chooser<'_> {
     fn key(&self) -> Choice {
         let subject = self.challenge.map_or("subject", |challenge| &challenge.subject);
         let hottest = self.setup.topics[self.home].workload.keys.first();
+        // The values are key rules: `salt:SHARDS`, `salt:SHARDS:ONLY_THIS_KEY` and `compound:PART:DISTINCT_VALUES`.
         let mut keys = vec![
             (format!("the {subject}"), "subject".to_owned()),
             (format!("the {subject}, with a salt of 16"), "salt:16".to_owned()),
@@ -130,6 +132,7 @@ impl Chooser<'_> {
             keep("the last of each key", "compact", "604800000"),
         ];
         let replication_factor = self.setup.topics[self.home].replication_factor;
+        // Each number goes from 1 to the maximum in the last argument.
         let choices = [
             self.number("Partitions", Setting::PARTITIONS, Limits::MAX_PARTITIONS.into()),
             self.number(
@@ -170,6 +173,7 @@ impl Chooser<'_> {
             retry_topics("retry topics, with ordering per key", "on"),
             policy("skip it", "skip"),
         ];
+        // The values are milliseconds, or `exponential:FIRST:FACTOR:COUNT`.
         let waits = [
             ("0.1 s, once", "100"),
             ("0.2 s, 0.5 s and 1 s", "200,500,1000"),
@@ -185,6 +189,7 @@ impl Chooser<'_> {
         let backoff = self.list("Backoff between attempts", Setting::RETRY_DELAYS_MS, &waits);
         let poison_policies = [("is retried like any other", "on"), ("goes to the DLQ at once", "off")];
         let retries_for_ever = application.policy == FailurePolicy::Stop;
+        // An application forwards records if it has retry topics or a DLQ.
         if retries_for_ever || application.forwards_records() {
             choices.push(self.list("A poison pill", Setting::RETRY_POISON, &poison_policies));
         }
@@ -200,6 +205,7 @@ impl Chooser<'_> {
             choices.push(poll.clone());
         }
         choices.push(self.session());
+        // An application that writes a topic chooses a processing guarantee, and any other when to commit.
         choices.push(self.guarantee().unwrap_or_else(|| self.commit()));
         if !is_slow {
             choices.push(poll);
@@ -217,6 +223,7 @@ impl Chooser<'_> {
             ];
             choices.push(self.list("Records in one write", Setting::PROCESSING_BATCH_SIZE, &sizes));
         }
+        // Each tier is a retry topic.
         if application.tiers() > 0 {
             choices.push(self.number("Consumers of each retry topic", Setting::RETRY_CONSUMERS, 3));
         }
@@ -276,6 +283,7 @@ impl Chooser<'_> {
         choices.push(self.failure_of_step());
         choices.extend(self.guarantee());
         choices.push(self.session());
+        // Exactly-once always reads committed records only, so there is nothing to choose.
         if let Some(isolation) = self.isolation()
             && self.value(Setting::PROCESSING_GUARANTEE) != "exactly_once_v2"
         {

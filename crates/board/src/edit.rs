@@ -77,6 +77,7 @@ impl Edit {
     /// # Errors
     /// A sentence that says why the running system refuses the values.
     pub fn to_commands(&self, run: &Run, selection: &Selection) -> Result<Option<Vec<Command>>, String> {
+        // Only the settings of a part can change in a running system.
         let Self::Choose(Some(_), values) = self else {
             return Ok(None);
         };
@@ -90,6 +91,7 @@ impl Edit {
             .collect();
         let is_resize =
             matches!(values[..], [(setting, _)] if [Setting::CONSUMERS, Setting::PARTITIONS].contains(&setting));
+        // Only the free mode is continuous. In a lesson, any other change replays the script.
         if !is_resize && !run.is_continuous() {
             return Ok(None);
         }
@@ -154,6 +156,7 @@ impl Board {
             Edit::Add(id) => {
                 self.check_new(id.kind)?;
                 self.check_name(&id.name)?;
+                // A new part has no index in the setup yet.
                 self.add(id.clone(), None);
             }
             Edit::Rename(id, name) => {

@@ -106,6 +106,7 @@ impl Board {
                 board.connect(source, topic_id(index));
             }
         }
+        // A spare group is only a placeholder, because a setup needs a group.
         for (index, group) in setup.groups.iter().enumerate().filter(|(_, group)| !is_spare(group)) {
             let is_step = group.application.stream.operation != StreamOperation::None;
             let kind = if is_step {
@@ -145,6 +146,7 @@ impl Board {
     /// count if an application or MirrorMaker writes the topic.
     fn source_of(&self, setup: &Setup, index: usize) -> Option<PartId> {
         let topic = &setup.topics[index];
+        // The part is named after its `client.id`, unless that is empty or taken.
         let name = |usual: &str| match &*topic.producer.client_id {
             own if !own.is_empty() && self.parts.iter().all(|part| part.id.name != own) => own.to_owned(),
             _ => self.free_name(usual),
@@ -163,7 +165,7 @@ impl Board {
     }
 
     /// Adds the parts that are not in the run, with their outputs: the databases of the challenge, and the unconnected
-    /// parts of the setup.
+    /// parts of the setup. No topic or group holds their settings, so their `home` is `None`.
     fn add_loose(&mut self, setup: &Setup, challenge: Option<&Challenge>) {
         let given = challenge.iter().flat_map(|challenge| &challenge.databases);
         for id in given.map(|database| PartId::new(PartKind::Database, &database.name)) {

@@ -35,6 +35,7 @@ impl Chooser<'_> {
         }
     }
 
+    /// Says how fast each consumer of the part's group works, and how many get no partition.
     fn on_consumers(&self) -> String {
         let group = &self.setup.groups[self.home];
         let inputs = self.setup.topics_of(GroupIndex(self.home)).into_iter();

@@ -69,6 +69,7 @@ impl Slot<'_> {
         } else {
             self.part
         };
+        // `home` is the index of the part's topic or group in `old`. A new part has none.
         let value = match owner.and_then(|owner| owner.home) {
             Some(home) => setting.read_of(Some(home), old),
             None if setting.is_inherited() => setting.read(old),
@@ -111,6 +112,7 @@ impl Board {
         let topics = self.topic_slots(changes);
         let groups = self.group_slots(&topics[0].name);
         let is_shared = |ScopedSetting { setting, of }: &ScopedSetting| of.is_none() && setting.is_inherited();
+        // Keep only the values that all topics or groups inherit. The others are derived from the board again below.
         plan.settings.retain(|(scoped, _)| is_shared(scoped));
 
         // The settings of the whole run come first, because they name the topics and groups that the others refer to.
@@ -120,6 +122,8 @@ impl Board {
             let listed = lists.iter().find(|(own, _)| *own == setting);
             let value = listed.map(|(_, value)| value).or(changes.value_of(setting)).cloned();
             let value = value.unwrap_or_else(|| changes.with_new_name(setting, setting.read(old)));
+            // Replace a value that the board determines or that has changed. A plan stores only what differs from its
+            // scenario.
             if may_choose(&setting) && (listed.is_some() || value != setting.read(&shared)) {
                 plan.settings.retain(|(other, _)| other.setting != setting);
                 if value != setting.read(&plan.scenario.setup) {
@@ -148,6 +152,7 @@ impl Board {
 
         sort_by_key(&mut plan.settings, |(scoped, _)| scoped.sort_key());
         let setup = plan.configured()?;
+        // Drop the settings that have no effect in the new setup.
         plan.settings.retain(|(scoped, _)| scoped.check_effect(&setup).is_ok());
         plan.actions = carry_over_actions(&plan.actions, &topics, &groups, old, &setup, changes);
         // This only checks that the plan can be played.
@@ -157,7 +162,7 @@ impl Board {
 
     /// Returns the topics of the new setup, each with its source.
     fn topic_slots(&self, changes: &Changes) -> Vec<Slot<'_>> {
-        let slot = |topic: &'_ BoardPart| {
+        let settings_and_source = |topic: &'_ BoardPart| {
             let source = self
                 .inputs(&topic.id)
                 .find(|id| id.is_source())
@@ -165,6 +170,8 @@ impl Board {
             let mut drawn = Vec::new();
             match source {
                 Some(source) if source.id.kind == PartKind::Producers => {
+                    // The name of the producers is their `client.id`. It must be set if they have moved to another
+                    // topic, are new, or were renamed. `home` is the index of their topic in the old setup.
                     let is_renamed = changes.renamed.as_ref().is_some_and(|(_, new)| *new == source.id);
                     if source.home != topic.home || source.home.is_none() || is_renamed {
                         drawn.push((Setting::CLIENT_ID, source.id.name.clone()));
@@ -174,13 +181,14 @@ impl Board {
                         drawn.extend([(Setting::PRODUCERS, "1".to_owned()), (Setting::RATE, "20".to_owned())]);
                     }
                 }
+                // Nothing writes to the topic, or something other than producers does.
                 _ => drawn.extend([(Setting::PRODUCERS, "0".to_owned()), (Setting::RATE, "0".to_owned())]),
             }
             (drawn, source)
         };
         let topics = self.parts.iter().filter(|part| part.id.kind == PartKind::Topic);
         let slots = topics.map(|topic| {
-            let (drawn, attached) = slot(topic);
+            let (drawn, attached) = settings_and_source(topic);
             Slot {
                 name: topic.id.name.clone(),
                 part: Some(topic),
@@ -206,6 +214,7 @@ impl Board {
             if inputs == first_topic {
                 inputs.clear();
             }
+            // `drawn` has the settings that follow from what is drawn on the board.
             let mut drawn = vec![
                 (Setting::GROUP_TOPICS, inputs),
                 (Setting::OUTPUT_TOPIC, joined(written(PartKind::Topic))),
@@ -252,15 +261,17 @@ impl Board {
         old: &Setup,
         changes: &Changes,
     ) -> Vec<(&'static Setting, String)> {
+        // The lists are separated by commas. A group is `name:consumers`, and an unconnected part is `kind:name`,
+        // followed by `:output` for each part that it writes to.
         let more_groups = groups[1..].iter().map(|slot| {
             let consumers = slot.value(Setting::CONSUMERS, old, changes);
             format!("{}:{consumers}", slot.name)
         });
-        let loose = self
+        let unconnected = self
             .parts
             .iter()
             .filter(|part| !part.is_given && !self.is_in_run(&part.id));
-        let loose = loose.map(|BoardPart { id, .. }| {
+        let unconnected = unconnected.map(|BoardPart { id, .. }| {
             let writes: String = self.outputs(id).flat_map(|output| [":", &output.name]).collect();
             format!("{}:{}{writes}", id.kind.name(), id.name)
         });
@@ -274,7 +285,7 @@ impl Board {
             ),
             (Setting::GROUP_ID, groups[0].name.clone()),
             (Setting::MORE_GROUPS, list(more_groups.collect())),
-            (Setting::UNCONNECTED_PARTS, list(loose.collect())),
+            (Setting::UNCONNECTED_PARTS, list(unconnected.collect())),
             (Setting::SERVICE_TOPIC, joined(service.map(|connection| &connection.to))),
         ]
     }
@@ -294,8 +305,9 @@ fn carry_over_actions(
     new: &Setup,
     changes: &Changes,
 ) -> Vec<Action> {
+    // An action may refer to a topic or a broker that another action creates.
     let known = with_script(new, actions);
-    let moved = |action: &Action| {
+    let readdressed = |action: &Action| {
         let (name, command) = action.command.split();
         let scope = command.fact().scope();
         let sets = |setting: &Setting| match command {
@@ -314,6 +326,7 @@ fn carry_over_actions(
         let slots = if scope == Scope::Group { groups } else { topics };
         // Most commands for a topic are for its producers.
         let is_of_source = Setting::of_command(command).is_some_and(|(setting, _)| setting.area == Area::Workload);
+        // Find the slot that now holds the addressed part. The action is dropped if that part was removed.
         let (index, slot) = slots.iter().enumerate().find(|(_, slot)| {
             let owner = if is_of_source { slot.attached } else { slot.part };
             owner.is_some_and(|owner| owner.home == Some(home))
@@ -326,7 +339,7 @@ fn carry_over_actions(
             ..*action
         })
     };
-    let moved = actions.iter().filter_map(moved);
+    let moved = actions.iter().filter_map(readdressed);
     moved
         .filter(|action| check_nodes(&action.command, &known).is_ok())
         .collect()

@@ -101,6 +101,7 @@ fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> 
     } else {
         read_text(Path::new(design))?
     };
+    // A file may contain a link, too.
     let setup = match link_fragment(text.trim()) {
         Some(fragment) => {
             let link = read_link(fragment)?;
@@ -129,12 +130,13 @@ fn play(mut examination: Examination) -> Result<Examination, Failure> {
     let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
     let results = rayon::broadcast(|_| {
         let mut examiner = Examiner::new(design.clone());
-        let mut seed = None;
+        // A thread prefers runs of its last seed, because its examiner has cached their common beginning.
+        let mut last_seed = None;
         loop {
-            let Some(run) = lock().next_run(seed) else {
+            let Some(run) = lock().next_run(last_seed) else {
                 return Ok(());
             };
-            seed = Some(run.seed);
+            last_seed = Some(run.seed);
             let outcome = examiner.play(run)?;
             lock().add(outcome);
         }
@@ -217,6 +219,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
 
 fn as_json(examination: &Examination, plan: &Plan) -> Value {
     let result = |title: &str, verdict: &RequirementVerdict| {
+        // The amount of `Late` is a time in microseconds, and is written in seconds. The others are counts.
         let metrics = verdict.amounts.iter().map(|(violation, amount)| {
             let seconds = || format_seconds(*amount).parse().unwrap_or_default();
             (

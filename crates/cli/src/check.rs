@@ -38,6 +38,7 @@ pub(crate) fn check(args: &Args) -> Result<(), Failure> {
 fn check_file(path: &Path) -> Result<(), Failure> {
     let name = path.display();
     let scenario = read_scenario(path)?;
+    // A redeployment of clients in the script whose settings would be refused is a mistake in the file.
     let refused = scenario.setup.deployments().refused;
     for (at_us, command, error) in &refused {
         let action = write_action_for(command, &scenario.setup.broker_ids).unwrap_or_default();

@@ -58,6 +58,7 @@ struct Console {
     echoes: bool,
 }
 
+/// Runs the commands from the arguments, the interactive prompt or a pipe. Exits with the status of the last one.
 pub(crate) fn console(args: &Args) -> Result<(), Failure> {
     let console = Rc::new(RefCell::new(Console {
         run: open(args)?,
@@ -77,6 +78,7 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
         }
     }
     let mut console = console.borrow_mut();
+    // `None` is the end of the input.
     console.enter(None)?;
     if console.terminal.prompt() != Prompt::Command {
         return Err(Failure::BadInput("the input ends inside a command".to_owned()));
@@ -87,6 +89,7 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
     }
 }
 
+/// Opens the run of a link or a scenario file. Without one, opens an empty cluster with the settings of `--set`.
 fn open(args: &Args) -> Result<ConsoleRun, Failure> {
     let run = match &args.file {
         Some(source) if let Some(fragment) = fragment_of_argument(source) => ConsoleRun::open(&read_link(fragment)?),
@@ -95,6 +98,7 @@ fn open(args: &Args) -> Result<ConsoleRun, Failure> {
             .and_then(|_| read_lesson(file))
             .map(|text| ConsoleRun::from_file(&text))?,
         None => {
+            // Settings have the form `name=value`, and a link separates them with `;`.
             let is_set = |default: &str| {
                 args.set
                     .iter()
@@ -191,6 +195,7 @@ fn interact(console: &Rc<RefCell<Console>>) -> Result<(), Failure> {
         let console = &mut *console.borrow_mut();
         match typed {
             Ok(line) => console.enter(Some(&line))?,
+            // Ctrl-D ends the input of a running command, and otherwise the console.
             Err(ReadlineError::Eof) if console.terminal.is_running() => console.enter(None)?,
             Err(ReadlineError::Eof) => return Ok(()),
             Err(ReadlineError::Interrupted) => {

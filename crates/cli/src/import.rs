@@ -21,6 +21,7 @@ pub(crate) struct Args {
     link: Option<String>,
 }
 
+/// Prints a report on the cluster, and fails if it is not healthy. With `--link`, prints a link to a run of that topic.
 pub(crate) fn import(args: &Args) -> Result<(), Failure> {
     let bad = |message: String| Failure::BadInput(format!("{}: {message}", args.file.display()));
     let bytes = bytes_of(&args.file).map_err(|error| bad(format!("cannot read the file: {error}")))?;
@@ -56,6 +57,7 @@ fn bytes_of(path: &Path) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
+/// Formats the report: the cluster's state, the effect of each broker's failure, and the assumptions.
 fn lines(report: &Report) -> Vec<String> {
     let line = |statement: Statement| {
         format!("  {} {}", statement.text, statement.partitions)

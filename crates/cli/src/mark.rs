@@ -40,6 +40,7 @@ pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
         }
     }
 
+    // Grading needs the solutions of the assigned lessons, and a simulation of each submitted design.
     for lesson in marking.unsolved().into_iter().filter_map(Scenario::built_in) {
         let solutions = lesson.solutions();
         marking.solve(lesson, solutions);

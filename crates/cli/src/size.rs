@@ -118,6 +118,7 @@ fn to_text(size: &ClusterSize, is_whiteboard: bool) -> String {
         .map(|one| format!("  {:<19}{}, {}", one.name, one.value, one.detail));
     let inputs = SizingInput::ALL.iter();
     let inputs = inputs.map(|input| format!("  {:<24}{}", input.label, four_digits_rounded(input.get(&size.inputs))));
+    // A run that simulates this cluster. If none fits, the summary says why, and there is no link.
     let (summary, link) = play(size);
     let parts = [
         size.verdict(),
@@ -159,6 +160,7 @@ fn whiteboard(size: &ClusterSize) -> String {
 
 fn to_json(size: &ClusterSize) -> Value {
     let need = |resource: BrokerResource| (resource.name().to_owned(), size.brokers_for(resource).into());
+    // A run that simulates this cluster. If none fits, the summary says why, and there is no link.
     let (summary, link) = play(size);
     json!({
         "inputs": size.inputs,

@@ -86,6 +86,7 @@ fn placement_row(simulated: &Placement, real: &Placement) -> Option<Row> {
         metric: "placement of keys".to_owned(),
         simulated: counted(simulated.len() as u64, "key"),
         real: "the same".to_owned(),
+        // Without a key in common, nothing was compared, which must not pass.
         verdict: if common.is_empty() {
             Verdict::Differs
         } else {
@@ -178,6 +179,7 @@ impl Comparison<'_> {
             Some(Point {
                 at_us,
                 real: real?,
+                // The value at exactly this time, in the run with the scenario's own seed.
                 expected: values(&self.runs[0], at_us, 0)[0],
                 candidates: self
                     .runs

@@ -29,6 +29,7 @@ impl Driver {
         if !output.status.success() {
             return Err(String::from_utf8_lossy(&output.stderr).trim().into());
         }
+        // The script prints the command that starts Java, one word per line. The first is the program itself.
         let java_arguments = String::from_utf8(output.stdout)?
             .lines()
             .skip(1)

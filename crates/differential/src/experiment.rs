@@ -23,6 +23,8 @@ pub(crate) struct Experiment {
 }
 
 impl Experiment {
+    /// Cuts the script off at the scenario's end, and stops all producers there. The run goes on until the records in
+    /// flight have arrived, and ends on a sample.
     pub(crate) fn new(scenario: Scenario) -> Self {
         let until_us = scenario.until_us;
         let mut setup = scenario.setup.clone();

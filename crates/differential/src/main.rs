@@ -89,6 +89,8 @@ fn run(args: &Args) -> Result<bool> {
     Ok(failed == 0)
 }
 
+/// Plays an experiment on real Kafka, saves the recording, and compares it with the simulation. Without a `driver`, it
+/// reuses the last real run. With `is_for_tests`, the recording goes where the ordinary tests read it.
 fn play(experiment: &Experiment, driver: Option<&Driver>, is_for_tests: bool) -> Result<Vec<Row>> {
     let folder = Path::new(OUTPUT).join(experiment.id());
     if let Some(driver) = driver {

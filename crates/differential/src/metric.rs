@@ -121,14 +121,17 @@ pub(crate) fn metrics_of(world: &World) -> Vec<ComparedMetric> {
     };
     for topic in world.topics().filter(|focus| focus.topic().producers > 0) {
         add(of_topic(topic), topic.topic, None);
+        // Only groups with consumers are compared.
         for group in topic.groups().filter(|focus| focus.own_apps().next().is_some()) {
             add(of_group(group), topic.topic, Some(group.group));
         }
     }
+    // This quantity is about the whole run, but each metric needs a topic.
     add(vec![Quantity::RefusedRequests], TopicIndex::FIRST, None);
     metrics
 }
 
+/// Returns the quantities that are compared for the topic of `focus`.
 fn of_topic(focus: Focus) -> Vec<Quantity> {
     use Quantity::{
         Acknowledged, Duplicated, FailedSends, InSyncReplicas, Leader, Lost, MaxShare, SlowestAck, SourceBacklog,
@@ -148,6 +151,7 @@ fn of_topic(focus: Focus) -> Vec<Quantity> {
     if !policy.contains("compact") {
         quantities.insert(1, Lost);
     }
+    // What is left in the log is compared only if records were removed from it.
     if Metric::REMOVED.read(focus, None, None) > 0 {
         quantities.push(Stored);
     }
@@ -155,6 +159,7 @@ fn of_topic(focus: Focus) -> Vec<Quantity> {
     quantities
 }
 
+/// Returns the quantities that are compared for the group of `focus`, on its topic.
 fn of_group(focus: Focus) -> Vec<Quantity> {
     use Quantity::{
         Backlog, DeadLetters, FailedAttempts, LongestLatency, OutOfOrder, OwnedPartitions, Owner, Processed,

@@ -18,6 +18,7 @@ const SAMPLE_KEYS: usize = 24;
 pub(crate) fn simulate(experiment: &Experiment) -> (World, Placement) {
     // Few enough that the trace still has all their events.
     const INPUTS_PER_ROUND: u32 = 20;
+    // Run 0 has the scenario's own seed.
     let mut world = experiment.start(0);
     let mut placed = BTreeSet::new();
     let mut is_over = false;

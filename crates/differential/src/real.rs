@@ -31,6 +31,7 @@ impl RealRun<'_> {
             Quantity::SlowestAck => self.longest_since_send(self.acknowledged().map(|done| (done.record, done.at_us))),
             Quantity::MaxShare => self.max_share(),
             Quantity::SourceBacklog => self.workload() - self.returned_sends(),
+            // Tombstones do not count.
             Quantity::Stored => count(
                 self.stored()?
                     .filter(|record| self.plan.sends[*record].value_bytes.is_some()),
@@ -38,6 +39,7 @@ impl RealRun<'_> {
             Quantity::InSyncReplicas => self.partitions()?.iter().map(|partition| partition.in_sync).sum(),
             Quantity::Leader(partition) => self.partitions()?.get(usize::from(partition))?.leader,
             Quantity::Processed => self.processed(),
+            // All deliveries that were processed, less the distinct records among them.
             Quantity::Redelivered => outcomes(Outcome::Processed) - self.processed(),
             Quantity::OutOfOrder => self.out_of_order(),
             Quantity::LongestLatency => self.longest_since_send(
@@ -157,6 +159,7 @@ impl RealRun<'_> {
         ))
     }
 
+    /// Counts the records that the topic's logs have more than once. `None` if the logs could not be read.
     fn duplicated(&self) -> Option<u64> {
         let mut times_stored = vec![0_i64; self.plan.sends.len()];
         for record in self.stored()? {

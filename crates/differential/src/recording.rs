@@ -30,6 +30,8 @@ pub(crate) struct Recording {
 }
 
 impl Recording {
+    /// Reads the metrics of a real run from its `history`. The experiment is simulated, too, to learn which metrics it
+    /// has and where its keys go.
     pub(crate) fn new(experiment: &Experiment, plan: &Plan, history: &History) -> Self {
         let (world, simulated_placement) = placement::simulate(experiment);
         let setup = world.setup();

@@ -30,6 +30,7 @@ impl SimulatedRun {
             }
         }
 
+        // The number of records that the producers of a topic have generated.
         let workload = |topic| {
             let producers = experiment.setup.producers_of(topic);
             producers
@@ -56,6 +57,7 @@ fn read_all(world: &World, metrics: &[ComparedMetric], is_end: bool) -> Vec<Opti
     for related in metrics.chunk_by(|a, b| (a.topic, a.group) == (b.topic, b.group)) {
         let mut readings = focus_of(related[0], world).map(Readings::new);
         for ComparedMetric { quantity, .. } in related {
+            // A quantity without a time window, such as a total, is compared only at the end.
             let is_due = is_end || quantity.kind().window_us() > 0;
             if !is_due {
                 values.push(None);
@@ -79,6 +81,7 @@ fn focus_of(metric: ComparedMetric, world: &World) -> Option<Focus<'_>> {
     }
 }
 
+/// Returns the current value of `quantity`, or 0 if it has none.
 fn read(quantity: Quantity, readings: &mut Readings) -> u64 {
     let mut get = |metric: &Metric, partition| readings.get(metric, partition, None).unwrap_or(0);
     let metric = match quantity {

@@ -46,8 +46,11 @@ impl Kind {
         let (Some(&min), Some(&max)) = (simulated.iter().min(), simulated.iter().max()) else {
             return false;
         };
+        // `simulated` has the values of all seeds. `real` may be outside their range by this slack, or by
+        // `SLACK_PERCENT` if that is more.
         let absolute_slack = match self {
             Self::State => return simulated.contains(&real),
+            // A total is close to the workload, so the comparison is of the records that it lacks.
             Self::Total => {
                 let missing: Vec<u64> = simulated.iter().map(|total| workload.saturating_sub(*total)).collect();
                 return real <= workload && Self::Count.accepts(workload - real, &missing, workload, duration_us);
@@ -56,6 +59,7 @@ impl Kind {
             Self::Count => (max - min).div_ceil(2),
             Self::Time => TIME_SLACK_US,
             Self::Share => 0,
+            // The records that arrive while a real JVM pauses.
             Self::Backlog => (workload * PAUSE_US).div_ceil(duration_us),
         };
         let nearest = real.clamp(min, max);

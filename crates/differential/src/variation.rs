@@ -72,6 +72,7 @@ pub(crate) fn named(name: &str) -> Option<Scenario> {
     };
     for (setting, value) in chosen.into_iter().chain([
         (session, "10000"),
+        // Drop the lesson's fixed placement of replicas.
         (Setting::REPLICA_ASSIGNMENT, ""),
         (Setting::HEARTBEAT_INTERVAL_MS, "3000"),
     ]) {

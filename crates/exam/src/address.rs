@@ -29,7 +29,7 @@ impl ClassPage {
     /// The URL fragment of the ready-made class's assignment, short enough to type.
     pub const STUDENT: &str = "#class;student";
 
-    /// Reads a fragment, with its `#`. `None` for any other address.
+    /// Reads a fragment with its `#`, such as `#class;slide=3` or `#assignment;…`. `None` for any other address.
     #[must_use]
     pub fn parse(fragment: &str) -> Option<Self> {
         let fragment = unescaped(fragment);

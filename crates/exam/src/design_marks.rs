@@ -33,6 +33,8 @@ impl DesignMarks {
         let setup = &examination.design.setup;
 
         let names: Vec<&str> = [Scope::Topic, Scope::Group].map(|scope| setup.names(scope)).concat();
+        // The outline is the design file with each topic and group name replaced by its index, so that a copy is
+        // detected even with other names. In the file, a name stands between quotes or commas.
         let numbered = |word: &str| {
             names
                 .iter()

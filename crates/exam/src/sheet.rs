@@ -111,6 +111,7 @@ impl MarkColumn {
             };
             self.marks.iter().filter(is_like).count()
         };
+        // A guess has its text only if it is wrong, so `Guess(None)` is a right one.
         let wrong = self
             .marks
             .iter()
@@ -148,6 +149,7 @@ impl MarkSheet {
             rows: rows.collect(),
             columns: Vec::new(),
         };
+        // A part is the id of a lesson, which comes with its solutions, or of a challenge.
         for &part in &marking.parts.0 {
             if let Some(solved) = marking.lessons.iter().find(|solved| solved.0.id == part) {
                 sheet.add_lesson(marking, part, solved);
@@ -167,6 +169,7 @@ impl MarkSheet {
             let Some(ask) = step.ask.as_ref().filter(|_| *solution != Solution::Nothing) else {
                 continue;
             };
+            // The mark has the text of the guess only if that is wrong.
             let mark = |given: GivenAnswer| {
                 let verdict = Guess::solved(index, given, *solution).verdict(ask)?;
                 Some(if verdict.right? {
@@ -195,6 +198,7 @@ impl MarkSheet {
     /// Adds a column for each requirement of a challenge, and one for the objections. Notes identical designs, and
     /// those that cannot be played.
     fn add_challenge(&mut self, marking: &Marking, part: &'static str, challenge: &Challenge) {
+        // The result of each student's design: `None` if there is no design, or if it has not been simulated yet.
         let played: Vec<_> = marking
             .submissions
             .iter()
@@ -210,6 +214,7 @@ impl MarkSheet {
                 .iter()
                 .zip(&played)
                 .map(|(submission, played)| match played {
+                    // The column after the requirements is that of the objections.
                     Some(Ok(marks)) if index == marks.verdicts.len() => match listed(&marks.objections) {
                         objections if objections.is_empty() => Mark::Right,
                         objections => Mark::Wrong(objections),
@@ -235,6 +240,7 @@ impl MarkSheet {
         for (row, MarkRow { name, notes }) in self.rows.iter_mut().enumerate() {
             match played[row] {
                 Some(Ok(own)) => {
+                    // An outline is a design without its names, so renaming does not hide a copy.
                     let is_equal = |other: &usize| {
                         marking.submissions[*other].name != *name
                             && matches!(played[*other], Some(Ok(marks)) if marks.outline == own.outline)
@@ -291,6 +297,7 @@ impl MarkSheet {
         );
         let rows = self.rows.iter().enumerate().map(|(row, MarkRow { name, notes })| {
             let [guesses, requirements] = self.totals(row).map(|total| total.to_string());
+            // `as_text` keeps a spreadsheet from running a name or a note as a formula.
             let start = [
                 (row + 1).to_string(),
                 as_text(name),

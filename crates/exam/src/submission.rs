@@ -47,6 +47,7 @@ impl StudentSubmission {
         for (index, piece) in text.split('#').enumerate() {
             if let Some(rest) = piece.strip_prefix(&START[1..]) {
                 let name = rest.split([';', '\n']).next().unwrap_or_default();
+                // This decodes the name, which is parsed as a key without a value.
                 let name = form_urlencoded::parse(name.as_bytes())
                     .next()
                     .map(|(name, _)| plain_name(&name));
@@ -59,6 +60,7 @@ impl StudentSubmission {
                     .iter()
                     .any(|start| piece.starts_with(start))
             {
+                // These are the starts of links to a run or an assignment, and of a damaged submission.
                 found.push(Err(format!("line {line}: this link is not one that Hand in gives")));
             }
             line += piece.matches('\n').count();

@@ -96,6 +96,7 @@ fn workers(values: &SettingValues) -> Option<String> {
 fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let application = &group.application;
     let has_output = application.has_output();
+    // This sentence covers the setting, so the export need not list it among the rest.
     values.skip(&[Setting::COMMIT]);
     if application.stream.is_kafka_streams() {
         return values
@@ -120,6 +121,7 @@ fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<Str
     let group_setup = &setup.groups[group];
     let application = &group_setup.application;
     let is_streams = application.stream.is_kafka_streams();
+    // The sentences below cover these settings, so the export need not list them among the rest.
     values.skip(&[Setting::FAILURE_POLICY, Setting::RETRY_DELAYS_MS, Setting::DEAD_LETTERS]);
 
     let wait = |attempts: u32| Some(format!("{} ms", application.delays.after(attempts)?.div_ceil(1_000)));
@@ -156,6 +158,7 @@ fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<Str
         ));
     }
 
+    // By default a broken record is retried like any other.
     if values.changed(Setting::RETRY_POISON).is_some() {
         let once =
             "Give a broken record only one attempt. With Spring, name its exception in addNotRetryableExceptions().";

@@ -100,7 +100,8 @@ pub(crate) fn file(setup: &Setup) -> DesignFile {
     ));
 
     let shared = shared_settings(setup, &nodes, &values);
-    // These are covered by the script for the topics, or by the services below.
+    // A comment lists the changed settings that this file does not set. These are left out of it, because the script
+    // for the topics or the services below cover them.
     for names in [
         topics::OF_SHARE_GROUPS,
         topics::QUOTAS,
@@ -169,6 +170,7 @@ pub fn server_configs(setup: &Setup) -> Vec<(String, String)> {
     server_settings(setup, &SettingValues::of_cluster(setup))
 }
 
+/// Returns the replication of the internal topics, and the server configs that the design has changed.
 fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
     // Kafka cannot create its internal topics with more replicas than brokers.
     let replica_count = |name| values.get(name).parse().unwrap_or(u8::MAX).min(setup.brokers);
@@ -216,6 +218,7 @@ fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
             _ => None,
         };
         if let Some(bound) = bound {
+            // `group.consumer.session.timeout.ms` is bounded by `group.consumer.min.session.timeout.ms`.
             let mut words: Vec<&str> = setting.name.split('.').collect();
             words.insert(2, bound);
             all.push((words.join("."), value.clone()));

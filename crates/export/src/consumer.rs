@@ -80,6 +80,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
     for duty in application::duties(setup, group, &values) {
         lines.comment(&format!("- {duty}"));
     }
+    // The file ends with the changed settings that nothing has covered. These are covered elsewhere.
     values.skip(&[
         Setting::CONSUMERS,
         Setting::GROUP_TOPICS,
@@ -130,6 +131,7 @@ fn consumer(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values:
         Setting::ENABLE_AUTO_COMMIT,
         application::commits_automatically(group_setup),
     );
+    // It is covered, so keep it out of the list of remaining settings at the end of the file.
     values.skip(&[Setting::ENABLE_AUTO_COMMIT]);
     if protocol == Protocol::Consumer {
         lines.set(Setting::GROUP_PROTOCOL, values.get(Setting::GROUP_PROTOCOL));
@@ -199,6 +201,7 @@ fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: 
     );
     let commit_us = application.stream.commit_interval(application.guarantee);
     lines.set(Setting::COMMIT_INTERVAL_MS, commit_us.div_ceil(1_000));
+    // These are covered, so keep them out of the list of remaining settings at the end of the file.
     values.skip(&[Setting::COMMIT_INTERVAL_MS, Setting::KAFKA_STREAMS]);
     if protocol == Protocol::Streams {
         lines.set(Setting::GROUP_PROTOCOL, values.get(Setting::GROUP_PROTOCOL));
@@ -226,6 +229,7 @@ fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: 
 
     let isolation = values.all_changed(&[Setting::ISOLATION_LEVEL]);
     let mut consumer_configs = allowed(values, OF_FETCHING, protocol);
+    // With exactly-once, Kafka Streams sets the isolation level itself.
     if !is_exactly_once {
         consumer_configs.extend(isolation);
     }

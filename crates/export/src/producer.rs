@@ -61,6 +61,7 @@ pub(crate) fn of_topic(setup: &Setup, topic: TopicIndex) -> DesignFile {
     let mut lines = CommentedFile::new("", format!("The settings of the producers of {}.", topic_setup.name));
     settings(&mut lines, setup, &topic_setup.producer, &values);
     if let Some(id) = values.changed(Setting::TRANSACTIONAL_ID) {
+        // If each producer adds its number to the id, the file is that of the first.
         let is_numbered = values.get(Setting::TRANSACTION_ID_SUFFIX) == "number";
         transactions(
             &mut lines,
@@ -80,6 +81,7 @@ pub(crate) fn of_topic(setup: &Setup, topic: TopicIndex) -> DesignFile {
         ));
     }
 
+    // The file ends with a list of the changed settings that it does not set. Leave out those covered elsewhere.
     for names in [topics::OF_LOG, topics::OF_REPLICATION, OF_OTHER_FILES, &[Setting::KEY]] {
         values.skip(names);
     }
@@ -101,6 +103,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex, is_transactional: bool)
     if !group_setup.application.has_output() {
         // The application calls `flush()` after each retry record or dead letter.
         changes.push((Setting::LINGER_MS, "0"));
+        // The producer settings of `retry.producer`.
         let overrides = group_setup.application.copies.producer.0.iter();
         changes.extend(overrides.filter_map(|(name, value)| Some((Setting::find(name)?, value.as_str()))));
     }
@@ -126,6 +129,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex, is_transactional: bool)
     );
     settings(&mut lines, setup, &scratch.topics[0].producer, &values);
     if is_transactional {
+        // Each consumer needs its own transactional id. The file has that of the first.
         transactions(&mut lines, &format!("{}-1", group_setup.name()), &values);
     }
     lines.into_file(format!("producer-in-{}", group_setup.name()))
@@ -151,6 +155,7 @@ fn settings(lines: &mut CommentedFile, setup: &Setup, config: &ProducerConfig, v
     lines.set(Setting::ACKS, values.get(Setting::ACKS));
     // Kafka refuses an explicit `true` that the other settings do not allow.
     lines.set(Setting::ENABLE_IDEMPOTENCE, config.is_idempotent());
+    // These two are written from `config`, so they must not be listed as missing from the file.
     values.skip(&[Setting::ENABLE_IDEMPOTENCE, Setting::DELIVERY_TIMEOUT_MS]);
     for names in [
         &[Setting::CLIENT_ID, Setting::LINGER_MS],

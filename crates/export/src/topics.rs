@@ -53,6 +53,7 @@ const DEAD_LETTERS: &Setting = Setting::ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
 
 type Configs = Vec<(&'static str, String)>;
 
+/// Writes the script that creates the topics of `setup`, and sets the configs of its share groups and its quotas.
 pub(crate) fn script(setup: &Setup) -> DesignFile {
     let mut lines = CommentedFile::new("#!/bin/sh\n", "Creates the topics of this design.".to_owned());
     lines.comment("It can run twice. BOOTSTRAP names a broker, and KAFKA_BIN the folder of Kafka's tools.");
@@ -166,6 +167,7 @@ fn share_groups(lines: &mut CommentedFile, setup: &Setup) {
             topic_configs.extend(replication(setup, source_topic));
             create(lines, &dead_letter_topic, &size(setup, source_topic), &topic_configs);
         } else {
+            // The design already has this topic, so it only needs the config.
             alter(
                 lines,
                 &format!("topics --entity-name {}", quote(&dead_letter_topic)),

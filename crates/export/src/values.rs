@@ -69,8 +69,10 @@ impl<'a> SettingValues<'a> {
     /// Adds a comment that lists the changed settings that were not read, so that none is dropped silently.
     pub(crate) fn list_the_rest(&self, lines: &mut CommentedFile) {
         let is_left = |setting: &&Setting| {
-            let is_a_list = setting.is_name() || setting.name.starts_with("own.") || setting.name.starts_with("more.");
-            setting.scope() == self.scope && !is_a_list && !self.read.borrow().contains(setting)
+            // Names and lists are left out: `own.*` lists keys and their weights, and `more.*` further topics and
+            // groups.
+            let is_skipped = setting.is_name() || setting.name.starts_with("own.") || setting.name.starts_with("more.");
+            setting.scope() == self.scope && !is_skipped && !self.read.borrow().contains(setting)
         };
         let rest = Setting::all().filter(is_left).filter_map(|setting| {
             let value = setting.read_of(self.index, self.setup);

@@ -51,6 +51,7 @@ impl HandbookSteps {
     }
 }
 
+/// Parses a `location` such as `failures#a-clean-stop`, and a `step` such as `upgrade:1`.
 fn moment(location: &str, step: &str) -> Option<HandbookStep> {
     let (chapter, heading) = location.split_once('#').unwrap_or((location, ""));
     let (lesson, step) = step.split_once(':')?;

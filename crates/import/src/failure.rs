@@ -84,6 +84,7 @@ impl BrokerFailure {
             }
             Leadership::Kept | Leadership::Renewed => {}
         }
+        // `None` means that it depends on a `min.insync.replicas` which the imported output lacks.
         match (topic.accepts_writes(&before), topic.accepts_writes(&next.state)) {
             (Some(true), Some(false)) => add_to(&mut self.under_min_isr),
             (_, None) => add_to(&mut self.unknown),

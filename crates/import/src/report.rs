@@ -61,6 +61,7 @@ impl Report {
             if state.is_under_replicated() {
                 add_to(&mut self.under_replicated);
             }
+            // Whether writes are accepted is unknown if that depends on a `min.insync.replicas` that the output lacks.
             match (state.leader, topic.accepts_writes(&state)) {
                 (None, _) => add_to(&mut self.offline),
                 (_, Some(false)) => add_to(&mut self.under_min_isr),
@@ -121,6 +122,7 @@ fn assumptions(cluster: &Cluster) -> Vec<String> {
             |names| format!("min.insync.replicas is unknown for {names}."),
         ),
         about_topics(
+            // The count is on the topic's own line, so without it the topic's configs are missing too.
             |topic| topic.partition_count.is_none(),
             |names| format!("Unclean leader election is assumed to be off for {names}, as it is by default."),
         ),

@@ -44,6 +44,7 @@ impl Cluster {
                 ));
             }
         }
+        // The link has no second run, and opens when the state is reached.
         trial.script.link(None, ready_us, &simulation.task())
     }
 }
@@ -72,7 +73,7 @@ impl<'c> Simulation<'c> {
         let mut actions = SPARE_ACTIONS;
         for partition in candidates {
             let new_brokers = partition.replicas.iter().filter(|id| !brokers.contains(*id)).count();
-            // Each follower that is out of sync takes one action to fall behind.
+            // The partition may need a reassignment, and each follower that is out of sync an action to fall behind.
             let new_actions = 1 + out_of_sync(partition).count();
             let fits = brokers.len() + new_brokers <= max_brokers
                 && actions + new_actions <= Plan::MAX_ACTIONS
@@ -121,7 +122,7 @@ impl<'c> Simulation<'c> {
         script.view_id = Some(ViewId::Brokers);
 
         // A replica that leaves a small ISR joins the ELR, and setting `min.insync.replicas` clears the ELR (KIP-966).
-        // So the replicas in the described ELR leave last.
+        // So the replicas outside the described ELR leave first (`false`), and those in it last (`true`).
         self.fall_behind(&mut script, FALL_BEHIND_MS, false);
         let is_degraded = |partition: &&Partition| partition.leader.is_none() || out_of_sync(partition).count() > 0;
         if placed.min_isr > 1 && self.partitions.iter().any(is_degraded) {

@@ -45,6 +45,7 @@ impl Arrivals {
         let writes = &deliveries.writes[database];
         let has_counts = writes.iter().any(|write| write.count_time.is_some());
         match needs {
+            // These counts have no windows (size 0) that must close first, so all of them are judged.
             DatabaseNeed::Counts if has_counts => arrivals.follow_counts(deliveries, writes, 0, Micros::MAX, dedup),
             DatabaseNeed::Records | DatabaseNeed::Counts => arrivals.follow_records(deliveries, writes, dedup),
             DatabaseNeed::FinalCounts(window_us) => {
@@ -69,6 +70,7 @@ impl Arrivals {
         let mut highest_sequence = vec![0; deliveries.sent.len()];
         for write in writes.iter().filter(|write| write.count_time.is_none()) {
             let subject = write.subject.index();
+            // Sequence numbers start at 1.
             let index = write.sequence.saturating_sub(1) as usize;
             let Some(sent) = deliveries.sent.get(subject).and_then(|own| *own.get(index)?) else {
                 self.note(ViolationKind::Invented, write.at_us, 1);
@@ -110,6 +112,7 @@ impl Arrivals {
             ..StreamConfig::default()
         });
         let is_judged = |start: Timestamp| window_us == 0 || windows.closes_at(start) <= until_us.cast_signed();
+        // A row is one subject in one window, which is named by its start.
         let mut rows: BTreeMap<(usize, Timestamp), Row> = BTreeMap::new();
         for (subject, own) in deliveries.sent.iter().enumerate() {
             for SentRecord { at_us, timestamp } in own.iter().flatten() {
@@ -129,6 +132,7 @@ impl Arrivals {
                 self.has_other_rows |= is_judged(start);
                 continue;
             };
+            // A write with a `count_time` is a count, and has its value in `sequence`.
             let count = if write.count_time.is_some() {
                 write.sequence as usize
             } else {
@@ -191,9 +195,10 @@ impl Arrivals {
         }
         let mut waits = self.waits.clone();
         sort(&mut waits);
+        // Each wait is a send time and a write time, so the first one that is not written yet is the oldest.
         let mut waiting = waits.into_iter().peekable();
         let age = |now: Micros| {
-            while waiting.next_if(|(_, at_us)| *at_us <= now).is_some() {}
+            while waiting.next_if(|(_, written_us)| *written_us <= now).is_some() {}
             waiting.peek().map_or(0, |(sent_us, _)| now.saturating_sub(*sent_us))
         };
         moments.map(age).collect()

@@ -31,8 +31,8 @@ pub(super) fn of(flaw: ViolationKind, path: &DeliveryPath, end: &RunningTest, ar
                 |focus: &&Focus| end.deliveries.discarded.iter().any(|(_, group)| *group == focus.group);
             let own = path.groups.iter().find(has_discarded)?.group();
             let group = own.name();
-            let is_step = own.application.stream.is_kafka_streams();
-            let hint = if is_step {
+            let is_kafka_streams = own.application.stream.is_kafka_streams();
+            let hint = if is_kafka_streams {
                 Hint::StepDeadLetters
             } else {
                 Hint::DeadLetters
@@ -53,6 +53,7 @@ fn of_updates(path: &DeliveryPath) -> Option<Cause> {
         .iter()
         .rfind(|step| step.group().application.stream.has_counts())?;
     let stream = path.design.setup.stream_of(step.group);
+    // Only Kafka Streams can hold a count back until its window closes. Hand-written code emits every update.
     if stream.emit != Emit::Updates && stream.is_kafka_streams() {
         return None;
     }
@@ -104,8 +105,8 @@ fn of_repeats(path: &DeliveryPath) -> Cause {
     };
     let at_source = |metric| path.topics.first().map_or(0, |source| read(*source, metric));
     // A group is listed once for each topic that it reads on the path.
-    let has_two_ways = path.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
-    let repeat = if has_two_ways {
+    let has_two_routes = path.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
+    let repeated_by = if has_two_routes {
         hint = Hint::OneWay;
         "they come on several ways".to_owned()
     } else if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Metric::EVENTS_REPEATED) > 0 {
@@ -127,7 +128,7 @@ fn of_repeats(path: &DeliveryPath) -> Cause {
         true => "; a Kafka transaction does not cover a database",
         false => "",
     };
-    hint.because(format!("{repeat}, and {harm}{remark}"))
+    hint.because(format!("{repeated_by}, and {harm}{remark}"))
 }
 
 /// Whether a stream step has restored counts that were ahead of its committed offsets, and so counts records twice.

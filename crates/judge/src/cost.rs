@@ -68,6 +68,8 @@ impl Design {
         let replicas_of = |topic: TopicIndex| {
             u64::from(setup.topics[topic].partitions) * u64::from(setup.topics[topic].replication_factor)
         };
+        // "Side" stands for what a group has besides its main consumers: its retry topics and its DLQ, each as large as
+        // its first topic. Kafka Connect is charged as one consumer.
         let mut side_replicas = 0;
         let mut extra_workers = 0;
         let mut consumers = u64::from(setup.has_system(System::Connect));

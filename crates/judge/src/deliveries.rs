@@ -54,6 +54,7 @@ impl Deliveries {
         let setup = &design.setup;
         let databases = &design.challenge.databases;
         let database_named = |name: &str| databases.iter().position(|database| database.name == name);
+        // A count is the result of a stream step that counts records, as opposed to a record that is passed on.
         let counted = setup.topic_indexes().filter(|topic| design.has_counts(*topic));
         let mut count_topics: Vec<String> = counted.map(|topic| setup.topics[topic].name.clone()).collect();
         // The retry topics and the DLQ of a group that reads counts hold counts, too.
@@ -98,6 +99,7 @@ impl Deliveries {
                     },
                     NodeId::Broker(number),
                 ) if Some(partition.topic) == windowed_topic => {
+                    // Only the log has the real timestamps, which now replace the times of sending.
                     self.stamp(world, BrokerId(number), partition, base_offset);
                 }
                 (Fact::RecordProcessed { .. }, NodeId::Consumer(number)) => {
@@ -117,6 +119,7 @@ impl Deliveries {
                     *self.sent_slot(world.dictionary().original(subject), sequence) = None;
                     self.broken = Some((subject, sequence));
                 }
+                // The last poison pill is skipped. Without a DLQ, it is gone for good.
                 (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
                     let has_no_dlq =
                         |group: &GroupIndex| world.setup().groups[*group].application.stream_dlq().is_none();
@@ -171,6 +174,7 @@ impl Deliveries {
         let is_count = topic.is_some_and(|topic| self.count_topics.iter().any(|name| **name == **topic));
         self.writes[database].push(DatabaseWrite {
             at_us: event.at,
+            // `ad-1 via billing` counts as `ad-1`, which is how the source has sent it.
             subject: world.dictionary().original(subject),
             sequence,
             count_time: is_count.then(|| timestamp_of(world, partition, offset).unwrap_or_default()),

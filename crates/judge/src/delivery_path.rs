@@ -17,6 +17,8 @@ pub(super) struct DeliveryPath<'a> {
 }
 
 impl<'a> DeliveryPath<'a> {
+    /// Collects the topics on the way to `database`, and each group on that way once for each of these topics that it
+    /// reads.
     pub(super) fn new(design: &'a Design, database: &'a ChallengeDatabase, world: &'a World) -> Self {
         let topics = design.topics_to(database);
         let mut groups = Vec::new();

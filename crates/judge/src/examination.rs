@@ -28,6 +28,7 @@ impl Examination {
     /// Creates an examination that uses `seeds` instead of the challenge's.
     #[must_use]
     pub fn on_seeds(seeds: Vec<u64>, design: Design) -> Self {
+        // Only the fault scenarios that some requirement names (`true`) decide whether the design passes.
         let fault_scenarios = fault_scenarios(&design, true);
         let runs = |seed: &u64| {
             fault_scenarios
@@ -57,6 +58,7 @@ impl Examination {
         if !self.has_scheduled_follow_ups && self.has_passed() {
             self.has_scheduled_follow_ups = true;
             let seed = *self.seeds.last()?;
+            // The follow-up questions are about the fault scenarios that no requirement names (`false`).
             let follow_ups = fault_scenarios(&self.design, false).into_iter();
             self.waiting = follow_ups
                 .map(|fault_scenario| TestRun { seed, fault_scenario })
@@ -74,6 +76,7 @@ impl Examination {
             return Some(self.waiting.remove(0));
         }
 
+        // The seed with the most runs left is one that nobody has started, or else the one that most needs help.
         let runs_left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
         let index = (0..self.waiting.len()).max_by_key(|index| runs_left(self.waiting[*index].seed))?;
         let run = self.waiting.remove(index);

@@ -94,7 +94,7 @@ impl Examiner {
             .get(run.fault_scenario)
             .ok_or("the challenge has no such fault scenario")?;
 
-        // The cached beginning fits only the seed that it was played with.
+        // All fault scenarios share a healthy beginning. The cached one fits only the seed that it was played with.
         self.healthy.take_if(|healthy| healthy.world.setup().seed != run.seed);
         let healthy = self
             .healthy
@@ -116,7 +116,8 @@ impl Examiner {
             played.finding(Some(index), |database| requirement.limits_for(database).cloned())
         });
         let mut findings: Vec<Finding> = findings.collect();
-        // A fault scenario that no requirement names is a follow-up question.
+        // A fault scenario that no requirement names is a follow-up question. It is judged by the laxest limits of all
+        // requirements.
         if findings.is_empty() {
             findings.push(played.finding(None, |database| {
                 Some(challenge.laxest_limits(database, fault_scenario.takes_down(database)))
@@ -148,6 +149,7 @@ impl FinishedRun<'_> {
     fn finding(&self, requirement: Option<usize>, limits_for: impl Fn(usize) -> Option<ViolationLimits>) -> Finding {
         let mut amounts = ViolationLimits::new();
         let mut excesses = Vec::new();
+        // Only a poison pill can be discarded, so that limit is left out of a run without one.
         let is_possible =
             |(flaw, _): &(ViolationKind, u64)| *flaw != ViolationKind::Discarded || has_broken_record(&self.end.world);
         for (database, arrivals) in self.arrivals.iter().enumerate() {
@@ -177,6 +179,7 @@ impl FinishedRun<'_> {
         let path = DeliveryPath::new(self.design, &self.design.challenge.databases[database], &self.end.world);
         let cause = causes::of(flaw, &path, self.end, arrivals);
         // If the end of the run shows no cause, the records are only delayed, and a replay must find out why.
+        // For a late record it examines the longest wait, and otherwise the first affected record until now.
         let waited = || match flaw {
             ViolationKind::Late => self.cause_of_wait(&path, arrivals.longest_wait()?, limit),
             _ => self.cause_of_wait(&path, (arrivals.first(flaw)?, now), ARRIVAL_TIMEOUT_US),
@@ -202,6 +205,7 @@ impl FinishedRun<'_> {
     ) -> Option<Cause> {
         let design = self.design;
         let start_us = self.healthy.world.now();
+        // Sample the fault scenario at even intervals until the wait ends, to see what is overloaded.
         let step_us = (self.until_us - start_us)
             .div_ceil(MAX_SAMPLES)
             .next_multiple_of(2 * TICK_US);

@@ -78,6 +78,7 @@ impl FaultTargets {
                     false => vec![None],
                 };
                 let commands = consumers.into_iter().map(|consumer| {
+                    // `brokers` are the replicas of the targeted partition, the leader first.
                     FaultRole::fill(action, |role| match role {
                         FaultRole::Leader => brokers.iter().take(1).copied().collect(),
                         FaultRole::Follower => brokers.iter().skip(1).take(1).copied().collect(),
@@ -85,6 +86,7 @@ impl FaultTargets {
                         FaultRole::Consumer => consumer.into_iter().collect(),
                     })
                 });
+                // An action is skipped if one of its roles has no node, as when a partition has no follower.
                 let commands = commands.filter_map(Result::transpose);
                 commands.map(|command| Ok(inside_commit(command?, world))).collect()
             }
@@ -93,6 +95,7 @@ impl FaultTargets {
 
     /// How much longer the fault of a step lasts, so that it outlasts a timer of the design.
     pub(super) fn extension_us(step: &FaultStep, fault_scenario: &FaultScenario, design: &Design) -> Micros {
+        // A step about one database concerns only the group that writes to it. Any other step concerns all groups.
         let writer = (step.database).map(|index| design.writer_of(&design.challenge.databases[index]));
         let groups = design.setup.indexed_groups();
         let groups = groups.filter(|(index, _)| writer.is_none_or(|writer| writer == Some(*index)));
@@ -100,9 +103,10 @@ impl FaultTargets {
         let extension_us = match &step.action {
             FaultAction::Do(action) if action.starts_with("stall:") => groups.filter_map(longer_stall_us).max(),
             FaultAction::Set(setting, value) if *setting == Setting::DOWNSTREAM && value == "down" => {
-                let is_required = |index: &usize| design.challenge.fault_scenarios[*index].id == fault_scenario.id;
+                let is_this_scenario = |index: &usize| design.challenge.fault_scenarios[*index].id == fault_scenario.id;
                 // Extend only the outages of requirements: a follow-up question is about an outage of an exact length.
-                if !fault_scenarios(design, true).iter().any(is_required) {
+                let required_scenarios = fault_scenarios(design, true);
+                if !required_scenarios.iter().any(is_this_scenario) {
                     return 0;
                 }
                 let is_end = |end: &&FaultStep| end.at_us > step.at_us && end.database == step.database;
@@ -154,6 +158,7 @@ fn inside_commit(command: Command, world: &World) -> Command {
             call: CallName::Process,
         } if has_output(consumer) && world.setup().seed.is_multiple_of(2) => Command::CrashAfter {
             consumer,
+            // The application has stored its results, but has not committed its offsets yet.
             call: CallName::Send,
         },
         command => command,

@@ -40,7 +40,8 @@ impl Design {
     /// Fails if [`Examiner::play`] fails.
     pub fn follow_ups(&self, seed: u64) -> Result<Vec<FollowUp>, String> {
         let mut random = Random::named(seed, "follow-ups");
-        let mut undrawn = fault_scenarios(self, false);
+        let are_required = false;
+        let mut undrawn = fault_scenarios(self, are_required);
         // A design that reaches no database fails in the same way, whatever the fault scenario is.
         if self
             .challenge

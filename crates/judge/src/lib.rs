@@ -104,6 +104,7 @@ impl Design {
             .iter_mut()
             .for_each(|group| group.application.keep_order = false);
         for (index, database) in self.challenge.databases.iter().enumerate() {
+            // The most that any requirement allows for this database, even during its outage (`true`).
             let limits = self.challenge.laxest_limits(index, true);
             let needs_all_in_order =
                 limits.contains_key(&ViolationKind::OutOfOrder) && limits.get(&ViolationKind::Lost) == Some(&0);

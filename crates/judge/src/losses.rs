@@ -69,6 +69,7 @@ fn of_shape(path: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
         _ => {}
     }
 
+    // An incomplete record is one without a key or a value.
     if let Some(step) = path.groups.iter().find(|group| group.stream().incomplete > 0) {
         let step = the_group(*step);
         Some(Hint::CountByKey.because(format!(
@@ -79,6 +80,7 @@ fn of_shape(path: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
     } else if is_merged {
         None
     } else if arrivals.has_other_rows && is_salted {
+        // The database has got rows for the salted keys, instead of one for each subject.
         Some(Hint::Merge.because(format!(
             "each {subject} has several keys, and no step merges their counts"
         )))
@@ -155,6 +157,7 @@ fn of_failures(focus: Focus) -> Option<Cause> {
     let application = &focus.group().application;
     let waits_us: u64 = retry_waits(application).iter().sum();
     let gives_up = format!("{group} gives up after {} of retries", time_exact(waits_us));
+    // Kafka Streams does not wait for the end of an outage, so the advice is to write with a plain consumer.
     let hint = if application.stream.is_kafka_streams() {
         Hint::PlainWriter
     } else {
@@ -189,6 +192,7 @@ fn of_reading(path: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Ca
     let setup = focus.group();
     // Compaction does not harm a topic of counts, because only the last count of a key matters.
     let is_compacted = focus.topic().log.cleanup.compact && !path.design.has_counts(focus.topic);
+    // Offsets were passed over: because retention has deleted them or, if no log start has moved, by a reset.
     if read(focus, Metric::DELETED_UNREAD) + read(focus, Metric::SKIPPED_BY_RESET) > 0 {
         let has_deleted = (0..focus.topic().partitions).any(|index| {
             let leader = focus.leader_of(index);
@@ -235,6 +239,7 @@ fn of_counts(path: &DeliveryPath, focus: Focus) -> Option<Cause> {
     let workload = &path.design.setup.topics[path.design.source()].workload;
     let late = time_exact(workload.late_us);
     let grace = time_exact(stream.grace_us);
+    // Late records are those that the step has dropped, because their window had closed.
     let has_no_late_records = read(focus, Metric::LATE_RECORDS) == 0;
     if has_no_late_records && stream.emit == Emit::OnWindowClose && stream.cache_bytes == 0 {
         Some(Hint::Suppress.because(format!(

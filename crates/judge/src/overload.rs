@@ -111,6 +111,8 @@ impl OverloadTracker {
             if 1_000 * total_per_s < u64::from(BROKER_LIMIT_PERMILLE) * limit {
                 continue;
             }
+            // Brokers are ranked without their commits. Consumers commit less often when commits are slow, so those
+            // delay few records.
             let without_commits = load.iter().filter(|(_, topic)| *topic != COMMITS);
             // The sentence names only the topics with at least a tenth of the load.
             let parts = load.iter().filter(|(per_s, _)| 10 * per_s >= total_per_s);
@@ -152,7 +154,8 @@ fn stored_records(world: &World) -> StoredRecords {
     stored
 }
 
-/// Returns whether a group is overloaded, and why its lag grows. `None` if it has no significant backlog.
+/// Returns whether a group is overloaded, and why its lag grows. `None` if it has no significant backlog. `rates`
+/// are the records per second of each partition.
 fn of_group(path: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let setup = focus.group();
     let partitions = focus.view().partitions;
@@ -164,6 +167,7 @@ fn of_group(path: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, C
         return None;
     }
 
+    // Without an overload, the cause is the backlog of the fullest partition.
     let excess = excess(path, focus, fullest.index, rates);
     let is_overloaded = excess.is_some();
     let (hint, cause) = excess.unwrap_or_else(|| {
@@ -213,10 +217,11 @@ fn excess(path: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> O
         of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
         of_group: rates.iter().sum(),
     };
-    let narrowest = load.overload()?;
-    let clause = narrowest.sentence;
+    let most_specific = load.overload()?;
+    let clause = most_specific.sentence;
     let has_free_partitions = u16::from(setup.consumers) < focus.topic().partitions;
-    Some(match (load.shortage(), narrowest.cause) {
+    // A shortage is an overload that would remain even if the records were spread evenly, so it comes first.
+    Some(match (load.shortage(), most_specific.cause) {
         (Some(clause), _) if has_free_partitions => (Hint::MoreConsumers, clause),
         (Some(clause), _) => (Hint::MorePartitions, clause),
         (None, BottleneckCause::HotKey) if path.needs_order() => (Hint::LessWork, clause),

@@ -90,13 +90,14 @@ impl RunningTest {
 
         // An extended fault delays all later steps by its extension. Of steps at the same time, the longest counts.
         let mut delay_us = 0;
-        let mut extension = None;
+        // The time of the latest step and its extension, which joins the delay once a later step comes.
+        let mut pending_extension = None;
         for step in fault_scenario.steps.iter().chain(&ending(design, fault_scenario)) {
-            if let Some((_, longer_us)) = extension.take_if(|(at_us, _)| *at_us < step.at_us) {
+            if let Some((_, longer_us)) = pending_extension.take_if(|(at_us, _)| *at_us < step.at_us) {
                 delay_us += longer_us;
             }
             let extension_us = FaultTargets::extension_us(step, fault_scenario, design);
-            extension = extension.max(Some((step.at_us, extension_us)));
+            pending_extension = pending_extension.max(Some((step.at_us, extension_us)));
             self.advance(start_us + delay_us + step.at_us);
             for command in targets.commands_of(step, design, &self.world)? {
                 match (check_nodes(&command, &design.setup), &command) {
@@ -121,6 +122,7 @@ impl RunningTest {
             // Keep the workload running: only later records close a window, and late ones are still to come.
             self.advance(end_us + if workload.late_percent > 0 { workload.late_us } else { 0 });
         } else if design.setup.systems.service_topic.is_empty() {
+            // Stop the workload, so that the records in flight can all arrive.
             self.act(design.setup.addressed(Command::Rate(0), design.source().0));
         } else {
             self.act(Command::ServiceRate(0));
@@ -188,7 +190,7 @@ impl RunningTest {
             self.run_until(now);
             for number in (1..=u8::MAX).take(self.world.consumer_count()) {
                 let node = NodeId::Consumer(number);
-                // A link can hold only a limited number of actions.
+                // The run must fit into a link, which holds a limited number of actions. Restarts stop at half of that.
                 let has_capacity = self.actions.len() < Plan::MAX_ACTIONS / 2;
                 let is_scheduled = self.restarts.iter().any(|(other, _)| *other == number);
                 if self.world.process_of(node) == Some(ProcessState::Crashed) && has_capacity && !is_scheduled {

@@ -229,6 +229,7 @@ impl Design {
             ServiceWrites::KafkaOnly => "The service writes only to Kafka, which avoids a dual write.".to_owned(),
         });
         let databases = self.challenge.databases.iter();
+        // Databases with the same semantics share one sentence.
         let semantics = together(databases.filter_map(|one| Some((self.semantics_of(one)?, sink(&one.name)))));
         let semantics = semantics.map(|(semantics, names)| format!("Delivery to {names} is {semantics}"));
         joined(
@@ -283,6 +284,7 @@ impl Design {
                 .into_iter()
                 .any(|topic| self.has_counts(topic));
             let noun = if gets_counts { "count" } else { &self.challenge.record };
+            // A group without a database is named after its stream operation.
             let name = match (group.downstream.name.as_str(), group.application.stream.operation) {
                 ("", StreamOperation::Count) => "the counting stage".to_owned(),
                 ("", StreamOperation::Merge) => "the merge stage".to_owned(),

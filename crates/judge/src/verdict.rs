@@ -101,6 +101,7 @@ impl Examination {
         let verdicts = requirements.map(|(index, requirement)| match &requirement.test {
             RequirementTest::Cost(max_cost) => self.on_cost(*max_cost),
             RequirementTest::Played { fault_scenarios, .. } => {
+                // `demand` is the index of the requirement that a finding is about.
                 let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(index);
                 let findings: Vec<_> = self.findings().filter(is_own).collect();
                 on_runs(
@@ -137,6 +138,7 @@ impl Examination {
         outcomes.flat_map(|outcome| outcome.findings.iter().map(move |finding| (outcome, finding)))
     }
 
+    /// Builds the verdict on a cost limit, which needs no run. `metric` and `rest` are the two halves of its sentence.
     fn on_cost(&self, max_cost: u64) -> RequirementVerdict {
         let cost = self.design.cost();
         let total = dollars(cost.total);
@@ -182,6 +184,7 @@ pub(super) fn on_runs(
     let failures = findings
         .iter()
         .filter_map(|(outcome, finding)| Some(((*outcome, *finding), finding.failure.as_ref()?)));
+    // The kinds of violation are ordered worst first. Within a kind, the largest amount is the worst.
     let worst = (failures.clone()).min_by_key(|(_, report)| (report.flaw, Reverse(report.amount)));
     let runs = findings.len();
     let failed_runs = failures.count();
@@ -224,10 +227,12 @@ fn metric(challenge: &Challenge, report: &FlawReport) -> String {
         }
         ViolationKind::Lost => format!("{records} {}", how_missing(report.amount, report.outcomes)),
         ViolationKind::Invented => format!("{records} without a row"),
+        // With windows, the database gets counts instead of records.
         ViolationKind::Twice if challenge.window_us() > 0 => {
             format!("{} written again", counted(report.amount, "count"))
         }
         ViolationKind::Twice => {
+            // Say where the duplicates arose, if one outcome accounts for all of them.
             let mut outcomes = [DeliveryOutcome::StoredTwice, DeliveryOutcome::ProcessedTwice].into_iter();
             let outcome = outcomes.find(|outcome| report.outcomes[*outcome] >= report.amount);
             format!("{records} {}", outcome.map_or("twice", DeliveryOutcome::label))
@@ -274,6 +279,7 @@ fn met(challenge: &Challenge, amounts: &ViolationLimits, runs: usize) -> String 
         (ViolationKind::OutOfOrder, "out of order"),
         (ViolationKind::Discarded, "thrown away"),
     ];
+    // `amounts` has only the kinds that the requirement limits. Missing records are always named.
     let counts = counts.into_iter().filter(|(flaw, _)| amounts.contains_key(flaw));
     let counts = [(ViolationKind::Lost, "missing")].into_iter().chain(counts);
     let counts: Vec<String> = counts

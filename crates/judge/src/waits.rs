@@ -25,6 +25,7 @@ pub(super) fn cause(
     allowed_us: Micros,
     has_crashed: bool,
 ) -> Option<Cause> {
+    // The delays that the settings ask for. The longest counts if it takes at least a quarter of the allowed time.
     let delays = path.groups.iter().flat_map(|group| {
         let delays = [of_retries(path, *group), of_counts(*group), of_fetches(*group)];
         delays.into_iter().flatten()
@@ -41,6 +42,7 @@ pub(super) fn cause(
         .as_ref()
         .is_some_and(|cause| cause.hint == Some(Hint::SendAtOnce));
     let is_burst = |cause: &Cause| is_lingering && cause.hint == Some(Hint::MoreBrokers);
+    // Each `of_*` function looks for one kind of cause, such as writes that do not reach their topic.
     (path.topics.iter().copied().chain(path.outputs()).find_map(of_writes))
         .or_else(|| path.groups.iter().find_map(|group| of_commits(*group)))
         .or_else(|| path.groups.iter().find_map(|group| of_members(*group, has_crashed)))
@@ -58,6 +60,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
     let is_gone = |id| !focus.is_running(NodeId::from(id));
     if let Some(row) = view.partitions.iter().find(|row| row.leader.is_none_or(is_gone)) {
         let partition = format!("P{} of {topic}", row.index);
+        // The lost leader itself may be one of these replicas.
         return Some(match row.isr.len() + row.elr.len() {
             0 | 1 => Hint::MoreReplicas.because(format!(
                 "{partition} has no other replica in sync, and waits for its broker"
@@ -83,6 +86,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
         ));
     }
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
+    // With a long `linger.ms`, records wait in the producers anyway.
     let is_lingering = of_linger(focus).is_some();
     if !has_dead_broker || is_lingering {
         return None;
@@ -131,7 +135,9 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
 
     // With workers, a consumer goes on polling while its records are processed.
     let is_poll_too_long = poll_us > consumer.max_poll_interval_us && focus.group().application.workers == 1;
+    // An evicted consumer runs without being a member. Once it has joined again, only its redeliveries show that.
     let was_evicted = || members < consumers || !has_crashed && read(focus, Metric::REDELIVERED) > 0;
+    // A crashed consumer remains a member, and holds up a rebalance, until its session expires.
     let waits_for_session = has_crashed && (members > consumers || members > 0 && !is_stable);
     if is_poll_too_long && was_evicted() {
         let interval = time_exact(consumer.max_poll_interval_us);
@@ -155,6 +161,7 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
         let name = setting.name;
         // A step that holds its counts back for more than half as long is named too, as a second clause.
         let count_delay = of_counts(focus).filter(|(delay_us, _)| 2 * delay_us > timeout_us);
+        // That cause begins with the group's name, which ", and" replaces.
         let more = count_delay
             .map(|(_, cause)| cause.words.replacen(&group, ", and", 1))
             .unwrap_or_default();
@@ -176,6 +183,8 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
     let total_wait_us = waits.iter().sum::<Micros>();
     let behind = format!("the {} behind it wait", path.records());
     let has_poison_pill = has_broken_record(focus.world());
+    // The advice is to tell poison pills from transient failures, to give each database its own group, or to retry
+    // sooner.
     let hint = match has_poison_pill {
         true => Hint::TellPoison,
         false if path.writes_other_database(focus) => Hint::OwnGroup,
@@ -194,6 +203,7 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
             Some((total_wait_us, hint.because(cause)))
         }
         FailurePolicy::RetryTopics => {
+            // Without ordered retries, a poison pill holds up no other record.
             if read(focus, Metric::IN_RETRY) == 0 || has_poison_pill {
                 return None;
             }
@@ -214,6 +224,7 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
             let cause = hint.because(format!(
                 "{group} tries a record that fails again in place, after {waits_text}, and {behind}"
             ));
+            // Each failed attempt blocks its partition for at least the first backoff, and these waits add up.
             Some((total_wait_us.max(failures * waits[0]), cause))
         }
     }
@@ -238,6 +249,7 @@ fn of_counts(focus: Focus) -> Option<ConfiguredDelay> {
         (0, _) => Hint::CommitOften.because(format!(
             "{group} writes its counts only every {interval} (commit.interval.ms)"
         )),
+        // A commit interval of up to a second is not worth a mention.
         (_, 0..=1_000_000) => Hint::ShorterGrace.because(format!(
             "{group} holds each count until {grace} after the end of its window"
         )),

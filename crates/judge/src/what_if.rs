@@ -63,12 +63,15 @@ impl Design {
             seed: challenge.seeds[0],
             fault_scenario: index,
         })?;
+        // A run for a follow-up question has a single finding.
         let finding = &outcome.findings[0];
         if self.is_close(fault_scenario, finding) {
             return Ok(None);
         }
 
         let report = finding.failure.as_ref();
+        // The verdict on this one run supplies the explanation. It must not quote the number of tolerated records,
+        // which belongs to a requirement about another fault.
         let verdict = on_runs(challenge, &[(&outcome, &without_allowance(finding))], 1);
         let is_load = !fault_scenario.has_faults() && !self.is_outage(fault_scenario);
         let effect = match report {
@@ -150,6 +153,8 @@ impl Design {
         if self.is_outage(fault_scenario) && !fault_scenario.has_faults() {
             return vec![format!("Your design says: “{}”", self.failures())];
         }
+        // Faults of the cluster test its durability. A scenario without them, and without an outage of a database,
+        // tests the capacity.
         let mut reminders = if fault_scenario.has_faults() {
             vec![self.durability_settings()]
         } else {
@@ -195,7 +200,8 @@ impl Design {
             chosen.push(correct);
         }
 
-        // A violation that the challenge permits may really happen, so it cannot serve as a wrong answer.
+        // A violation that the challenge permits may really happen, so it cannot serve as a wrong answer. It is
+        // forbidden only if it has a limit in every database.
         let is_forbidden = |flaw: &ViolationKind| {
             let mut databases = 0..self.challenge.databases.len();
             databases.all(|index| {
@@ -215,9 +221,10 @@ impl Design {
             chosen.push(other);
         }
 
+        // `ALL` lists the worst kind first.
         let flaws = ViolationKind::ALL.into_iter().rev().map(Effect::Flaw);
-        let missing = [Effect::GivenUp, Effect::Refused, Effect::Undelivered, Effect::Lost];
-        let mildest_first = [Effect::None].into_iter().chain(flaws).chain(missing);
+        let not_arriving = [Effect::GivenUp, Effect::Refused, Effect::Undelivered, Effect::Lost];
+        let mildest_first = [Effect::None].into_iter().chain(flaws).chain(not_arriving);
         mildest_first.filter(|effect| chosen.contains(effect)).collect()
     }
 

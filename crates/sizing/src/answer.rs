@@ -146,6 +146,7 @@ impl ClusterSize {
         let brokers = self.brokers as f64;
         // `None` stands for the replication factor.
         let bar = |resource: Option<BrokerResource>| {
+            // The number of brokers that this factor alone needs. It can be a fraction.
             let need = resource.map_or(self.inputs.copies, |resource| self.brokers_for(resource));
             BrokerBar {
                 name: capitalised(resource.map_or("replicas", BrokerResource::name)),

@@ -50,6 +50,7 @@ impl ClusterLoad {
 
     /// Calculates the load for a day of `day_s` seconds, applying `round` to each intermediate result.
     pub(crate) fn with_rounding(inputs: &SizingInputs, day_s: f64, round: fn(f64) -> f64) -> Self {
+        // `peak` is the ratio of the peak to the average load, and `copies` the replication factor.
         let headroom = inputs.peak.max(MIN_HEADROOM);
         let writes = round(inputs.rate * inputs.record_bytes / inputs.compression);
         let peak_writes = round(writes * headroom);
@@ -63,6 +64,7 @@ impl ClusterLoad {
             writes,
             peak_writes,
             network_in: round(peak_writes * inputs.copies),
+            // Each write goes out to the followers, and once to each consumer group.
             network_out: round(peak_writes * (inputs.copies - 1.0 + inputs.groups)),
             daily,
             stored,

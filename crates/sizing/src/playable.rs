@@ -42,6 +42,7 @@ impl PlayableRun {
             )));
         }
 
+        // Start with the smallest factor at which a browser simulates both the records and the bytes with ease.
         let mut factor = whole((inputs.rate / LIGHT_RATE).max(full.load.writes / LIGHT_WRITES)) as u64;
         while factor as f64 <= inputs.rate {
             let rate = (inputs.rate / factor as f64).floor();

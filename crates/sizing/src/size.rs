@@ -36,6 +36,8 @@ impl ClusterSize {
         Self::from_load(inputs, ClusterLoad::new(&inputs))
     }
 
+    /// Sizes the cluster for its scarcest resource, with a spare broker if records are replicated. Each broker gets the
+    /// same number of partitions.
     pub(crate) fn from_load(inputs: SizingInputs, load: ClusterLoad) -> Self {
         let bottleneck = largest(BrokerResource::ALL, |resource| resource.need(&inputs, &load));
         let working_brokers = whole(bottleneck.need(&inputs, &load)) as u64;
@@ -45,6 +47,7 @@ impl ClusterSize {
 
         // A consumer reads whole partitions. If 15 consumers are just enough, 16 partitions overload one of them.
         let share = round_to_digits(partitions as f64 / load.min_consumers(&inputs), 12);
+        // Rounding to 12 digits has removed float errors, so this rounds down only a real fraction.
         let partitions_per_consumer = (share as u64).clamp(1, partitions);
         Self {
             inputs,

@@ -144,11 +144,14 @@ impl ClusterSize {
         let inputs = &self.inputs;
         let load = &self.load;
         let short = |value| four_digits_rounded(round_to_digits(value, 3));
+        // `formula` returns the formula in words, and with its numbers filled in.
         let line = |need: PartitionNeed| {
             let (_, numbers) = need.formula(inputs, load);
             format!("{numbers} ≈ {}", short(self.partitions_for(need)))
         };
         let count = |need, thing| counted(whole(self.partitions_for(need)) as u64, thing);
+        // The consumers are limited either by the time to process records or by their read speed. The larger need
+        // counts.
         let (of_consumers, subject) = if self.partitions_for(PartitionNeed::Work) >= load.min_consumers(inputs) {
             (PartitionNeed::Work, "The work needs")
         } else {

@@ -25,6 +25,8 @@ impl Modules {
     /// Finds the dependencies in these sources, each with its path inside the crate's source folder.
     fn of<'s>(sources: impl Iterator<Item = (&'s str, &'s Source)> + Clone) -> Self {
         let module_of = |path: &str| module_name(path.trim_end_matches(".rs").split('/'));
+        // The crate root is not a module here, and nor is the `mod.rs` of a group: a folder whose modules count one by
+        // one.
         let roots = ["lib", "main"];
         let mut uses: BTreeMap<String, BTreeSet<String>> = sources
             .clone()

@@ -50,6 +50,7 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
 
     // The build comes first and by itself, so that the timeout is based on the time of the tests alone.
     say("The storms without a change");
+    // The first three arguments select the test program, and the rest filters its tests.
     run(
         &mut cargo(TEST[..3].iter().chain(&["--no-run"])),
         "The storms cannot be built: see above.",

@@ -52,6 +52,7 @@ fn page() -> Outcome {
 
     let mut tar = Command::new("tar");
     tar.current_dir(FOLDER);
+    // The licences come from `FOLDER`. After `-C`, tar adds the whole built site.
     tar.args([
         "-czf",
         "partitura-site.tar.gz",

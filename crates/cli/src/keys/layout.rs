@@ -148,6 +148,7 @@ impl LayoutArgs {
         }
         layout.chosen_topic.clone_from(&self.topic);
 
+        // If the arguments chose other fields, detect again how these are written: quotes, encoding, and so on.
         let guess = if layout == guess.layout {
             guess
         } else {
@@ -156,7 +157,8 @@ impl LayoutArgs {
         let mut layout = guess.layout;
         self.apply_overrides(&mut layout);
 
-        // The arguments may have resolved the ambiguity.
+        // The arguments may have resolved the ambiguity. It stays if the alternative layout still differs from the
+        // chosen one when the arguments are applied to both.
         let ambiguity = guess.ambiguity.filter(|ambiguity| {
             let mut other = ambiguity.layout.clone();
             self.apply_overrides(&mut other);
@@ -198,7 +200,7 @@ impl LayoutArgs {
     }
 }
 
-/// Finds a field by its name, or else by its number.
+/// Finds a field by its name, or else by its column number, which counts from 1. In JSON, `name` is a path.
 fn field(name: &str, guess: &Guess) -> Result<Field, String> {
     if guess.layout.format.is_json() {
         return Ok(Field::Path(name.to_owned()));

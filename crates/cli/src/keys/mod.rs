@@ -104,6 +104,7 @@ struct Partitions {
 /// The default partition count, used if neither the arguments nor the file give one.
 const DEFAULT_PARTITIONS: u32 = 6;
 
+/// Parses the current partition count, and optionally a later one: `6` or `6,12`.
 fn partitions(text: &str) -> Result<Partitions, String> {
     let number = |text: &str| {
         let number = text
@@ -147,6 +148,7 @@ impl Args {
 
 pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
     let (reading, mut import) = read(args)?;
+    // If the file has partitions, infer which partitioner has put the keys there.
     let placed = placed(
         &import.keys,
         &import.key_partitions,
@@ -163,7 +165,7 @@ pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
     io::stdout().lock().write_all(text.as_bytes()).map_err(Failure::stdout)
 }
 
-/// Detects the layout from the start of the file, reads the whole file, and checks the result.
+/// Detects the layout from the start of the file, and reads the whole file. Fails if the file seems to be misread.
 fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     const START_BYTES: u64 = 64 << 10;
     let name = args.file.display();

@@ -18,7 +18,7 @@ pub(super) fn message(refusal: &Refusal, layout: &Layout, reading: &Reading, top
     )
 }
 
-/// Names the option that settles the problem.
+/// Returns the advice for a problem, which usually names the command-line option that settles it.
 fn option(problem: Problem, layout: &Layout, topics: &[String]) -> String {
     const ESCAPE_KEYS: &str = "Print binary keys with BytesDeserializer, or in hexadecimal for --as hex.";
     if problem.needs_topic() {
@@ -30,6 +30,7 @@ fn option(problem: Problem, layout: &Layout, topics: &[String]) -> String {
             confirmation(layout)
         );
     }
+    // The only other problems left are about binary keys. For bad rows, the advice is for the first one.
     let Problem::BadRows { first, .. } = problem else {
         return ESCAPE_KEYS.to_owned();
     };

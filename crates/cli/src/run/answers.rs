@@ -141,6 +141,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
     answers.push(count_of(DeliveryOutcome::InDeadLetters, about_dead_letters(outcome)));
     answers.extend(retry_problems(outcome));
     answers.push(SummaryLine {
+        // Only the first few requests get a line of their own.
         each: first(&outcome.refused_requests, |request| {
             let at = format_seconds(request.at_us);
             let asked = &request.asked;
@@ -171,7 +172,7 @@ fn lost(in_partitions: String, in_retry: u64) -> String {
     }
 }
 
-/// Says why dead letters are left in spite of a redrive, and why the balance has fewer.
+/// Says why dead letters are left in spite of a redrive, and how many of them are duplicates or were processed anyway.
 fn about_dead_letters(outcome: &Outcome) -> String {
     let redrive = match (outcome.left_by_redrive, outcome.failed_redrives) {
         (0, _) => None,
@@ -180,6 +181,7 @@ fn about_dead_letters(outcome: &Outcome) -> String {
         (_, failed) => Some(format!("a redrive could not write {failed}")),
     };
 
+    // A group's balance counts each record once, by its state, so it can have fewer in the DLQ than were written there.
     let balances = outcome.groups.iter().filter_map(|group| group.balance);
     let surplus = outcome
         .outcomes
@@ -226,6 +228,7 @@ fn out_of_order(group: &Group, of_group: &str) -> impl Iterator<Item = SummaryLi
     line("out of order", &group.reordered).into_iter().chain(across_keys)
 }
 
+/// Returns the line for a group's failed commits, with their causes. `of_group` is appended to its name.
 fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
     let refused = failed
         .last_error
@@ -247,7 +250,7 @@ fn failed_commits(failed: &FailedCommits, of_group: &str) -> SummaryLine {
 }
 
 /// Returns the lines for a group's longest wait, time with an unowned partition, rebalances and growing lag. `of_group`
-/// is appended to the name of each line.
+/// is appended to the name of each line. Each duration comes with the threshold from which it is highlighted.
 fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
     let name = |what: &str| format!("{what}{of_group}");
     let still_waits = waits.still_waits_in.map(|partition| match &waits.retry_topic {
@@ -288,6 +291,7 @@ fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
     ]
 }
 
+/// Returns the lines for a mirrored topic: records that both regions processed, or that were not mirrored exactly once.
 fn regions(regions: &Regions) -> impl Iterator<Item = SummaryLine> {
     let count = |name: &str, records| Some(SummaryLine::count(name, records, "record", String::new()));
     let aborted = "they are plain records in the other region";
@@ -366,6 +370,7 @@ fn gone(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     [ended, deleted].into_iter().chain(counts).flatten()
 }
 
+/// Describes a process that a fatal error has stopped: when, why, and whether it runs again.
 fn ended_process(ended: &EndedProcess) -> String {
     let region = ended.region.map_or(String::new(), |region| format!(" in {region}"));
     let times = if ended.times > 1 {
@@ -477,6 +482,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     .flatten()
 }
 
+/// Returns the line for the longest time during which a partition could not be written.
 fn unwritable(outcome: &Outcome) -> SummaryLine {
     let about = outcome.longest_unwritable.map(|longest| {
         let partition = longest.partition;
@@ -504,6 +510,7 @@ fn never_read(group: &Group) -> String {
     format!("{skipped}{partitions}").trim_end_matches([':', ' ']).to_owned()
 }
 
+/// Lists the refused records by reason. A reason is a Kafka error, or the setting that made the producer fail.
 fn about_refused(outcome: &Outcome) -> String {
     let reason = |refused: &Refused| {
         let label = match refused.reason {

@@ -83,6 +83,7 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
         return crate::serve::replay(&args.file, args.json);
     }
 
+    // There are two runs if the file compares them. Only the left one writes a trace.
     let (mut runs, link) = played::read(&args.file)?;
     let mut summary = play(&mut runs[0], link.as_ref(), args, args.trace.as_deref())?;
     if let Some(right) = runs.get_mut(1) {
@@ -110,6 +111,7 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
     }
     change_settings(scenario, &args.set)?;
     add_actions(scenario, &args.actions)?;
+    // The actions of a link must still name existing nodes after the changes.
     let possible = run
         .actions
         .iter()
@@ -158,6 +160,7 @@ fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Fa
         .iter()
         .filter_map(|(_, command)| check_nodes(command, setup).err());
     let wrong = problems(setup).into_iter().chain(nodes);
+    // This fails with all problems, or succeeds if there are none.
     all(wrong.map(|problem| Err(problem.message))).map(|_: Vec<()>| ())
 }
 
@@ -182,6 +185,7 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
     };
     let times = all(actions.iter().map(read))?;
 
+    // `hold-script` cancels all later actions of the script.
     let is_held = |at| {
         let mut commands = scenario.setup.commands.iter();
         commands.any(|(held_at, command)| *command == Command::HoldScript && *held_at < at)

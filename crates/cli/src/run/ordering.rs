@@ -25,6 +25,8 @@ impl Reordered {
     /// Splits a group's count of records that came after a later one of the same key by cause.
     pub(super) fn all_in(group: Focus) -> Vec<Self> {
         let reads = group.reads();
+        // These are the late records that neither other keys, a retry topic nor a redrive explain. A subject that was
+        // written to several partitions counts as moved.
         let late_in_topic: u64 = reads.subjects.iter().map(|subject| subject.late_in_topic).sum();
         let causes_of_moves = causes_of_moved_keys(group);
         let subjects = reads.subjects.iter().zip(&group.writes().subjects);
@@ -35,7 +37,8 @@ impl Reordered {
 
         let mut causes_in_partition = causes_within_a_partition(group);
         let effects = group.effects();
-        // There are more late records than duplicates, so those cannot be the only cause.
+        // There are more late records than duplicates, so those cannot be the only cause. A duplicate is either
+        // `repeated` or `ignored` by the sink.
         if causes_in_partition == [DUPLICATES] && late_in_topic - late_after_move > effects.repeated + effects.ignored {
             causes_in_partition.push("a rewind to records that were left out");
             if group.topic().producers > 1 {
@@ -43,6 +46,8 @@ impl Reordered {
             }
         }
         let causes_across_partitions = [causes_of_moves.clone(), causes_in_partition.clone()].concat();
+        // No cause has been found, so name the likeliest: a removed member that has finished its poll, or else the
+        // producers.
         if causes_in_partition.is_empty() {
             causes_in_partition.push(if has_lost_a_partition(group) {
                 OLD_OWNER
@@ -165,6 +170,7 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
         };
         application.workers > 1 && !keeps_order
     };
+    // Only the settings up to the last late record can explain anything.
     let mut producers = group.producer_during(0..=group.reads().last_late_us);
     let has_redriven = |other: Focus| other.group().name() != group.group().name() && has_redriven_to_topic(other);
     let candidates = [

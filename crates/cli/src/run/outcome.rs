@@ -248,11 +248,13 @@ pub(super) struct GroupPartition {
 
 impl Outcome {
     pub(crate) fn of(focus: Focus) -> Self {
+        // Writes are counted at the topic that the records were first written to, which differs for a mirrored topic.
         let origin = focus.origin();
         let mut readings = Readings::new(origin);
+        // Reads a metric of the whole topic, not of one partition.
         let mut read = |metric| readings.value(metric, None);
 
-        // The share groups come last.
+        // `group_reads` lists the consumer groups and then the share groups, so each entry takes the next of those.
         let mut consumer_groups = focus.groups();
         let share_outcomes: Vec<_> = (0..focus.topic().share_groups.len())
             .map(|index| focus.share_outcome(index))
@@ -281,8 +283,9 @@ impl Outcome {
         });
 
         let ids = &focus.setup().broker_ids;
+        // Only the first topic needs no prefix. It also gets the figures that belong to the whole run.
         let is_first_topic = focus.address(Scope::Topic).is_none();
-        let not_done = || {
+        let failed_commands = || {
             focus
                 .not_done()
                 .iter()
@@ -335,9 +338,9 @@ impl Outcome {
                 waited_us: ack.waited_us(),
                 sent_us: ack.sent_us,
             }),
-            all_refused_requests: count_refused(&mut not_done()) + if is_first_topic { unlisted } else { 0 },
-            refused_requests: not_done().filter_map(|one| Request::of(one, ids)).collect(),
-            actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
+            all_refused_requests: count_refused(&mut failed_commands()) + if is_first_topic { unlisted } else { 0 },
+            refused_requests: failed_commands().filter_map(|one| Request::of(one, ids)).collect(),
+            actions_without_effect: failed_commands().filter_map(|one| Action::of(one, ids)).collect(),
             dropped_before_send: read(Metric::DROPPED),
             abandoned: origin.writes().abandoned,
             without_producer_id: origin.without_producer_id(),
@@ -483,6 +486,7 @@ impl Group {
         }
     }
 
+    /// Fills in the figures that consumer groups and share groups have in common. The caller adds the others.
     fn of(reads: &GroupReads, balance: Option<Balance>) -> Self {
         let partition = |(partition, never): (u16, &NeverRead)| GroupPartition {
             partition,

@@ -93,6 +93,7 @@ pub(super) struct Partition {
 }
 
 impl Summary {
+    /// Summarises a run. The caller adds the title, the task, the questions and the second run of a comparison.
     pub(super) fn of(run: &Run, world: &World) -> Self {
         let scenario = &run.scenario;
         let mut topics = world.topics().map(Topic::of);
@@ -120,6 +121,7 @@ impl Summary {
 
 impl Topic {
     pub(crate) fn of(focus: Focus) -> Self {
+        // For a topic that MirrorMaker has copied, the counts are those of its source in the other region.
         let origin = focus.origin();
         let mut readings = Readings::new(origin);
         let partitions = origin.view().partitions.into_iter().map(|row| {

@@ -177,6 +177,7 @@ fn partitions(summary: &Topic) -> String {
         let counts = offsets.into_iter().chain([p.consumed, p.lag].map(|n| n.to_string()));
         let mut row = vec![p.partition.to_string(), leader, p.records.to_string(), share];
         row.extend(counts);
+        // Drops `consumed` and `lag` if the head lacks them.
         row.truncate(head.len());
         row
     });

@@ -37,6 +37,7 @@ impl From<GroupWaits> for Waits {
         let growing = |drain: &Drain| GrowingLag {
             partition: drain.partition,
             in_per_s: drain.in_per_s,
+            // A whole number is written without `.0`.
             out_per_s: match Number::from_f64(drain.out_per_s) {
                 Some(fraction) if drain.out_per_s.fract() > 0.0 => fraction,
                 _ => (drain.out_per_s as u64).into(),

@@ -96,8 +96,8 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         )));
     }
 
-    let given = args.tls_cert.clone().zip(args.tls_key.clone());
-    let given = given.map(|(chain, key)| Certificate::Given { chain, key });
+    let given_certificate = args.tls_cert.clone().zip(args.tls_key.clone());
+    let given_certificate = given_certificate.map(|(chain, key)| Certificate::Given { chain, key });
     let verdict_file = args.verdict.as_deref().map(create).transpose()?;
     let options = ServeOptions {
         scenario,
@@ -106,7 +106,8 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         port: args.port,
         http_port: args.http_port,
         token: args.token.clone(),
-        tls: given.or(args.tls.then_some(Certificate::Made)),
+        // With `--tls` but no certificate, the server generates one.
+        tls: given_certificate.or(args.tls.then_some(Certificate::Made)),
         users,
         page: args.page.clone(),
         journal: args.journal.as_deref().map(create).transpose()?,
@@ -136,6 +137,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         _ = writeln!(io::stdout());
     }
 
+    // A failed command or lost records decide the exit status, rather than an error in printing.
     let printed = print(&served.verdict, args.json);
     match served.status.filter(|status| !status.success()) {
         Some(status) => {
@@ -165,6 +167,7 @@ fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure
         }
         Some(path) => {
             let text = read_text(path)?;
+            // Parsed only to report the mistakes with the name of the file.
             Scenario::parse(&text)
                 .map_err(|errors| Failure::BadInput(mistakes(&path.display().to_string(), &errors)))?;
             text

@@ -33,14 +33,17 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
         let refused = format!("{} at a limit of the server", verdict.refused_at_limit);
         lines.push(line(DeliveryOutcome::Refused.label(), refused));
     }
-    for own in &report.injected {
-        let error = own.error;
-        let requests = counted(own.times, &format!("{} request", own.request));
-        lines.push(line("injected", format!("{error} for {requests} of {}", own.client_id)));
+    for injection in &report.injected {
+        let error = injection.error;
+        let requests = counted(injection.times, &format!("{} request", injection.request));
+        lines.push(line(
+            "injected",
+            format!("{error} for {requests} of {}", injection.client_id),
+        ));
     }
-    for own in &verdict.not_injected {
-        let error = &own.error;
-        let requests = counted(own.times.into(), &format!("{} request", own.request));
+    for injection in &verdict.not_injected {
+        let error = &injection.error;
+        let requests = counted(injection.times.into(), &format!("{} request", injection.request));
         lines.push(line(
             "not injected",
             format!("{error} for {requests} that did not come"),

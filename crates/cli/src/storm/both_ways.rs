@@ -24,6 +24,7 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
         ..setup
     });
 
+    // `calm_us` is the time at which the faults end.
     let end_us = storm.calm_us + CALM_US;
     while fast.now() < end_us && fast.trace().digest() == plain.trace().digest() {
         let until_us = end_us.min(fast.now() + STEP_US);
@@ -33,6 +34,7 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
         for group in fast.topics().flat_map(Focus::groups) {
             _ = group.lost_in_retry();
         }
+        // Continue from a keyframe, so that a keyframe that lacks some state shows as a difference, too.
         let keyframe = fast.keyframe();
         fast.share_memory_with(&keyframe);
     }

@@ -47,6 +47,7 @@ impl CoverageSum {
         };
         let rows: Vec<Vec<String>> = self.0.iter().map(cells).collect();
         let mut text = table::render(&["invariant", "applied", "in storms", "waived", "in storms"], &rows);
+        // The first line takes the heading, so there is none if nothing was waived.
         let mut head = "\nWaived because of\n";
         for (name, row) in self.0.iter().filter(|(_, row)| !row.waived.is_empty()) {
             let mut reasons: Vec<(&Waiver, &u64)> = row.waived.iter().collect();

@@ -23,6 +23,7 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
     world.run_until(storm.calm_us + IDLE_AFTER_US);
     let before = report(&world);
     let mut redeployed = world.clone();
+    // The storm counts as idle only if its report stays the same for as long as new clients would need to start.
     world.run_until(world.now() + START_US);
     let is_idle = report(&world) == before && world.topics().flat_map(Focus::groups).all(has_committed_all);
     if !is_idle {
@@ -32,6 +33,7 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
     let commands = redeploy_all(redeployed.setup());
     commands.iter().for_each(|command| redeployed.command(command));
     redeployed.run_until(world.now());
+    // The redeployment counts only if each of its commands had an effect.
     let is_done = !commands.is_empty() && redeployed.actions_without_effect() == world.actions_without_effect();
     let difference = if is_done {
         first_difference(&report(&redeployed), &before, &MAY_CHANGE)

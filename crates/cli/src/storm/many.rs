@@ -73,6 +73,7 @@ pub(super) fn play_many(args: &Args) -> Result<(), Failure> {
             sum.storms += 1;
             match played {
                 Ok(outcome) => sum.add(outcome),
+                // Generating the storm has panicked, so it has no theme.
                 Err(panic) => sum.add_failure(*panic, None),
             }
         }

@@ -15,6 +15,8 @@ use std::path::Path;
 /// The maximum number of attempts to shrink a failing storm.
 const TRIES: u32 = 600;
 
+/// Plays the storm with that seed, after shrinking it if asked to, and prints the result. A shrunk storm, or any storm
+/// with `--out`, is also written to a scenario file.
 pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
     let storm = match args.storm(seed) {
         Ok(storm) => storm,
@@ -70,6 +72,7 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
     }
 }
 
+/// Describes a storm: its cluster, the main settings of each topic and group, and the timeline of its faults.
 fn describe(storm: &Storm, bug: Option<Bug>) -> String {
     let setup = &storm.calm_setup;
     let mut text = format!(
@@ -80,7 +83,7 @@ fn describe(storm: &Storm, bug: Option<Bug>) -> String {
         setup.controllers,
         if setup.combined { " in them" } else { "" },
     );
-    for (scope, shown) in [
+    for (scope, setting_names) in [
         (
             Scope::Topic,
             "partitions replication.factor min.insync.replicas acks enable.idempotence share.groups",
@@ -95,7 +98,7 @@ fn describe(storm: &Storm, bug: Option<Bug>) -> String {
                 let value = ScopedSetting::named(&format!("{name}/{setting}")).ok()?.read(setup);
                 (!value.is_empty()).then(|| format!("{setting}={value}"))
             };
-            let settings: Vec<String> = shown.split(' ').filter_map(written).collect();
+            let settings: Vec<String> = setting_names.split(' ').filter_map(written).collect();
             let _ = writeln!(text, "{} {name}: {}", scope.name(), settings.join(", "));
         }
     }

@@ -125,6 +125,7 @@ pub(super) fn translate(command: &Command, setup: &Setup) -> Option<Action> {
     }
 }
 
+/// Translates a command that addresses no topic or group. `None` if the driver has no such action.
 fn for_cluster(command: &Command) -> Option<Action> {
     Some(match command {
         &Command::Process { node, fault } => for_process(node, fault)?,
@@ -153,7 +154,7 @@ fn for_cluster(command: &Command) -> Option<Action> {
 }
 
 fn for_process(node: NodeId, fault: ProcessFault) -> Option<Action> {
-    let controller = match (node, fault) {
+    let is_controller = match (node, fault) {
         (NodeId::Consumer(consumer), ProcessFault::Crash) => return Some(Action::CrashConsumer { consumer }),
         (NodeId::Consumer(consumer), ProcessFault::Stop) => return Some(Action::StopConsumer { consumer }),
         (NodeId::Broker(_), _) => false,
@@ -171,16 +172,18 @@ fn for_process(node: NodeId, fault: ProcessFault) -> Option<Action> {
     };
     Some(Action::ServerFault {
         number: node.number(),
-        controller,
+        controller: is_controller,
         fault: fault.to_owned(),
     })
 }
 
+/// Translates a command for `topic`. `None` if the driver has no such action.
 fn for_topic(command: &Command, topic: String, setup: &Setup) -> Option<Action> {
     Some(match command {
         &Command::AddPartitions(total) => Action::AddPartitions {
             topic,
             total,
+            // `script` fills these in from the dry run.
             replicas: Vec::new(),
         },
         &Command::ElectLeaders { unclean } => Action::ElectLeaders { topic, unclean },

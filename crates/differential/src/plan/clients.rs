@@ -103,6 +103,7 @@ pub(super) fn groups(setup: &Setup, files: &[DesignFile]) -> Vec<Group> {
 pub(super) fn group(setup: &Setup, index: GroupIndex, files: &[DesignFile]) -> Group {
     let group = &setup.groups[index];
     let application = &group.application;
+    // A stage is a consumer group with its topics: the main one, and one for each retry topic and for the DLQ.
     let main = Stage {
         group_id: group.name().to_owned(),
         topics: setup

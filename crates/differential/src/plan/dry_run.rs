@@ -27,6 +27,7 @@ pub(super) struct DryRun {
 impl DryRun {
     pub(super) fn play(experiment: &Experiment) -> Self {
         let mut run = Self {
+            // Run 0 has the scenario's own traffic.
             world: experiment.start(0),
             active_controller: 1,
             replicas: BTreeMap::new(),
@@ -82,6 +83,8 @@ impl DryRun {
         self.world.process_of(NodeId::Consumer(consumer)) == Some(ProcessState::Running)
     }
 
+    /// Returns the action that starts this consumer on the real cluster. Its `stage` is its retry tier, or 0 for the
+    /// main topic.
     fn start_of(&self, consumer: u8) -> Option<Action> {
         let stage = match self.world.consumer_app(consumer)?.role() {
             ConsumerRole::Main => 0,

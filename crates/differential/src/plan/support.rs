@@ -53,8 +53,10 @@ impl fmt::Display for Unsupported {
 
 impl std::error::Error for Unsupported {}
 
+/// Fails with a list of all parts of the experiment that the driver cannot play against real Kafka.
 pub(super) fn check(experiment: &Experiment) -> Result<(), Unsupported> {
     let setup = &experiment.setup;
+    // A redeployment changes settings during the run, so there is a setup for each.
     let setups = setup.deployments().setups;
     let mut parts: Vec<String> = setups.iter().flat_map(|setup| unsupported_settings(setup)).collect();
     // The driver creates all topics at the start.
@@ -86,6 +88,8 @@ pub(super) fn check(experiment: &Experiment) -> Result<(), Unsupported> {
 /// Lists the settings that differ from their defaults, and that the driver does not play.
 fn unsupported_settings(setup: &Setup) -> Vec<String> {
     let exported = exported_names(setup);
+    // A setting is played if a real config has it (`exported`), if the driver applies it as an action at the start
+    // (`INITIAL_SETTINGS`), or if the plan covers it otherwise (`PLANNED`). `RESTRICTED` allows only some values.
     let is_played = |setting: &'static Setting, value: &str| {
         if let Some((_, values)) = RESTRICTED.iter().find(|(restricted, _)| *restricted == setting) {
             values.contains(&value)
@@ -101,6 +105,7 @@ fn unsupported_settings(setup: &Setup) -> Vec<String> {
 
     let mut unsupported = Vec::new();
     for setting in Setting::all() {
+        // A setting of topics or groups has a value for each of them.
         for index in 0..setup.names(setting.scope()).len() {
             let value = setting.read_of(Some(index), setup);
             if value != setting.default() && !is_played(setting, &value) {

@@ -31,6 +31,7 @@ impl IncidentRun {
             ALERT_S
         };
         let seconds = (CHART_FROM_S..=last_s).step_by(LagChart::SCRAPE_INTERVAL_S as usize);
+        // There is one sample per second, starting at second 1.
         let scrapes = seconds.filter_map(|second| self.samples.get(second as usize - 1));
         let curve = |index| Vec::from_iter(scrapes.clone().map(|sample| sample.reported_lag(index)));
         LagChart {

@@ -92,6 +92,7 @@ fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
         .zip(partition.committed)
         .map(|(end, committed)| end.saturating_sub(committed));
     // A member that was removed still believes that it has its partitions, but the tool asks the coordinator.
+    // So use the open span of ownership in the history, which ends when the member is removed.
     let spans = topic.history().into_iter().flat_map(GroupHistory::spans);
     let mut open = spans.filter(|span| span.end == SpanEnd::Open && Some(span.partition.topic) == topic.topic_id());
     let owner = open.find(|span| span.partition.index == partition.index);

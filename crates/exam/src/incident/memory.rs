@@ -35,6 +35,7 @@ impl OnCallMemory {
         if !self.seen.contains(&self.last) {
             self.seen.push(self.last.clone());
         }
+        // A round has each cause once. Once all have come, the next round begins.
         if LagCause::ALL.into_iter().all(|cause| contains_cause(&self.seen, cause)) {
             self.seen.clear();
         }
@@ -46,9 +47,9 @@ impl OnCallMemory {
         self.recognised < BEGINNER_LIMIT
     }
 
-    /// Draws the seed of the next incident. Every other one has a missed cause, so that it cannot be foreseen, and none
-    /// has that of the last. Any other cause waits for the next round. A round begins with the causes whose lesson
-    /// `is_finished`, and continues with the basic ones.
+    /// Draws the seed of the next incident, whose cause is never that of the last. With a chance of one half, it
+    /// repeats a missed cause. Otherwise it has one that has not come in this round: first those whose lesson
+    /// `is_finished`, then the basic ones, then the rest.
     pub fn next_seed(&self, is_finished: impl Fn(&str) -> bool, random: &mut impl RngExt) -> u32 {
         let all_with = |is_wanted: &dyn Fn(LagCause) -> bool| {
             let others = LagCause::ALL.into_iter().filter(|cause| cause.row().id != self.last);

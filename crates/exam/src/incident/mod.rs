@@ -99,6 +99,7 @@ impl Incident {
     #[must_use]
     pub fn from_seed(seed: u32) -> Self {
         let mut random = Xoshiro256PlusPlus::seed_from_u64(seed.into());
+        // The last two causes have seeds of their own, so that other seeds keep the cause that older links have.
         let (first, later) = LagCause::ALL.split_at(LagCause::TooFewPartitions as usize);
         let cause = pick(&mut random, if LATER_SEEDS.contains(&seed) { later } else { first });
         let partitions = pick(&mut random, &[4, 6, 8]);
@@ -109,7 +110,7 @@ impl Incident {
             _ => pick(&mut random, &[partitions / 2, partitions]),
         };
         let mut system = random.random_range(0..SYSTEMS.len() as u32) as usize;
-        // The fix of these gives up a key's ordering, so their task must not need it.
+        // The fix of these gives up a key's ordering, so their task must not need it. The systems at even indexes do.
         if matches!(cause, LagCause::PoisonPill | LagCause::TooFewPartitions) && system.is_multiple_of(2) {
             system += 1;
         }
@@ -241,6 +242,7 @@ impl Incident {
         let overload = self.random.random_range(OVERLOAD);
         match self.cause {
             LagCause::HotKey => {
+                // A salt would break the ordering. So most of the time goes to a call, which batching saves.
                 if self.needs_ordering {
                     self.call_share = HIGH_CALL_SHARE;
                     self.fix = Fix::Batch;
@@ -248,6 +250,7 @@ impl Incident {
                 let percent = self.random.random_range(65..85);
                 // The hot key alone must give its consumer `overload` times the work that it can do.
                 let load = overload * 100.0 / f64::from(percent * self.consumers);
+                // `set_load` draws from a range how busy an even load keeps each consumer, where 1 is fully busy.
                 self.set_load(load..load + 0.01);
                 self.act(format!("keys:hot:{percent}"));
             }
@@ -257,6 +260,7 @@ impl Incident {
             }
             LagCause::SlowMember => {
                 let number = self.random.random_range(1..=self.consumers) as u8;
+                // At `budget_ms` per record, a consumer just keeps up.
                 let record_ms = (2.0 * overload * self.budget_ms()) as u64;
                 self.act(format!("slow:c{number}:{record_ms}"));
                 self.slow_host = Some((number, record_ms));
@@ -291,11 +295,13 @@ impl Incident {
                 let broker = self.random.random_range(1..=3);
                 self.script.act(ALERT_S * 1_000 - 1_000, format!("stop:b{broker}"));
             }
+            // Slow calls can run side by side, so more consumers help if there are partitions for them.
             LagCause::SlowDependency if self.consumers < self.partitions && self.random.random_ratio(2, 3) => {
                 let load = self.set_load(0.3..0.45);
                 self.act(format!("sink.delay.ms:{:.1}", (overload - load) * self.budget_ms()));
                 self.fix = Fix::AddConsumers;
             }
+            // All calls take one lock in turn, which limits the group however many consumers it has.
             LagCause::SlowDependency => self.act(format!("sink.lock.ms:{:.1}", 1_200.0 * overload / self.rate)),
             LagCause::BadRelease => {
                 self.script.set(Setting::RETRY_DELAYS_MS, 2_000);

@@ -26,6 +26,7 @@ impl IncidentRun {
         let readings = self.readings();
         let (inspection, text) = match cause {
             LagCause::HotKey => (Inspection::Keys, readings.hot_key()),
+            // These two differ in whether each partition already has its own consumer.
             LagCause::TooFewConsumers => (Inspection::Rates, readings.outgrown(false)),
             LagCause::TooFewPartitions => (Inspection::Rates, readings.outgrown(true)),
             LagCause::BadRelease => (Inspection::Releases, readings.bad_release()),
@@ -143,6 +144,8 @@ impl Readings {
         self.repeated(|line| line == LogLine::PollTimedOut)
     }
 
+    /// Looks for a lag that grows although the consumers keep up, to within one record a second, and have time to
+    /// spare.
     fn missing_commits(&self) -> Option<String> {
         let rate_in = self.rate_in.now;
         let out = self.rate_out.now;

@@ -70,16 +70,16 @@ impl IncidentRun {
             (true, None) => FixMark::Acceptable,
         };
 
-        let facts = fix.row();
+        let fix_texts = fix.row();
         let comment = match objection {
             Some(objection) => objection,
-            None if works => format!("The trade-off: {}.", facts.trade_off),
-            None => format!("This fix is for {}.", facts.purpose),
+            None if works => format!("The trade-off: {}.", fix_texts.trade_off),
+            None => format!("This fix is for {}.", fix_texts.purpose),
         };
         Some(FixOutcome {
             fix,
             mark,
-            heading: format!("{}: {}.", facts.title, mark.name()),
+            heading: format!("{}: {}.", fix_texts.title, mark.name()),
             text: format!("After {FIX_S} s, {}. {comment}", self.trend()?),
         })
     }
@@ -105,6 +105,7 @@ impl IncidentRun {
 
     /// Returns the harm that the fix has done, if any, in sentences.
     fn harm_of(&self, fix: Fix) -> Option<String> {
+        // Reads a metric of the whole first topic, not of one partition or key.
         let read = |metric: &Metric| metric.read(self.world().first(), None, None);
         let mut harms = Vec::new();
         if self.incident.needs_ordering && fix.gives_up_ordering() {

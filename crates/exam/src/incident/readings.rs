@@ -93,6 +93,7 @@ impl Windows<'_> {
     fn consumer(&self, view: &ConsumerView) -> ConsumerReadings {
         let number = view.node.number();
         let record_us = |sample: &Sample| sample.record_us.get(&number).copied().unwrap_or(0);
+        // The records that the consumer has processed in that second, times the time for each.
         let busy_us_in = |sample: &Sample| sample.by_consumer.get(&number).unwrap_or(&0) * record_us(sample);
         let change = |of: fn(&Sample) -> &ShortMap<u8, u64>| {
             let last = |samples: &[Sample]| of(&samples[samples.len() - 1]).get(&number).copied().unwrap_or(0);
@@ -101,6 +102,7 @@ impl Windows<'_> {
                 now: last(self.now),
             }
         };
+        // The first sample is only the baseline of the counters, and not one of the `RECENT_S` seconds.
         let busy_us: u64 = self.now[1..].iter().map(busy_us_in).sum();
         ConsumerReadings {
             number,
@@ -115,6 +117,7 @@ impl Windows<'_> {
 impl Readings {
     /// Reads a run that has stopped for the inspection.
     pub(super) fn new(run: &IncidentRun) -> Self {
+        // There is one sample per second. These end shortly before the earliest time at which a fault can begin.
         const HEALTHY: Range<usize> = CHART_FROM_S as usize - 5..FAULT_S.start as usize - 2;
         let windows = Windows {
             before: &run.samples[HEALTHY],
@@ -137,7 +140,9 @@ impl Readings {
             partitions: partitions.collect(),
             rate_in: windows.rate(|sample| sample.written.iter().sum()),
             rate_out,
+            // Each processed record holds the lock of the database once.
             lock_percent: (rate_out.now * run.world().first().sink_lock_us() / US_PER_PERCENT).min(100),
+            // Only an incident that a release has caused can be rolled back.
             released_s_ago: run.incident.rollback.is_some().then_some(fault_s_ago),
             lag_falls: lag(RECENT_S) < lag(0),
             consumers: view.consumers.iter().map(|one| windows.consumer(one)).collect(),

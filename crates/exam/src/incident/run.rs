@@ -78,6 +78,7 @@ impl LogLine {
             Fact::CoordinatorRefused {
                 api: Api::OffsetCommit, ..
             } => Self::CommitRefused,
+            // A rebalance is logged once, when it is complete.
             Fact::GroupState {
                 state: GroupStateName::Stable,
                 ..
@@ -180,6 +181,8 @@ impl IncidentRun {
         };
 
         for (number, app) in focus.own_apps() {
+            // A consumer's own code takes the configured time, or that of a slow host. The rest counts as waiting for
+            // the database.
             let own_us = app.slow_us().unwrap_or(app.config().application.processing_us);
             *sample.record_us.or_default(number) = app.processing_us();
             *sample.database_us.or_default(number) = app.processing_us() - own_us;
@@ -236,6 +239,7 @@ impl IncidentRun {
             world.run_until(world.now() + STEP_US);
             terminal.poll(&mut world);
         }
+        // Press Ctrl+C if the command has run out of time, or is idle but would never end.
         if terminal.is_running() {
             terminal.interrupt(&mut world);
             terminal.poll(&mut world);

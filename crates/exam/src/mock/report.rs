@@ -245,6 +245,8 @@ fn follow_ups(interview: &MockInterview, runs: &MockRuns) -> Vec<ReportLine> {
     lines.collect()
 }
 
+/// Returns the report line on the incident, or `None` if the interview had none. The line is a mistake if the named
+/// cause or the first fix was wrong.
 fn incident(interview: &MockInterview) -> Option<ReportLine> {
     let Incident { cause, fix, .. } = Incident::from_seed(interview.incident?);
     let named = interview.named_cause.as_deref().and_then(LagCause::from_id);

@@ -50,6 +50,7 @@ impl Clarification {
     /// Whether the answer to this question reveals the requirement.
     #[must_use]
     pub fn uncovers(self, requirement: &Requirement, challenge: &Challenge) -> bool {
+        // The only requirement that is not tested by runs is the cost.
         let RequirementTest::Played {
             fault_scenarios,
             limits,
@@ -64,18 +65,21 @@ impl Clarification {
                 .iter()
                 .any(|index| is_wanted(&challenge.fault_scenarios[*index]))
         };
-        let sets = |settings: &[&Setting]| {
+        let changes_any = |settings: &[&Setting]| {
             let is_set = |action: &_| matches!(action, FaultAction::Set(setting, _) if settings.contains(setting));
             any_scenario(&|fault_scenario| fault_scenario.steps.iter().any(|step| is_set(&step.action)))
         };
-        let is_outage = sets(&[Setting::DOWNSTREAM, Setting::FAILURE_PERCENT]);
-        let is_peak = sets(&[Setting::RATE, Setting::KEYS, Setting::SERVICE_RATE]);
+        // A requirement is classified by the settings that its fault scenarios change, and the violations it limits.
+        let is_outage = changes_any(&[Setting::DOWNSTREAM, Setting::FAILURE_PERCENT]);
+        let is_peak = changes_any(&[Setting::RATE, Setting::KEYS, Setting::SERVICE_RATE]);
         let is_poison_pill = any_scenario(&FaultScenario::has_broken_record);
         let limits_any = |flaws: &[ViolationKind]| flaws.iter().any(|flaw| limits.contains_key(flaw));
         match self {
             Self::Traffic => is_peak,
             // After an outage or a poison pill, latency is only a part of the requirement.
             Self::Latency => limits_any(&[ViolationKind::Late]) && (is_peak || !is_outage && !is_poison_pill),
+            // Every requirement limits lost records. It is about durability if it does not also limit duplicates or
+            // latency.
             Self::Durability => {
                 any_scenario(&FaultScenario::has_faults) && !limits_any(&[ViolationKind::Twice, ViolationKind::Late])
             }

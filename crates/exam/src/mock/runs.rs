@@ -56,9 +56,10 @@ impl MockRuns {
             design: file,
             ..
         } = submission;
-        let met =
+        let requirements_met =
             |marks: &DesignMarks| Vec::from_iter(marks.verdicts.iter().map(|one| one.state == RequirementState::Met));
         let marks = DesignMarks::new(challenge, file)?;
+        // If no other design was tested before, the final one counts as the first.
         let first = match &submission.first_design {
             Some(first) if first != file => DesignMarks::new(challenge, first)?,
             _ => marks.clone(),
@@ -66,7 +67,7 @@ impl MockRuns {
         let first_hint = first.verdicts.iter().find_map(|verdict| verdict.hint);
 
         let design = Design::new(&plan_of(challenge, file)?)?;
-        let is_good = !met(&marks).contains(&false) && marks.objections.is_empty();
+        let is_good = !requirements_met(&marks).contains(&false) && marks.objections.is_empty();
         let mut follow_ups = design.follow_ups(submission.seed)?;
         if submission.has_incident {
             // The incident takes the place of the last question.
@@ -74,9 +75,10 @@ impl MockRuns {
         }
         Ok(Self {
             follow_ups,
+            // The sentences present the design. For a flawed one, they present the best known design instead.
             sentences: if is_good { design } else { best_design(challenge)? }.sentences(),
             marks,
-            first_test: met(&first),
+            first_test: requirements_met(&first),
             first_lesson: first_hint.map(|hint| hint.lesson().to_owned()),
             is_good,
         })

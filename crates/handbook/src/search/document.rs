@@ -108,6 +108,7 @@ fn lesson_text(lesson: &Scenario) -> String {
     lines.join("\n")
 }
 
+/// Returns the document for a glossary term, which links to its step in a lesson. `None` if it has no such step.
 fn term(name: &str, explanation: &Text, glossary: &Glossary) -> Option<Document> {
     let (lesson, step) = Glossary::moment_of(name)?;
     // The glossary has its terms in lower case. The list of lessons knows how `ISR` and `MirrorMaker` are written.
@@ -118,6 +119,7 @@ fn term(name: &str, explanation: &Text, glossary: &Glossary) -> Option<Document>
         .find(|word| word.eq_ignore_ascii_case(name));
     let initials: String = name.split([' ', '-']).filter_map(|word| word.chars().next()).collect();
     let mut aliases: Vec<&str> = glossary.synonyms(name).collect();
+    // A term of three or more words can also be found by its initials.
     if initials.len() > 2 {
         aliases.push(&initials);
     }

@@ -46,6 +46,8 @@ impl SearchIndex {
         index
     }
 
+    /// Scores each word stem of the next document. A stem gets the points of the best field that has it, and up to
+    /// `IN_TEXT` more for its occurrences in the body text, with diminishing returns.
     fn add_words(&mut self, document: &Document) {
         let mut occurrences: BTreeMap<String, (u32, u32)> = BTreeMap::new();
         let fields = [

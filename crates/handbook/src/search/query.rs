@@ -57,19 +57,20 @@ impl SearchIndex {
         let is_name = self.by_name.contains_key(&name_key(&typed));
         let correct = |word: &String| self.correction(word).unwrap_or(word).clone();
         // A name can be written as one word or as several, so its parts may look like typos.
-        let meant: Vec<String> = if is_name {
+        let corrected_words: Vec<String> = if is_name {
             typed.clone()
         } else {
             typed.iter().map(correct).collect()
         };
 
-        let wanted = without_stop_words(meant.clone());
-        let scores = self.scores(&meant, &wanted);
+        let wanted = without_stop_words(corrected_words.clone());
+        let scores = self.scores(&corrected_words, &wanted);
         let max_matched = scores.values().map(|score| score.words).max().unwrap_or(0);
-        let is_good = |(_, score): &(usize, Score)| score.words == max_matched && 2 * max_matched > wanted.len();
-        let mut ranked: Vec<(usize, Score)> = scores.into_iter().filter(is_good).collect();
+        let has_most_words = |(_, score): &(usize, Score)| score.words == max_matched && 2 * max_matched > wanted.len();
+        let mut ranked: Vec<(usize, Score)> = scores.into_iter().filter(has_most_words).collect();
         sort_by_key(&mut ranked, |(_, score)| Reverse(score.points));
 
+        // The stems choose the sentence that a hit shows as its excerpt.
         let mut stems: Vec<&str> = wanted
             .iter()
             .flat_map(|word| self.stems_for(word).into_keys())
@@ -83,7 +84,8 @@ impl SearchIndex {
             let found = found.filter(move |(document, _)| document.kind == kind);
             found.take(kind.max_hits())
         };
-        // All strong matches count as equally good, so a lesson stays above a section on a special case.
+        // The hits are grouped by kind, and the kind with the best hit comes first. All matches from `IN_NAME` points
+        // up count as equally good, so a lesson stays above a section on a special case.
         let mut kinds = HitKind::ALL;
         sort_by_key(&mut kinds, |kind| {
             Reverse(of_kind(*kind).next().map(|(_, points)| points.min(IN_NAME)))
@@ -93,7 +95,7 @@ impl SearchIndex {
             .map(|(document, points)| self.hit(document, points, &stems))
             .collect();
         SearchResults {
-            corrected: (meant != typed && !hits.is_empty()).then(|| meant.join(" ")),
+            corrected: (corrected_words != typed && !hits.is_empty()).then(|| corrected_words.join(" ")),
             hits,
         }
     }

@@ -54,6 +54,7 @@ impl Entry {
             values: BTreeMap::new(),
             has_repeat: false,
         };
+        // The column that the words belong to. It is `None` after an unknown label, whose value is skipped.
         let mut column = None;
         for word in line.split_whitespace() {
             let mut value = word;

@@ -40,9 +40,11 @@ pub(super) fn at_random(fault_scenario: &FaultScenario, design: &Design, random:
     for step in &mut moved.steps {
         step.at_us = moment(step.at_us);
         if let (FaultAction::Do(action), Some(victims)) = (&mut step.action, &victims) {
+            // The action now names one consumer, so it is no longer limited to the group of one database.
             if FaultRole::Consumer.is_in(action) {
                 step.database = None;
             }
+            // Replaces roles such as `leader` by the nodes that were drawn.
             *action = victims.name_in(action);
         }
     }

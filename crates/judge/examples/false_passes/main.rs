@@ -96,6 +96,7 @@ fn passing_designs() -> Result<Vec<Plan>, Box<dyn Error>> {
 fn is_good(design: &Design) -> Result<bool, String> {
     let mut examination = Examination::new(design.clone());
     let mut examiner = Examiner::new(design.clone());
+    // An examiner stays with the seed of its last run, because it has cached the start of that run.
     let mut seed = None;
     while examination.played() < examination.runs() {
         let Some(run) = examination.next_run(seed) else { break };
@@ -113,13 +114,13 @@ fn is_good(design: &Design) -> Result<bool, String> {
 /// requirement, or `None` if none does.
 fn break_at_random(design: &Design, random: &mut Random) -> Option<String> {
     for _ in 0..ROUNDS {
-        let mut moved = design.clone();
+        let mut randomised = design.clone();
         let fault_scenarios = &design.challenge.fault_scenarios;
         let at_random = fault_scenarios
             .iter()
             .map(|fault_scenario| faults::at_random(fault_scenario, design, random));
-        Arc::make_mut(&mut moved.challenge).fault_scenarios = at_random.collect();
-        let mut examiner = Examiner::new(moved);
+        Arc::make_mut(&mut randomised.challenge).fault_scenarios = at_random.collect();
+        let mut examiner = Examiner::new(randomised);
         let seed = 1_000 + random.below_u64(1_000_000);
         for (index, fault_scenario) in fault_scenarios.iter().enumerate() {
             if !faults::has_fault(fault_scenario) || design.challenge.requirements_on(index).next().is_none() {

@@ -82,6 +82,7 @@ fn topic_of(case: &Case) -> PlacedTopic {
         };
     };
     let mut placed = topic.placed.clone();
+    // Both runs get enough brokers for the remedy's replication factor.
     let brokers = placed.brokers.len().max(case.change.replication_factor.unwrap_or(0));
     placed.brokers = (1..=brokers as u32).collect();
     placed.replicas.truncate(PARTITIONS);
@@ -93,14 +94,16 @@ impl Pair {
     fn new(rule: &Rule, case: &Case, topic: &PlacedTopic, replicas: &[u32], pair_index: u64) -> Self {
         let is_topic = matches!(case.subject, Subject::Topic(_));
         let settled_ms = PlacedTopic::READY_MS + if is_topic { PAUSE_MS } else { 0 };
+        // The time of the faults. It differs between the pairs, as does the seed.
         let at_ms = settled_ms + PAUSE_MS + pair_index * STAGGER_MS;
 
-        let mut seconds = 0;
+        // `inject_faults` returns how long a run must last after its faults. Both runs last the longer time.
+        let mut run_on_seconds = 0;
         let scripts = [false, true].map(|is_remedied| {
             let mut script = topic.script();
             script.seed = pair_index + 1;
             let client = prepare(&mut script, case, topic, is_remedied);
-            seconds = seconds.max((rule.inject_faults)(&mut FaultContext {
+            run_on_seconds = run_on_seconds.max((rule.inject_faults)(&mut FaultContext {
                 script: &mut script,
                 at_ms,
                 pair_index,
@@ -111,7 +114,7 @@ impl Pair {
             script
         });
         // Each run is read when it is ready, just before the faults, and at its end.
-        let moments_us = [PlacedTopic::READY_MS, at_ms - 1, at_ms + seconds * 1_000].map(|ms| ms * 1_000);
+        let moments_us = [PlacedTopic::READY_MS, at_ms - 1, at_ms + run_on_seconds * 1_000].map(|ms| ms * 1_000);
         let [without_remedy, with_remedy] = scripts.map(|script| Trial {
             script,
             moments_us: moments_us.to_vec(),
@@ -165,6 +168,7 @@ fn prepare(script: &mut Script, case: &Case, topic: &PlacedTopic, is_remedied: b
             return settings;
         }
         Subject::Topic(_) if is_remedied => {
+            // `new_replicas` is empty unless the remedy changes the replication factor.
             if let Some(replicas) = case.new_replicas.get(..topic.replicas.len()) {
                 script.assign_replicas(replicas);
             }

@@ -50,6 +50,7 @@ impl<'d> Risk<'d> {
         risks.filter(|risk| !risk.cases.is_empty()).collect()
     }
 
+    /// Applies `rule` to the design. Each part that it flags becomes a case, with the change that would fix it.
     fn new(rule: &'static Rule, parts: &'d DesignParts) -> Self {
         let flagged = |clients: &'d [Client], subject: fn(&'d Client) -> _, check: fn(&Settings) -> _| {
             let flag = |client: &'d Client| Some((subject(client), check(&client.settings)?));
@@ -62,10 +63,12 @@ impl<'d> Risk<'d> {
             }
             Check::Producer(check) => flagged(&parts.producers, Subject::Producer, check),
             Check::Group(check) => flagged(&parts.groups, Subject::Group, check),
+            // This rule is about the whole design: the producers of one topic hash keys in different ways.
             Check::TwoHashes(change) if parts.has_two_hashes => vec![(Subject::Librdkafka, change())],
             Check::TwoHashes(_) => Vec::new(),
         };
 
+        // The number of new replicas on each broker. All topics share it, so that the new replicas spread evenly.
         let mut added = BTreeMap::new();
         let case = |(subject, change): (Subject<'d>, Change)| Case {
             new_replicas: match (subject, change.replication_factor) {

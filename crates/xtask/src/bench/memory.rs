@@ -27,6 +27,7 @@ pub(super) fn bench(programs: &[&Path]) -> Outcome {
     let mut times = Vec::new();
     let mut growths = Vec::new();
     for program in programs {
+        // The last argument is the simulated time, in minutes.
         let usage = measure(program, SMALL_BATCHES, 15)?;
         peaks.push(usage.peak_mb);
         times.push(usage.seconds);

@@ -17,10 +17,11 @@ pub(crate) fn check(dist: &str) -> Outcome<Tally> {
 
     let mut all_problems = Vec::new();
     for page in names.iter().filter(|name| name.ends_with(PAGE)) {
-        // A chapter may link to its sources.
+        // A chapter may link to its sources, so links to other sites are hidden from the check.
         let text = site.text(page)?.replace("<a href=\"https://", "");
         all_problems.extend(in_file(page, page_problems(&text)));
     }
+    // The files of the articles have no hashes in their names, and are not part of the download.
     names.retain(|name| !articles::has(name));
     for name in &names {
         if ![PAGE, SERVICE_WORKER, SINGLE_FILE].contains(&name.as_str()) && !has_hash(name) {
@@ -47,6 +48,7 @@ fn print_sizes(site: &SiteFolder, names: &[String]) -> Outcome {
     let mut on_demand = 0;
     for name in names.iter().filter(|name| *name != SINGLE_FILE) {
         let sum = if name.contains('/') { &mut on_demand } else { &mut first };
+        // 6 is the compression level, the default of gzip.
         *sum += compress_to_vec(&site.bytes(name)?, 6).len();
     }
     let first = first / 1000;

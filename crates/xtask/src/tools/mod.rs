@@ -102,6 +102,7 @@ pub(crate) const CARGO_ABOUT: Tool = Tool {
 /// makers, or else that of a package manager, or else from source.
 pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
     let Tool { program, version, .. } = tool;
+    // The program on the PATH counts only if its version works.
     if let Some(file) = find(program)
         .filter(|file| tool.is_in(file))
         .or_else(|| tool.installed())

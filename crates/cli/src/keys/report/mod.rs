@@ -178,6 +178,8 @@ impl Report {
             max_keys: args.max_keys(),
         };
         let name = |index: KeyIndex| keys.key(index).to_owned();
+        // `computed` is the load that the partitioner gives. `in_file` is the load by the partitions that the rows
+        // name, if they name any. `params.now` and `params.then` are the partition counts before and after a change.
         let computed = shares(keys, params.now);
         let in_file = import.key_partitions.shares(keys, params.now);
         let total_weight = keys.total().weight;
@@ -209,6 +211,7 @@ impl Report {
             other_lines: import.other_lines(),
             rows_without_key: import.without_key.rows,
             rows_per_s: import.rows_per_s(),
+            // The rate is in thousandths, and `decimal` takes units of which `ONE` makes 1.
             records_per_second: import
                 .rate_permille()
                 .map(|rate| decimal(Weight::from(rate) * (ONE / 1000))),
@@ -280,6 +283,8 @@ impl Spread {
 }
 
 impl RepartitionReport {
+    /// Reports what changes if the partition count goes from the current one to `to`. Lists the heaviest keys that
+    /// move.
     fn of(import: &Import, params: ReportParams, to: u32) -> Self {
         let keys = &import.keys;
         let from = params.now;

@@ -6,9 +6,11 @@ use partitura_format::{percent_exact, ratio_rounded};
 use std::fmt::Write as _;
 
 impl Report {
+    /// Formats the whole report.
     pub(in crate::keys) fn table(&self) -> String {
         let mut text = self.read();
         let has_partitions = !self.in_file.is_empty();
+        // `now` is the load by the partitions in the file, and `computed` is the load by the chosen partitioner.
         if has_partitions {
             let _ = write!(text, "\nThe load in the file\n{}", self.now.table());
         }
@@ -23,8 +25,8 @@ impl Report {
         if let Some(hot) = &self.hottest {
             text.push_str(&hot.sentence());
         }
-        if let Some(then) = &self.then {
-            text.push_str(&then.table());
+        if let Some(repartitioned) = &self.then {
+            text.push_str(&repartitioned.table());
         }
         if let Some(salt) = &self.salted {
             text.push_str(&salt.table());

@@ -86,6 +86,7 @@ impl Moment<'_> {
             let mut consumers = self.focus.consumers_of(&group);
             consumers.any(|(_, consumer)| consumer.is_busy() || consumer.owned().any(|owned| owned.buffered > 0))
         });
+        // A record may also be on its way to the log, or have been processed in the other region.
         if holds_records || self.events.has_writes_in_flight() || !self.has_one_region() {
             0..=gone
         } else {
@@ -125,9 +126,12 @@ impl Moment<'_> {
 }
 
 impl Comparison {
+    /// Checks all that the page shows against `events` and the logs, unless a leader or a coordinator is missing.
     pub(super) fn compare(&mut self, playback: &Playback, events: &EventCounts) {
-        // The page draws at any moment, and what it has cached then must not spoil a later count.
-        let shown = ShownRun::from_playback(playback, Side::Left, false, &ShownRun::default());
+        let may_point = false;
+        // The snapshot is taken even if nothing can be compared now: the page draws at any moment, and what it has
+        // cached then must not spoil a later count.
+        let shown = ShownRun::from_playback(playback, Side::Left, may_point, &ShownRun::default());
         let focus = playback.run().focus();
         self.now_us = focus.now();
         let Some(backlogs) = logs::read(focus, events) else {
@@ -167,6 +171,7 @@ impl Comparison {
     fn report(&mut self, moment: &Moment) {
         let Moment { focus, events, .. } = moment;
         let outcome = Outcome::of(*focus);
+        // The counts are those of the shown group, so they equal the totals only if it is the only one.
         if let [_] = outcome.groups[..] {
             self.equal(
                 "report: in the DLQ",
@@ -248,14 +253,17 @@ impl Comparison {
     fn dead_letters(&mut self, moment: &Moment) {
         let listed = moment.listed_dead_letters();
         let dead = moment.waiting(ConsumerRole::DeadLetter);
+        // The menu need not list all dead letters, but it must list one if there are any.
         self.within("menu: listed dead letters", listed.len() as u64, dead.min(1)..=dead);
 
         // A dead letter may be older than the last redeployment.
         let applications = || moment.focus.group_so_far().map(|group| &group.application);
+        // If a record must pass every retry topic, it fails once in each of them, and once in the main topic.
         let tries_each_topic = applications()
             .all(|it| it.policy == FailurePolicy::RetryTopics && it.retries_poison && !it.shares_retry_topics);
-        let topics = || applications().map(|it| u64::from(it.tiers()) + 1);
-        let expected_attempts = topics().min().unwrap_or(0)..=topics().max().unwrap_or(0);
+        let attempts_per_deployment = || applications().map(|it| u64::from(it.tiers()) + 1);
+        let expected_attempts =
+            attempts_per_deployment().min().unwrap_or(0)..=attempts_per_deployment().max().unwrap_or(0);
 
         for id in listed {
             let list = moment.attempts(id);
@@ -336,6 +344,7 @@ impl Comparison {
         let hotspots = view.draw(request, &mut ViewState::default()).hotspots;
 
         for role in moment.focus.group().side_roles() {
+            // The numbers are read from the tooltip of each strip, which begins with its topic's name.
             let topic = moment.focus.topic_for(role) + " ";
             let lane = hotspots.iter().find(|hotspot| hotspot.description.starts_with(&topic));
             let counter = lane.and_then(|lane| lane.value).unwrap_or(0);

@@ -86,6 +86,8 @@ impl EventCounts {
         }
     }
 
+    /// Counts an event of a consumer with that `role`. A write to a retry topic, to the DLQ or back to the topic stays
+    /// in `writes` until it is stored or has failed for good.
     fn count(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
         let node = event.node;
         match event.fact {

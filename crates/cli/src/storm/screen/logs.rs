@@ -27,6 +27,8 @@ pub(in crate::storm) fn read(focus: Focus, events: &EventCounts) -> Option<BTree
         .collect()
 }
 
+/// Reads the backlog in the topic of `role`. Returns `None` while a partition has no settled leader, or while it is not
+/// clear where the group continues.
 fn read_topic(focus: Focus, role: ConsumerRole, events: &EventCounts) -> Option<TopicBacklog> {
     let mut backlog = TopicBacklog::default();
     let image = focus.authoritative_image();
@@ -68,6 +70,7 @@ impl TopicBacklog {
             if starts_at_latest && committed.is_none() && log.end() > 0 {
                 return None;
             }
+            // There is one entry for each live consumer that claims the partition, `None` while it has no position.
             match positions(focus, &group, id)[..] {
                 // The owner has skipped records by a reset, and has not committed that. Its pending seek decides the
                 // rest.

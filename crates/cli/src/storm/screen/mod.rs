@@ -62,6 +62,8 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
     StormOutcome { coverage, ..result }
 }
 
+/// Plays the scenario in small steps, counts its events independently, and regularly compares the counts with the
+/// numbers on the screen.
 fn check(scenario: Scenario) -> Checked {
     let steps = scenario.until_us / STEP_US;
     let mut playback = open(scenario);

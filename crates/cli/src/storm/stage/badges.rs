@@ -22,6 +22,8 @@ pub(super) fn holds(label: &str, evidence: &Evidence, focus: Focus) -> Option<bo
 }
 
 /// Checks a badge that names one or two partitions, or counts them.
+/// `words` has `#` in place of each of the `numbers`. Returns whether the badge is true, or `None` if it is of another
+/// kind.
 fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -> Option<bool> {
     let subjects = ["P# and P# ", "P# ", "# partitions "];
     let (subject, verb) = subjects
@@ -39,6 +41,7 @@ fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus
     let is_affected = |id: PartitionId| match verb {
         "has no leader" | "have no leader" => Some(leader(focus, id).is_none()),
         "cannot be written" => {
+            // No recent write was acknowledged, and the cluster has a fault that can explain it.
             let sent_us = evidence.acknowledged_send_us.get(&id.index);
             Some(sent_us.is_none_or(|at_us| at_us + WAITS_US < focus.now()) && !is_healthy(focus, id))
         }
@@ -112,6 +115,7 @@ fn is_at_a_cut(focus: Focus, node: NodeId) -> bool {
 }
 
 /// Checks a badge about the cluster as a whole. `words` has `#` in place of each of the `numbers`.
+/// Returns whether the badge is true, or `None` if it is of another kind.
 fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
     let brokers = || (1..=focus.setup().brokers).map(NodeId::Broker);
     let down = brokers().filter(|node| !focus.is_running(*node)).count() as u64;
@@ -124,6 +128,7 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
                 |node: &NodeId| matches!(focus.process_state(*node), Crashed | DiskLost | Paused | PoweredOff);
             count == brokers().filter(has_failed).count() as u64
         }
+        // The badge counts only the smaller side of a cut, but this counts both sides.
         ("# brokers are cut off", &[count]) => {
             brokers().filter(|node| is_at_a_cut(focus, *node)).count() as u64 >= count
         }
@@ -201,9 +206,11 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
                     .any(|(_, consumer)| consumer.owned().len() > 0 && consumer.owned().all(|owned| owned.has_position))
             })
         }
+        // `he user` matches both `The user` and `the user`.
         _ if words.ends_with(" cannot authenticate") || words.contains("he user ") => evidence.has_refused_clients,
         _ if words.contains(", and blocks ") => !focus.failed_retry_writes().is_empty(),
         _ if words.starts_with("A failing record blocks ") => {
+            // The badge ends with the partition's name, in which numbers are `#` too.
             let is_named = |id: PartitionId| words.ends_with(&split_numbers(&focus.names().partition(id)).0);
             failing.iter().any(|(partition, _)| is_named(*partition))
         }

@@ -72,6 +72,7 @@ pub(super) struct Since {
 }
 
 impl Evidence {
+    /// Saves the state just before an action, and starts to collect the events since it.
     pub(super) fn before_action(&mut self, focus: Focus) {
         self.catch_up(focus);
         let failing = self.unfinished.iter().map(|(partition, _)| *partition);
@@ -105,6 +106,7 @@ impl Evidence {
                 self.count_read(event, app.role(), focus);
             }
         }
+        // Remember the committed offsets, because they still hold while the group has no coordinator.
         for id in partitions(focus) {
             if let Some(committed) = focus.committed_offset(focus.group().name(), id) {
                 self.commits.insert(id, committed);
@@ -125,6 +127,8 @@ impl Evidence {
                 subject,
                 ..
             } if is_shown(partition) => {
+                // The key is salted, compound or missing. Only a plain key shows the subject's usual partition, its
+                // home.
                 let is_derived = key != Some(subject);
                 *self
                     .since
@@ -196,6 +200,8 @@ impl Evidence {
             Fact::RecordSkipped { subject, sequence, .. } => {
                 since.has_skipped_pill |= since.poisoned.contains(&(subject, sequence));
             }
+            // A record is stored on when a consumer has written it to another topic. For the DLQ client, that is a
+            // redrive.
             Fact::RecordStoredOn { subject, sequence, .. } if role == ConsumerRole::DeadLetter => {
                 since.redriven.push((subject, sequence));
             }

@@ -47,7 +47,7 @@ struct Facts<'a> {
 }
 
 impl Facts<'_> {
-    /// Checks a headline that repeats what the trace says of a command.
+    /// Checks a headline that repeats what the trace says of a command. `None` if `text` is no such headline.
     fn of_any_command(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let labels = Labels {
@@ -62,6 +62,7 @@ impl Facts<'_> {
         let has_no_effect = focus.actions_without_effect() > evidence.before.without_effect;
         let is_refused = focus.refused_requests() > evidence.before.refused;
         if rest == ", but it was so already" {
+            // Each command, without the topic or group that it names, must set a value that the run had before.
             Some(evidence.commands.iter().all(|command| self.repeats(command.split().1)))
         } else if rest.starts_with(", but nothing changed: ") {
             Some(has_no_effect)
@@ -83,6 +84,7 @@ impl Facts<'_> {
         }
     }
 
+    /// Returns whether the headline `text` is true, or `None` if it is not about `command`.
     fn of_command(&self, text: &str, command: &Command) -> Option<bool> {
         match command {
             Command::Distribution(KeyDistribution::Hot { .. }) => self.hot_key(text),
@@ -127,8 +129,9 @@ impl Facts<'_> {
         let Self { evidence, focus } = *self;
         let (key, words, numbers) = self.about_key(text, None)?;
         let sent = &evidence.since.sent;
-        let sent_with_key = |index: u64| sent.get(&(key?, index as u16, false)).copied();
-        let is_hot_in = |index: u64| 2 * sent_with_key(index).unwrap_or(0) > sent.values().sum();
+        // `sent` counts records by subject, partition, and whether their key was derived, for example by a salt.
+        let sent_with_plain_key = |index: u64| sent.get(&(key?, index as u16, false)).copied();
+        let is_hot_in = |index: u64| 2 * sent_with_plain_key(index).unwrap_or(0) > sent.values().sum();
         match (&*words, &numbers[..]) {
             ("The key KEY now gets # % of the records", &[share]) => {
                 let now = focus.distribution();
@@ -140,7 +143,7 @@ impl Facts<'_> {
                 // The key alone must be more than the consumer can handle, and nothing else may stop that.
                 let elapsed_us = focus.now() - evidence.before.at_us;
                 let owner = self.owner(index as u16);
-                let work_us = owner.map_or(0, |app| sent_with_key(index).unwrap_or(0) * app.processing_us());
+                let work_us = owner.map_or(0, |app| sent_with_plain_key(index).unwrap_or(0) * app.processing_us());
                 let is_read = !evidence.is_failing(focus, index as u16) && !focus.is_sink_down();
                 Some(is_hot_in(index) && evidence.falls_behind(index as u16) && work_us > elapsed_us && is_read)
             }
@@ -163,8 +166,13 @@ impl Facts<'_> {
 
     /// Checks a headline about salting the key `only`, or else the workload's first key.
     fn salt(&self, text: &str, only: Option<&String>) -> Option<bool> {
+        /// A partition can only be said to catch up if its lag was above this.
+        const NEGLIGIBLE_LAG: u64 = 5;
+        /// A partition with a smaller lag may be said to have caught up. The page's own limit is stricter.
+        const CAUGHT_UP_LAG: u64 = 20;
         let evidence = self.evidence;
         let (key, words, numbers) = self.about_key(text, only)?;
+        // The number of partitions that have received the key with a salt.
         let routes = evidence.since.sent.keys();
         let spread = routes
             .filter(|(subject, _, is_derived)| Some(*subject) == key && *is_derived)
@@ -176,7 +184,7 @@ impl Facts<'_> {
         };
         let has_shrunk = |index: u64| {
             let lag = evidence.lag(index as u16);
-            lag_before(index) > Some(5) && evidence.recent_lags(index as u16).any(|earlier| earlier > lag)
+            lag_before(index) > Some(NEGLIGIBLE_LAG) && evidence.recent_lags(index as u16).any(|earlier| earlier > lag)
         };
         match (&*words, &numbers[..]) {
             ("The key KEY gets a salt: a random suffix", []) => Some(true),
@@ -186,7 +194,7 @@ impl Facts<'_> {
             }
             ("The salt spreads KEY over # partitions, so P# has caught up", &[count, index]) => {
                 let lag = evidence.lag(index as u16);
-                Some(count == spread && lag_before(index) > Some(lag) && lag < 20)
+                Some(count == spread && lag_before(index) > Some(lag) && lag < CAUGHT_UP_LAG)
             }
             _ => None,
         }
@@ -198,8 +206,8 @@ impl Facts<'_> {
         let [before, count] = [self.evidence.before.consumers, count].map(u64::from);
         let group = focus.group_named(focus.group().name());
         let members = group.iter().flat_map(|(_, group)| group.members());
-        let assigned = Vec::from_iter(members.map(|(.., partitions)| partitions.len()));
-        let have_joined = assigned.len() as u64 == count;
+        let partition_counts = Vec::from_iter(members.map(|(.., partitions)| partitions.len()));
+        let have_joined = partition_counts.len() as u64 == count;
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
             ("A consumer is added, for # in all", &[all]) => count == before + 1 && all == count,
@@ -207,11 +215,11 @@ impl Facts<'_> {
             ("A consumer is removed, which leaves #", &[all]) => count + 1 == before && all == count,
             ("# consumers are removed, which leaves #", &[fewer, all]) => count + fewer == before && all == count,
             ("A consumer was added, and takes a share of the partitions", []) => {
-                count == before + 1 && have_joined && !assigned.contains(&0)
+                count == before + 1 && have_joined && !partition_counts.contains(&0)
             }
             ("The added consumer does not help: a partition has one reader", []) => {
-                let had_enough = before >= assigned.iter().sum::<usize>() as u64;
-                count == before + 1 && have_joined && had_enough && assigned.contains(&0)
+                let had_enough = before >= partition_counts.iter().sum::<usize>() as u64;
+                count == before + 1 && have_joined && had_enough && partition_counts.contains(&0)
             }
             _ => return None,
         })
@@ -232,7 +240,7 @@ impl Facts<'_> {
         let image = focus.authoritative_image();
         let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
         let state = |index: u64| image.partitions.get(&self.partition(index)?);
-        let led = |index: u64| evidence.before.leaders.get(index as usize) == Some(&Some(broker));
+        let led_before = |index: u64| evidence.before.leaders.get(index as usize) == Some(&Some(broker));
         let has_lost_majority = evidence.before.had_majority && !has_majority(focus) && focus.setup().combined;
         let (words, numbers) = split_numbers(rest);
         let is_true = match (&*words, &numbers[..]) {
@@ -249,9 +257,9 @@ impl Facts<'_> {
             }
             (", so broker # now leads P#", &[new, index]) => {
                 let new = broker_called(focus, new);
-                led(index) && new != Some(broker) && state(index)?.leader == new
+                led_before(index) && new != Some(broker) && state(index)?.leader == new
             }
-            (", so P# has no leader", &[index]) => led(index) && state(index)?.leader.is_none(),
+            (", so P# has no leader", &[index]) => led_before(index) && state(index)?.leader.is_none(),
             (", so it is out of the ISR", []) => {
                 partitions(focus).all(|id| !image.partitions[&id].isr.contains(&broker))
             }
@@ -271,7 +279,7 @@ impl Facts<'_> {
         let focus = self.focus;
         let rest = text.strip_prefix(&format!("Broker {} ", focus.names().brokers.of(broker)))?;
         let image = focus.authoritative_image();
-        let own = || partitions(focus).filter(|id| image.partitions[id].replicas.contains(&broker));
+        let hosted = || partitions(focus).filter(|id| image.partitions[id].replicas.contains(&broker));
         let is_in_isr = |id: PartitionId| image.partitions[&id].isr.contains(&broker);
         let log_end = |broker: BrokerId, id| Some(focus.replica_at(broker, id)?.log.end());
         let (words, numbers) = split_numbers(rest);
@@ -280,24 +288,26 @@ impl Facts<'_> {
                 // The metadata can still have the registration from before the restart.
                 let serves = |id| focus.replica_at(broker, id).is_some_and(Replica::is_leader);
                 let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
-                is_fenced || !own().any(serves)
+                is_fenced || !hosted().any(serves)
             }
             ("has restarted", []) => true,
             ("has restarted, and must fetch what it has missed in P#", &[index]) => {
                 let id = self.partition(index)?;
                 !is_in_isr(id) && log_end(broker, id) < log_end(leader(focus, id)?, id)
             }
-            ("has restarted, and is back in the ISR", []) => own().count() > 0 && own().all(is_in_isr),
+            ("has restarted, and is back in the ISR", []) => hosted().count() > 0 && hosted().all(is_in_isr),
             _ => return None,
         };
         Some(is_true && focus.is_running(broker.into()))
     }
 
+    /// Returns whether a headline about a poison pill is true, or `None` for any other text.
     fn pill(&self, text: &str) -> Option<bool> {
         let since = &self.evidence.since;
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
             ("A poison pill was sent: a record that always fails", []) => {
+                // This headline holds only until the pill first fails, which adds it to `poisoned`.
                 let mut commands = self.evidence.commands.iter();
                 commands.any(|command| matches!(command.split().1, Command::Send { .. })) && since.poisoned.is_empty()
             }
@@ -320,6 +330,7 @@ impl Facts<'_> {
         evidence.before.blocked.contains(&index) && has_read && !evidence.is_failing(self.focus, index)
     }
 
+    /// Returns whether a headline about a redeployment with retry topics is true, or `None` for any other text.
     fn retry_topics(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let application = &focus.desired_setup(focus.group).groups[focus.group].application;
@@ -338,7 +349,7 @@ impl Facts<'_> {
         Some(is_true && application.policy == FailurePolicy::RetryTopics)
     }
 
-    /// Checks a headline about fixing the bug that made poison pills fail.
+    /// Returns whether a headline about fixing the bug behind poison pills is true, or `None` for any other text.
     fn fix(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let dead_letters = || {
@@ -346,7 +357,7 @@ impl Facts<'_> {
             Some(backlogs.get(&ConsumerRole::DeadLetter).map_or(0, |dlq| dlq.waiting))
         };
         // Without a leader or a coordinator, no single log is the truth.
-        let are_dead = |count: u64| dead_letters().is_none_or(|dead| dead == count);
+        let dlq_holds = |count: u64| dead_letters().is_none_or(|dead| dead == count);
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
             ("The bug that made poison pills fail is fixed", []) => true,
@@ -354,8 +365,8 @@ impl Facts<'_> {
                 evidence.is_blocked(focus, index as u16)
             }
             ("The bug is fixed, so P# continues", &[index]) => self.continues(index),
-            ("The bug is fixed, but the dead letter still waits in the DLQ", []) => are_dead(1),
-            ("The bug is fixed, but # dead letters still wait in the DLQ", &[count]) => are_dead(count),
+            ("The bug is fixed, but the dead letter still waits in the DLQ", []) => dlq_holds(1),
+            ("The bug is fixed, but # dead letters still wait in the DLQ", &[count]) => dlq_holds(count),
             _ => return None,
         })
     }

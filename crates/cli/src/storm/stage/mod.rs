@@ -59,8 +59,9 @@ impl Session {
     fn press(&mut self, intent: Intent) -> Result<(), String> {
         let name = format!("{intent:?}");
         let is_button = matches!(intent, Intent::Try(_));
-        let earlier = self.commands_now().len();
+        let earlier_commands = self.commands_now().len();
         let without_effect = self.playback.run().world().actions_without_effect();
+        // The headline is checked against the state before the action. The copy is dropped if the action is refused.
         let mut evidence = self.evidence.clone();
         // Two presses of one button in the same microsecond are one action.
         let mut actions = self.playback.run().plan().actions.iter();
@@ -82,7 +83,7 @@ impl Session {
             return Err(self.located(&format!("{name} is offered, but does not work ({outcome:?}, {why:?})")));
         }
         if !is_refused {
-            evidence.commands = self.commands_now().split_off(earlier);
+            evidence.commands = self.commands_now().split_off(earlier_commands);
             evidence.catch_up(run.focus());
             self.evidence = evidence;
         }
@@ -144,6 +145,7 @@ impl Session {
         line.unwrap_or_else(|| StatusLine::plain(""))
     }
 
+    /// Checks the headline and the badges against the evidence. Does nothing until an action has been taken.
     fn check(&mut self) -> Result<(), String> {
         if self.evidence.commands.is_empty() {
             return Ok(());
