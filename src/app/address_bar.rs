@@ -25,6 +25,7 @@ pub(super) fn AddressBar() -> Html {
         ];
         move || drop(listeners)
     });
+    // The pending throttled write. Taking it drops the timeout, which cancels it.
     let timer = use_mut_ref(|| None);
     use_effect(move || {
         let page = context.read();

@@ -34,7 +34,7 @@ const AWAKE_MS: f64 = 700.0;
 /// The pause between two slices of background work.
 const SPARE_PAUSE_MS: u32 = 8;
 /// How often the frame time and the keyframe metrics are published.
-const SUMMED_EVERY_MS: f64 = 1_000.0;
+const METRICS_EVERY_MS: f64 = 1_000.0;
 /// The heap size at which a run pauses on a phone or a tablet, in bytes. The wasm memory is somewhat larger.
 const MOBILE_MEMORY_BYTES: usize = 180_000_000;
 const DESKTOP_MEMORY_BYTES: usize = 1_000_000_000;
@@ -85,13 +85,14 @@ impl State {
 struct Drawn {
     timestep: Timestep,
     turns: RedrawSchedule,
-    summed_ms: f64,
+    metrics_published_ms: f64,
     /// The virtual time that the clock shows.
     now: Option<Micros>,
     clock: Option<web_sys::Node>,
 }
 
 impl Frames {
+    /// Starts the frame loop, and lets `wake_frames` wake it whenever it has gone to sleep.
     pub(super) fn start(context: &RunContext) -> Self {
         let is_mobile = media("(pointer: coarse)").is_some_and(|query| query.matches());
         let state = State {
@@ -151,6 +152,7 @@ fn ask_for_frame(state: &Rc<State>) {
         }
     });
     state.next_frame.replace(Some(next));
+    // Dropping the timer cancels the background work that was planned while the loop slept.
     state.next_spare_work.take();
 }
 
@@ -184,11 +186,13 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
     let started = now_ms();
     let now_us = (wall_ms * 1000.0) as u64;
     let mut drawn = state.drawn.borrow_mut();
-    let are_metrics_due = wall_ms - drawn.summed_ms >= SUMMED_EVERY_MS;
+    let are_metrics_due = wall_ms - drawn.metrics_published_ms >= METRICS_EVERY_MS;
     if are_metrics_due {
-        drawn.summed_ms = wall_ms;
+        drawn.metrics_published_ms = wall_ms;
         publish_keyframes(&state.context.read().playback);
     }
+    // The run advances in fixed steps of display time. `advance` redraws the part that its closure returns second: none
+    // here, and each part that is due below.
     let steps = drawn.timestep.due(now_us);
     let due = state
         .context
@@ -208,6 +212,7 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
     let Some(&step_us) = steps.last() else {
         return paint();
     };
+    // The drawings take their time from the last step, so that they do not depend on the frame rate.
     state.targets.canvases.draw_for(drawing_time_us(step_us));
     for part in due {
         state.context.advance(|_| ((), Some(part)));
@@ -228,7 +233,8 @@ fn take_steps(state: &State, page: &mut PageState, steps: &[u64], started_ms: f6
         state.play(playback, step_us, started_ms + budget_ms)
     });
     let due = drawn.turns.next(motion, last_us);
-    // A change makes the browser lay out and composite the page, so these wait for a frame that does that anyway.
+    // A change makes the browser lay out and composite the page, so the playhead and the clock wait for a frame that
+    // does that anyway.
     let is_due = !due.is_empty() || motion == Motion::Resting;
     if is_due {
         state.targets.playhead.move_to(playback.run().now());

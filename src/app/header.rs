@@ -52,6 +52,7 @@ pub(super) fn Header() -> Html {
             </div>
         </>
     };
+    // The `true` makes the link to the start page the heading of the page.
     header(if is_lesson || is_stage { "lesson-top" } else { "" }, true, content)
 }
 

@@ -58,6 +58,7 @@ fn entries(context: &RunContext, kind: MenuKind) -> Option<Menu> {
         if menu.entries.is_empty() { None } else { Some(menu) }
     };
     match kind {
+        // This is the menu of an element of the picture. `shortened` moves its rare entries behind *More…*.
         MenuKind::Thing(target) => Some(usable(menu::menu_of(target, &shown.view, focus)?)?.shortened(target)),
         MenuKind::Submenu(submenu) => usable(menu::more(submenu, &shown.view, focus)?),
         MenuKind::Compare => Some(compare::menu::menu(&trials(context))),

@@ -56,6 +56,7 @@ const LESSON_BYTES: usize = 32_000_000;
 pub fn mount() {
     handle_panics();
     Theme::stored().apply();
+    // Growing the wasm memory once is much faster than growing it by 64 KB at a time.
     reserve_memory(LESSON_BYTES);
     spawn_local(async {
         // The start page stays usable meanwhile, so the URL may name another lesson by the time the first has loaded.
@@ -87,9 +88,12 @@ fn App() -> Html {
             context.redraw();
         });
         let watch = SystemWatch::new(move || on_system_theme.emit(()));
+        // The frame loop, the shortcuts and the watch on the system theme each last until they are dropped.
         let kept = (Frames::start(context), shortcuts::listen(context), watch);
         move || drop(kept)
     });
+    // These store the user's progress in lessons, keep the editor's draft safe, and keep the link to reload after a
+    // panic.
     use_progress();
     use_editor();
     use_recovery();

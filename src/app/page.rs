@@ -33,6 +33,7 @@ pub(super) fn Page() -> Html {
     let shown = context.shown(Side::Left);
     let layout = &page.layout;
     let is_interview = page.is_interview();
+    // The stage is the mode with only the picture and a few actions.
     let is_stage = page.playback.mode().is_stage();
     let is_lesson = page.playback.is_lesson();
     let has_timeline = if is_lesson {
@@ -53,6 +54,7 @@ pub(super) fn Page() -> Html {
     } else {
         &scenario.title
     });
+    // Only the view *Keys* is not of the run. It is a tool of its own, without the text, the panel and the timeline.
     let is_challenge = page.is_challenge() && !layout.is_presenting && layout.view.is_of_the_run();
     let clock = is_interview.then(|| html! { <MockClock /> });
     let folded = |is_folded: bool| if is_folded { "folded" } else { "open" };
@@ -123,6 +125,7 @@ fn Stage() -> Html {
     let playback = &context.read().playback;
     let on_intent = context.on_intent();
     let shown = context.shown(Side::Left);
+    // A page that follows a live server has nothing to draw before the first topic exists.
     let has_picture = !awaits_picture(&context.read());
     html! {
         <main class="stage-area" tabindex="-1">

@@ -35,6 +35,7 @@ fn link(page: &PageState) -> Option<Link> {
         return None;
     }
     if playback.is_lesson() && !playback.has_left_lesson() {
+        // A lesson reloads without the user's changes.
         let step = playback.step().map(|_| playback.step_number());
         return Some(Link {
             origin: page.origin.clone(),

@@ -54,6 +54,8 @@ struct FocusOrigin {
     is_picture_clicked: Cell<bool>,
 }
 
+/// Listens for shortcuts until the result is dropped. Also notes clicks, because an element keeps some keys for itself
+/// only if it got the focus by keyboard.
 pub(super) fn listen(context: &RunContext) -> Keyboard {
     let origin = Rc::new(FocusOrigin::default());
     let window = gloo::utils::window();
@@ -67,6 +69,7 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
             }
         })
     };
+    // Some shortcuts must come before the focused element's own handler, and the others after it.
     let capture = on_key(EventListenerPhase::Capture);
     let bubble = on_key(EventListenerPhase::Bubble);
     let pointer = EventListener::new(&window, "pointerdown", move |event| {
@@ -92,7 +95,8 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     if event.key() == "Tab" || is_in_menu {
         origin.is_picture_clicked.set(false);
     }
-    // The slides and the flashcards have listeners of their own. Typing is a default action, and still works.
+    // The user can turn off the shortcuts on character keys. The event is then stopped, because the slides and the
+    // flashcards have listeners of their own. Typing is a default action, and still works.
     if is_character(event) && !context.dispatch::<legend::CharacterKeys>().get().are_on {
         return event.stop_immediate_propagation();
     }
@@ -115,6 +119,7 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     }
     event.prevent_default();
     match key {
+        // Otherwise releasing Space would press the focused button.
         Key::TogglePlay => leave_button(),
         Key::Picture => origin.is_picture_clicked.set(false),
         _ => {}
@@ -139,7 +144,7 @@ fn press(context: &RunContext, key: Key) {
     let page = context.read();
     let speed = page.playback.speed();
     let has_slide = page.layout.is_presenting && !page.layout.is_at_start;
-    let is_choice = matches!(key, Key::Choice(number) if number <= choices(&page));
+    let is_answer = matches!(key, Key::Choice(number) if number <= choices(&page));
     let view = page.layout.view;
     drop(page);
     context.execute(match key {
@@ -153,11 +158,12 @@ fn press(context: &RunContext, key: Key) {
         Key::Back => Intent::PreviousStep,
         Key::Faster => Intent::Speed(speed::faster(speed)),
         Key::Slower => Intent::Speed(speed::slower(speed)),
-        Key::Choice(number) if is_choice => Intent::Answer(GivenAnswer::Choice(number - 1)),
+        // A digit answers the open question if that has so many choices, and otherwise triggers a preset action.
+        Key::Choice(number) if is_answer => Intent::Answer(GivenAnswer::Choice(number - 1)),
         Key::Choice(number) => return presets::press(context, Preset::ALL[number - 1]),
         Key::Present => return slides::toggle(context),
         Key::Picture => return focus_picture(),
-        Key::View(is_nearer) => return context.open_view(view.neighbour(is_nearer)),
+        Key::View(is_next) => return context.open_view(view.neighbour(is_next)),
         Key::Search => return crate::search::open(context),
         Key::Help => return legend::open(context),
     });

@@ -29,6 +29,7 @@ pub(super) fn article(id: &str) -> Result<Article, String> {
         fragment: address.to_string(),
         title: format!("{} · Kafka handbook", files.chapter.title()),
         description: shortened(first_paragraph.unwrap_or_default(), DESCRIPTION),
+        // The link preview is the picture of the first lesson that the chapter refers to, or else the site's.
         preview: files
             .moments
             .first()

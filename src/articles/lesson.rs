@@ -32,7 +32,8 @@ pub(super) fn article(id: &str) -> Result<(Article, StaticPicture), String> {
             <p class="article-lead">{ &lesson.title }{ ". " }{ prose(&lesson.summary, &lesson.glossary) }</p>
         </>
     };
-    let page = html! { <>{ header("lesson-top", false, titles) }<main>{ for sections }</main></> };
+    let is_brand_heading = false;
+    let page = html! { <>{ header("lesson-top", is_brand_heading, titles) }<main>{ for sections }</main></> };
     let article = Article {
         fragment: lesson_address(id, None),
         title: format!("{} · Kafka lesson", lesson.title),
@@ -40,7 +41,7 @@ pub(super) fn article(id: &str) -> Result<(Article, StaticPicture), String> {
         preview: id.to_owned(),
         html: rendered(page),
     };
-    // The first step often only sets the scene.
+    // Take the second picture if there is one, because the first step often only sets the scene.
     let preview = previews
         .into_iter()
         .take(2)

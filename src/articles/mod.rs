@@ -54,6 +54,7 @@ pub fn write(site: &Path, address: Option<&str>) -> Result<(), String> {
         publish(&article)
     });
     let mut folders = lessons.collect::<Result<Vec<_>, String>>()?;
+    // The chapter with the empty id is the table of contents, which links to all the others.
     for id in [String::new()]
         .into_iter()
         .chain(block_on(library::chapter(""))?.linked_chapters())

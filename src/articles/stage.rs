@@ -28,10 +28,12 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let playback = pictures.playback();
     let run = playback.run();
     let view = playback.step_view();
+    // `true` lets the step's highlights show. There is no earlier snapshot to reuse.
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
     let has_panel = panel::is_needed(playback, &shown.pointed);
     let has_topics = run.world().setup().topics.len() > 1 && PageState::view_has_topic_bar(view, playback);
 
+    // The picture gets the size that it has in the app: that of the stage, less the parts that stand around it.
     let space_if = |is_there: bool, length: f64| if is_there { length } else { 0.0 };
     let desk = (
         DESK.0 - space_if(has_panel, PANEL_WIDTH),
@@ -42,6 +44,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     } else {
         space_if(playback.metric().is_some(), METRIC_HEIGHT)
     };
+    // On a phone, the view *Clients* has no topic bar.
     let lost_height = space_if(has_topics && view != ViewId::Clients, TOPICS_HEIGHT) + text_height;
     let phone = (PHONE.0, PHONE.1 - lost_height);
 

@@ -17,6 +17,8 @@ use yew::{Callback, Html, html};
 /// are both rendered.
 pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, String> {
     let lesson = pictures.playback().run().scenario().clone();
+    // `stage` renders the picture at the current moment. The style sheet hides each `data-reply` until the checkbox of
+    // that name is ticked: "pass" or the index of a choice.
     let before = stage(pictures)?;
     let Some(ask) = &step.ask else {
         pictures.execute(Intent::PlayClip);
@@ -35,6 +37,7 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
     };
     let question = html! { <div class="article-question">{ asked(ask, &lesson.glossary) }{ answers(ask, &lesson.glossary) }</div> };
     if ask.has_actions() {
+        // Each choice is an action that changes the run, so each has its own picture and text.
         let (stages, texts) = attempts(step, ask, pictures)?;
         return Ok(section(
             pictures.playback(),
@@ -96,6 +99,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
     let number = playback.step_number() + 1 + usize::from(playback.is_at_summary());
     html! {
         <section
+            // The id is the address of the step without its `#`.
             id={lesson_address(&playback.run().scenario().id, Some(number)).split_off(1)}
             class="page"
             data-mode="lesson"
@@ -141,11 +145,13 @@ fn answers(ask: &Ask, glossary: &Glossary) -> Html {
 fn navigation(playback: &Playback, number: usize) -> Html {
     let lesson = playback.run().scenario();
     let is_last = number >= lesson.steps.len() && !playback.has_summary_next();
+    // An article is on no learning path, so the next lesson is the one in the usual order.
     let next = if is_last { next_after(&lesson.id, None) } else { None };
     html! {
         <div class="lesson-foot">
             <div class="lesson-nav">
                 <button type="button" class="quiet" value={(number - 1).to_string()} disabled={number == 1}>{ "Back" }</button>
+                // The checkbox "pass" skips the guess or plays the clip. Ticking it reveals the result.
                 if !playback.is_at_summary() {
                     if playback.guess().is_some() {
                         { guess("strong", "pass", "Show me".into()) }

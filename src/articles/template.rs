@@ -20,6 +20,8 @@ pub(super) struct Template {
 }
 
 impl Template {
+    /// `start` is the built `index.html`, and `address` the site's URL. Fails if the page lacks a text that an article
+    /// replaces, or if the URL is not absolute.
     pub(super) fn new(start: String, address: Option<&str>) -> Result<Self, String> {
         let mut marks = [TITLE, DESCRIPTION, START]
             .into_iter()
@@ -44,7 +46,8 @@ impl Template {
         let Article { fragment, html, .. } = article;
         let folder = folder_of(fragment).ok_or_else(|| format!("{fragment} has no folder."))?;
         let up = way_up(&folder);
-        // The styles move into the head. In the body, Chromium would fetch them one after the other.
+        // Cut from the end of the head to the app's styles, and end the head after them instead. So the start page's
+        // content goes, and the styles move into the head. In the body, Chromium would fetch them one after the other.
         let page = replaced(&self.start, START, |_| String::new()).replace(START[0], "");
         let page = page.replace(APP, &format!("</head>\n<body>\n{APP}"));
         let page = replaced(&page, TITLE, |_| escaped(&article.title) + " · Partitura");
@@ -107,6 +110,7 @@ impl Template {
         let tag =
             |(name, value): (_, Option<_>)| Some(format!("\n  <meta property=\"{name}\" content=\"{}\">", value?));
         let tags: String = tags.into_iter().filter_map(tag).collect();
+        // The tags go after `</title>`.
         page.replacen(TITLE[1], &(TITLE[1].to_owned() + &tags), 1)
     }
 }

@@ -37,6 +37,7 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
         if !event.ctrl_key() && !event.meta_key() {
             event.stop_propagation();
         }
+        // Escape first leaves the list of parts to connect, if that is open.
         if event.key() == "Escape" && !connections::cancel(context) {
             close_card(context);
         }
@@ -117,6 +118,7 @@ fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Ht
     let remove = card
         .part
         .clone()
+        // A part that the challenge gives or that the script needs cannot be removed.
         .filter(|id| board.check_own(id, run.setup()).is_ok())
         .map(|id| {
             let onclick = context.callback(move |context, _| {
@@ -150,6 +152,7 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
     use_effect_with((), |()| {
         let before = document().active_element();
         move || {
+            // The focus stays where it is if the user has moved it to something else.
             let is_nowhere = |now: Element| is_within(&now, ".board-card") || now.tag_name() == "BODY";
             let is_lost = document().active_element().is_none_or(is_nowhere);
             if !is_lost {
@@ -163,6 +166,7 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
     });
     let node = node.clone();
     let is_new = use_mut_ref(|| card.is_new);
+    // This runs again when the list of parts to connect opens or closes, because that replaces the focused button.
     use_effect_with(card.offers.is_some(), move |_| {
         // The click that opened the card moves the focus, so wait until it has done so.
         let timer = Timeout::new(0, move || {

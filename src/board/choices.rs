@@ -72,6 +72,7 @@ fn stepper(
     max: u64,
     on_choose: &Callback<ChosenValues>,
 ) -> Html {
+    // A button that sets the value to `to`. A value that is already above `max` can still be lowered.
     let step = |sign: &'static str, word: &str, to: u64| {
         button("ghost square", format!("{}-{setting}", word.to_lowercase()))
             .label(format!("{word}: {label}"))

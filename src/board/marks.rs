@@ -34,14 +34,15 @@ pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
     if card_bounds == Some(None) {
         return Html::default();
     }
-    let offered = |offer: &ConnectionCandidate| {
+    // While the user picks a part to connect, each candidate gets a frame. One without an edit cannot be connected.
+    let candidate_frame = |offer: &ConnectionCandidate| {
         let class = classes!("board-offer", offer.edit.is_none().then_some("is-refused"));
         bounds_of(&offer.part).map(|rect| html! { <div {class} style={style(rect)}></div> })
     };
     html! {
         <div class="board-marks" data-screen-only="">
             if let Some(Some(rect)) = card_bounds { <div class="board-chosen" style={style(rect)}></div> }
-            <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(offered) }</div>
+            <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(candidate_frame) }</div>
             // The card goes into a portal, because the picture would clip it.
             if let Some(host) = gloo::utils::document().get_element_by_id("card") {
                 { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, host) }

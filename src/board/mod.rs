@@ -84,11 +84,13 @@ fn close_card(context: &RunContext) {
 
 /// Applies an edit, or shows in the open card why it is refused. Returns whether it was applied.
 fn apply(context: &RunContext, edit: &Edit) -> bool {
+    // Translate the edit into intents, which are the changes that the page can execute.
     let intents = intents_for(edit, context.read().playback.run());
     let problem = intents.as_ref().err().cloned();
     let is_possible = problem.is_none();
     change_card(context, |card| {
         card.problem = problem;
+        // Close the list of parts to connect to.
         card.offers = None;
         // The card finds its part by name, so it has to follow a rename.
         if is_possible

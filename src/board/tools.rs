@@ -29,6 +29,7 @@ pub fn BoardTools() -> Html {
             .text(format!("+ {name}"))
     };
     let brokers = button("ghost", "board-brokers").title("Choose the number of brokers");
+    // The card without a part is that of the brokers. It is not newly added, and has no menu of faults.
     let brokers = brokers.on(context.callback(|context, _| open_card(context, None, false, None)));
     let undo = button("ghost", "undo").on(context.on_intent().reform(|_| Intent::Revert(UndoDirection::Undo)));
     html! {

@@ -40,12 +40,14 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let state = use_store_value::<TestState>();
     let (on_test, is_testing) = test::use_test(&context);
     let body = use_node_ref();
+    // The questions that the candidate has asked in a mock interview; `None` outside one, or once it is tested.
     let clarifications = use_clarifications(&context);
     let page = context.read();
     let plan = page.playback.run().plan();
     let scenario = page.playback.run().scenario();
     // A test from before the interview would reveal the requirements.
     let tested = state.of(plan).filter(|_| clarifications.is_none());
+    // Whether the design is still the one that was tested.
     let is_current = tested.is_some_and(|test| test.plan == plan.only_settings());
     let examination = tested.map(|test| &test.examination);
     let has_passed = is_current && examination.is_some_and(Examination::has_passed);
@@ -106,7 +108,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         Some(test) if test.played() < test.runs() => format!("Played {} of {} runs", test.played(), test.runs()),
         Some(_) => format!("Your design passes {met} of {}", challenge.requirements.len()),
     };
-    // The rows stay in their order while the runs are played.
+    // Failed requirements come first, but the rows stay in their order while the runs are played.
     let is_judged = examination.is_some_and(|test| test.played() >= test.runs());
     let has_failed = |index: usize| {
         is_judged

@@ -25,7 +25,7 @@ pub(super) struct RequirementRowProps {
 #[partitura_component::component]
 pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
     let context = use_run(Pace::Still);
-    let has_hint = use_state_eq(|| false);
+    let shows_hint = use_state_eq(|| false);
     let page = context.read();
     let requirement = &props.requirement;
     let scenario = page.playback.run().scenario();
@@ -42,13 +42,14 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
         Some(RequirementState::Open) | None => ("open", None, ""),
     };
     let toggle = {
-        let has_hint = has_hint.clone();
+        let shows_hint = shows_hint.clone();
         let index = props.index;
         button("link", "hint")
-            .pressed(*has_hint)
+            .pressed(*shows_hint)
             .on(context.callback(move |context, _| {
+                // A mock interview keeps track of the hints that were opened.
                 note_on_board(context, |interview| interview.note_hint(index));
-                has_hint.set(!*has_hint);
+                shows_hint.set(!*shows_hint);
             }))
     };
     // A replay is played on the current design, so that of an earlier design is not offered.
@@ -78,7 +79,7 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
                 <p class="requirement-terms">{ requirement_terms(challenge, requirement) }</p>
                 <p class="requirement-ways">{ watch }{ hint.is_some().then(|| toggle.text("Hint")) }</p>
             }
-            if *has_hint && let Some(hint) = hint {
+            if *shows_hint && let Some(hint) = hint {
                 <p class="requirement-hint" data-testid="hint-text">
                     { prose(&hint, &scenario.glossary) }
                     if let Some(id) = verdict.and_then(|verdict| verdict.lesson(requirement)) {

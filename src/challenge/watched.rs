@@ -43,6 +43,7 @@ pub fn WatchedMetric() -> Html {
     let run = page.playback.run();
     let is_shown = |(plan, _): &&(Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;
     let replay = state.watched.as_deref().filter(is_shown).map(|(_, replay)| replay);
+    // `counts.subjects` changes when another run is opened, whose playback needs the waits again.
     use_effect_with((replay.map(Replay::waits), page.counts.subjects), {
         let context = context.clone();
         move |(waits, _)| context.change(|page| page.playback.skip_waits(waits.clone().unwrap_or_default()))
@@ -51,7 +52,7 @@ pub fn WatchedMetric() -> Html {
         return Html::default();
     };
     let amount = replay.amount_at(run.now());
-    let calm = context.callback(|context, _| {
+    let watch_without_faults = context.callback(|context, _| {
         let plan = context.read().playback.run().plan().only_settings();
         let from_us = plan
             .scenario
@@ -60,7 +61,7 @@ pub fn WatchedMetric() -> Html {
             .map_or(0, |challenge| challenge.healthy_until_us);
         context.execute(Intent::Watch(Box::new(plan), from_us, "A calm day".to_owned()));
     });
-    let end = button("link", "end-watching").screen_only().on(calm);
+    let end = button("link", "end-watching").screen_only().on(watch_without_faults);
     // A run that another page has opened ends with the link back to that page.
     let way_back = match page.layout.path {
         _ if !state.is_watched_from_path => None,

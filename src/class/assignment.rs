@@ -21,6 +21,7 @@ pub(super) struct AssignmentPageProps {
     pub named: Assignment,
 }
 
+/// Lists the parts of the assignment `named` in the URL, and lets the student hand in their work.
 #[partitura_component::component]
 pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps) -> Html {
     let context = use_run(Pace::Still);
@@ -31,6 +32,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
             context.keep(Homework::begin_again);
         }
     });
+    // A URL without an assignment leads to the one opened last. Any other becomes the one opened last.
     use_effect_with(
         (named.0.is_empty(), work.assignment.clone()),
         move |(is_unnamed, parts)| {
@@ -121,6 +123,7 @@ fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork) -> (bool, Ht
     (is_done, row)
 }
 
+/// Shows the link that contains the submission, and a button that saves it as a file.
 fn ways_to_hand_in(hand_in: StudentSubmission) -> Html {
     let link = article::address_of(&hand_in.fragment());
     let block = code_block(&link);

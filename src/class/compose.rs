@@ -16,18 +16,19 @@ fn show(parts: String) {
 }
 
 pub(super) fn view(assignment: &Assignment) -> Html {
-    let adder = |label: &'static str, parts: Vec<(&str, String)>| {
-        let free = parts.into_iter().filter(|(id, _)| !assignment.0.contains(id));
+    let menu = |label: &'static str, parts: Vec<(&str, String)>| {
+        let not_added = parts.into_iter().filter(|(id, _)| !assignment.0.contains(id));
         let options: Vec<_> = [("", "Choose …".to_owned())]
             .into_iter()
-            .chain(free)
+            .chain(not_added)
             .map(|(id, title)| (id.to_owned(), title))
             .collect();
+        // An assignment is written as the ids of its parts, separated by commas. `show` puts that text into the URL.
         let before = assignment.to_string();
         html! { <SelectField {label} {options} value="" on_choose={move |id| show(format!("{before},{id}"))} /> }
     };
     let row = |(index, id): (usize, &&str)| {
-        let changing = |label: &str, change: fn(&mut Vec<&'static str>, usize)| {
+        let edit_button = |label: &str, change: fn(&mut Vec<&'static str>, usize)| {
             let mut changed = assignment.clone();
             change(&mut changed.0, index);
             let button = button("quiet", "")
@@ -38,8 +39,8 @@ pub(super) fn view(assignment: &Assignment) -> Html {
         html! {
             <li>
                 <span>{ format!("{}. {}", index + 1, title_of(id)) }</span>
-                { changing("Up", |parts, index| parts.swap(index, index.saturating_sub(1))).text("Up") }
-                { changing("Remove", |parts, index| _ = parts.remove(index)).icon(Icon::Close) }
+                { edit_button("Up", |parts, index| parts.swap(index, index.saturating_sub(1))).text("Up") }
+                { edit_button("Remove", |parts, index| _ = parts.remove(index)).icon(Icon::Close) }
             </li>
         }
     };
@@ -51,8 +52,8 @@ pub(super) fn view(assignment: &Assignment) -> Html {
                 { "Students hand in their first guess at each question, and their design for each challenge." }
             </p>
             <div class="stack-row">
-                { adder("Add a lesson", lessons.map(|one| (one.id, format!("{}: {}", one.term, one.question))).collect()) }
-                { adder("Add a challenge", CHALLENGES.map(|(id, _)| (id, title_of(id))).into()) }
+                { menu("Add a lesson", lessons.map(|one| (one.id, format!("{}: {}", one.term, one.question))).collect()) }
+                { menu("Add a challenge", CHALLENGES.map(|(id, _)| (id, title_of(id))).into()) }
             </div>
             if !assignment.0.is_empty() {
                 <ol class="class-parts">{ for assignment.0.iter().enumerate().map(row) }</ol>

@@ -8,6 +8,7 @@ use partitura_run::link::Task;
 use yew::prelude::*;
 
 pub(super) fn view(assignment: &Assignment) -> Html {
+    // Returns the URL fragment of a page, with the whole assignment encoded in it.
     let address = |page: fn(String) -> ClassPage| page(assignment.to_string()).to_string();
     let link = article::address_of(&address(ClassPage::Assignment));
     let task = Task {

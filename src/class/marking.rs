@@ -32,6 +32,7 @@ fn add(store: &Dispatch<Class>, source: &str, text: &str) {
     play(store.clone());
 }
 
+/// Starts to run the unsolved lessons and unmarked designs in the background, unless that is already under way.
 fn play(store: Dispatch<Class>) {
     if !store.get().is_playing {
         store.reduce_mut(|class| {
@@ -79,6 +80,7 @@ async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
     }
 }
 
+/// Adds the submissions in the chosen files, and starts to mark them.
 async fn add_files(store: Dispatch<Class>, chosen: Vec<File>) {
     let mut texts = Vec::new();
     for file in chosen {
@@ -103,6 +105,7 @@ pub(super) struct MarkingPageProps {
     pub link: Option<String>,
 }
 
+/// The teacher's page: takes submissions from a link, from pasted text or from files, and shows their marks.
 #[partitura_component::component]
 pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
     let context = use_run(Pace::Still);
@@ -134,10 +137,10 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
         );
     });
     let forget = store.reduce_mut_callback(|class| class.marking = Marking::default());
-    let left = marking.unsolved().len() + marking.unplayed().len();
+    let jobs_left = marking.unsolved().len() + marking.unplayed().len();
     let status = match counted(marking.submissions.len() as u64, "hand-in") {
-        all if left == 0 => format!("{all} marked."),
-        all => format!("{all}. Still to play: {left}."),
+        all if jobs_left == 0 => format!("{all} marked."),
+        all => format!("{all}. Still to play: {jobs_left}."),
     };
     html! {
         <main class="marking" {ondrop}>
@@ -150,7 +153,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
             <div class="practice-buttons on-screen">
                 { file_button("Choose files", true, &on_files) }
                 if !marking.submissions.is_empty() {
-                    { button("strong", "").disabled(left > 0).on(csv).text("Save as CSV") }
+                    { button("strong", "").disabled(jobs_left > 0).on(csv).text("Save as CSV") }
                     { button("quiet", "").on(forget).text("Another class") }
                     { checkbox("Hide the names", class.hides_names, &hide) }
                 }

@@ -21,8 +21,9 @@ use worksheet::Worksheet;
 use yew::prelude::*;
 
 pub fn view(page: &ClassPage) -> Html {
+    // The page's address. As a Yew key, it resets a component when another assignment is opened.
     let key = page.to_string();
-    let with = |parts: &str, show: &dyn Fn(Assignment) -> Html| match Assignment::parse(parts) {
+    let if_valid = |parts: &str, show: &dyn Fn(Assignment) -> Html| match Assignment::parse(parts) {
         Ok(assignment) => show(assignment),
         Err(why) => {
             html! { <main>{ problem(format!("This link is damaged, or made by another version: {why}.")) }</main> }
@@ -32,12 +33,12 @@ pub fn view(page: &ClassPage) -> Html {
     let page = match page {
         ClassPage::Ready => ready::view(),
         ClassPage::Slide(index) => return html! { <slide::ClassSlide index={*index} /> },
-        ClassPage::Compose(parts) => with(parts, &|assignment| compose::view(&assignment)),
-        ClassPage::Worksheet(parts) | ClassPage::Answers(parts) => with(
+        ClassPage::Compose(parts) => if_valid(parts, &|assignment| compose::view(&assignment)),
+        ClassPage::Worksheet(parts) | ClassPage::Answers(parts) => if_valid(
             parts,
             &|assignment| html! { <Worksheet key={&*key} {assignment} {has_answers} /> },
         ),
-        ClassPage::Assignment(parts) => with(parts, &|named| html! { <AssignmentPage key={&*key} {named} /> }),
+        ClassPage::Assignment(parts) => if_valid(parts, &|named| html! { <AssignmentPage key={&*key} {named} /> }),
         ClassPage::Mark => html! { <MarkingPage link={None::<String>} /> },
         ClassPage::HandIn(_) => html! { <MarkingPage link={Some(key)} /> },
     };

@@ -8,6 +8,8 @@ use partitura_exam::ready_class::{GOALS, PARTS, PREREQUISITES, address_of, assig
 use partitura_lesson::CORE_LESSONS;
 use yew::prelude::*;
 
+/// Renders the page. Each part of the class links to its presentation. A core lesson also shows its model answer, and a
+/// challenge shows its best known design.
 pub(super) fn view() -> Html {
     html! {
         <main>

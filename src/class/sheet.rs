@@ -8,8 +8,10 @@ use partitura_exam::{Mark, MarkColumn, MarkSheet, Marking, title_of};
 use partitura_lesson::practice::PathId;
 use yew::prelude::*;
 
+/// Renders a row for each student and a column for each mark. A failed requirement with a replay is a play button.
 pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -> Html {
     let sheet = MarkSheet::new(marking);
+    // The columns are grouped by the part of the assignment that they belong to.
     let begins_part = |index: usize| index == 0 || sheet.columns[index - 1].part != sheet.columns[index].part;
     let cell = |row: usize, (index, column): (usize, &MarkColumn)| {
         let mark = &column.marks[row];

@@ -15,6 +15,7 @@ pub(super) struct WorksheetProps {
     pub has_answers: bool,
 }
 
+/// Loads the lessons. With `has_answers`, also simulates each in a worker to find the solutions of its steps.
 async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scenario, Vec<Solution>)>, String> {
     if !has_answers {
         return Ok(library::lessons(ids)
@@ -35,11 +36,13 @@ async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scena
 pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
     let ids = props.assignment.lessons();
     let has_answers = props.has_answers;
-    let lessons = match use_loaded(true, move || lessons(ids.clone(), has_answers)) {
+    let is_needed = true;
+    let lessons = match use_loaded(is_needed, move || lessons(ids.clone(), has_answers)) {
         Loaded::Waiting => return waiting("Loading the lessons …"),
         Loaded::Failed(problem, retry) => return html! { <FilesMissing what="The lessons" {problem} {retry} /> },
         Loaded::Ready(lessons) => lessons,
     };
+    // A part of the assignment is a lesson, or else a challenge.
     let part = |id: &str| {
         let Some((lesson, solutions)) = lessons.iter().find(|(lesson, _)| lesson.id == id) else {
             return challenge(id, has_answers);
@@ -60,11 +63,13 @@ pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
 
 /// Renders a question of the worksheet: with its answer if `solution` is given, and otherwise to be filled in.
 fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
+    // The verdict on a passed question has the text of the right answer, and the reason for it.
     let answer = solution.and_then(|solution| Guess::solved(0, GivenAnswer::Pass, *solution).verdict(ask)?.solution);
     let choices = match &ask.answers {
         Answers::Choices(choices) => choices.iter().map(|choice| format!("☐ {}", choice.answer)).collect(),
         Answers::Number(number) => vec![format!("______ {}", number.unit)],
     };
+    // If no choice is right (`Solution::Nothing`), the answer sheet says why each one is wrong.
     html! {
         <li>
             { ask.question.to_string() }

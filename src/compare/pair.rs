@@ -14,6 +14,7 @@ use yew::prelude::*;
 pub fn Pair() -> Html {
     let context = use_run(Pace::Still);
     let shown = context.read().layout.pane;
+    // A narrow window shows one pane at a time, and offers a choice between them. `row` returns the name of a pane.
     let panes = Pane::ALL.map(|pane| {
         let show = context.on_change(move |page, _| page.layout.pane = pane);
         (pane.row(), pane == shown, show)
@@ -23,6 +24,7 @@ pub fn Pair() -> Html {
             <div class="panes">{ choice("View", "pane", &panes) }</div>
             <OneSide side={Side::Left} />
             <OneSide side={Side::Right} />
+            // This has no content: while it is closed, the style sheet hides the table that follows it.
             <details class="fold-metrics" open=true data-screen-only="">
                 <summary data-testid="fold-figures">{ "Metrics" }</summary>
             </details>
@@ -33,6 +35,7 @@ pub fn Pair() -> Html {
 
 #[partitura_component::component]
 fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
+    // Both sides render with the right picture, because `contrast`, which has their titles, is updated at that pace.
     let context = use_run(Pace::Picture(Side::Right));
     let page = context.read();
     let title = context

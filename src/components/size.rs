@@ -16,6 +16,7 @@ pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
             if let Some(element) = &measured {
                 let width = element.client_width();
                 let height = element.client_height();
+                // A hidden element measures 0, and keeps its last size.
                 if width > 0 && height > 0 {
                     found.set(Some((f64::from(width), f64::from(height))));
                 }
@@ -29,6 +30,7 @@ pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
             if let Some(observer) = observer {
                 observer.disconnect();
             }
+            // The cleanup owns the closure, so that it lives for as long as the observer may call it.
             drop(on_resize);
         }
     });

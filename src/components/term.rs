@@ -88,6 +88,7 @@ impl Component for Term {
             <span
                 ref={self.whole.clone()}
                 onpointerenter={link.callback(|_| TermMsg::Show)}
+                // A finger leaves as soon as it is lifted, which would hide the explanation at once.
                 onpointerleave={link.batch_callback(|event: PointerEvent| (event.pointer_type() != "touch").then_some(TermMsg::Hide))}
                 onfocusout={on_leave}
                 onkeydown={link.batch_callback(|event: KeyboardEvent| (event.key() == "Escape").then_some(TermMsg::Hide))}
@@ -102,12 +103,14 @@ impl Component for Term {
                     onfocus={link.callback(|_: FocusEvent| TermMsg::Show)}
                     onkeydown={on_key}
                 >
+                    // A long name of a setting may wrap after each dot.
                     { for props.word.split_inclusive('.').map(|part| html! { <>{ part.to_owned() }if part.ends_with('.') { <wbr /> }</> }) }
                 </span>
                 if let Some(position) = self.tooltip_position {
                     <span class={if props.moment.is_some() { "meaning leads" } else { "meaning" }} role="tooltip" id={self.id.clone()} style={position.style()}>
                         <strong>{ props.title.clone() }</strong>{ " " }{ props.meaning.clone() }
-                        // The link opens a new tab, so that the reader's position in this lesson is kept.
+                        // The link opens a new tab, so that the reader's position in this lesson is kept. Pressing it
+                        // must not take the focus from the word, which could hide the link before the click.
                         if let Some(moment) = &props.moment {
                             <a href={moment.clone()} target="_blank" onmousedown={|event: MouseEvent| event.prevent_default()}>{ "See it happen, in a new tab" }</a>
                         }

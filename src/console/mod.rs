@@ -56,11 +56,13 @@ pub fn Console() -> Html {
         }
     });
     use_console_address(&context);
+    // `openings` counts the requests to open the console. Each moves the focus to the input field.
     use_effect_with((switch.openings, send.clone()), |(openings, send)| {
         if *openings > 0 {
             send.emit(ConsoleMsg::Opened);
         }
     });
+    // After each render, the running command continues, because the run may have advanced.
     use_effect({
         let send = send.clone();
         move || send.emit(ConsoleMsg::Drawn)

@@ -65,10 +65,12 @@ impl ConsoleState {
     pub fn update(&mut self, msg: ConsoleMsg, context: &RunContext) -> bool {
         let window = &mut self.console.window;
         let field = self.field.clone();
+        // `set_line` takes the text before and after the cursor. `wants_end` scrolls to the end at the next render.
         match msg {
             ConsoleMsg::Drawn => return self.follow_run(context),
             ConsoleMsg::Opened => {
                 window.greet();
+                // Restores the text that was in the field when the console was closed.
                 let line = field.line() + &std::mem::take(&mut self.unsent);
                 self.show_line(&line);
             }
@@ -173,6 +175,7 @@ impl ConsoleState {
     /// Lets the terminal work on the run, and applies its effects to the page. Returns whether it has printed anything.
     fn poll(&mut self, context: &RunContext) -> bool {
         context.advance(|page| {
+            // The start page has no run, so the running command is dropped.
             if page.layout.is_at_start {
                 self.console.window.terminal.abandon();
                 self.console.window.collect_output();

@@ -238,14 +238,18 @@ fn replace(address: &str) {
 /// first. If the start page is needed, reloads, because the HTML of an article does not contain it.
 pub(super) fn follow_with_folder() {
     let document = gloo::utils::document();
-    let before = article::own_fragment();
-    if before.is_some() && !is_embedded() {
+    // An article is a page with its own folder, such as `lessons/ID/`. `own_fragment` is the fragment that the folder
+    // stands for, or `None` outside an article.
+    let article_fragment = article::own_fragment();
+    if article_fragment.is_some() && !is_embedded() {
         replace(&article::address_of(&fragment()));
     }
+    // The site's main HTML file contains the start page, so it never needs a reload.
     if document.get_element_by_id("start").is_some() {
         return;
     }
-    if before != article::own_fragment() {
+    if article_fragment != article::own_fragment() {
+        // The title is still that of the article, which is no longer shown.
         document.set_title("Partitura");
     }
     if is_start() && site_page().is_none() {

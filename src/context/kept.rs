@@ -29,6 +29,7 @@ impl<T: Keep> Store for Kept<T> {
             )
         };
         let context = context.clone();
+        // Another tab has changed the storage. The listener stays for as long as the page is open.
         EventListener::new(&gloo::utils::window(), "storage", move |_| {
             Dispatch::new(&context).set(stored());
         })

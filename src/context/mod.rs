@@ -74,6 +74,7 @@ impl PartialEq for RunContext {
 pub fn RunProvider(props: &ChildrenProps) -> Html {
     let revisions = use_dispatch::<Revisions>();
     let context = use_memo((), |()| {
+        // If the URL's path is that of another lesson or chapter than its fragment, correct the path first.
         address::follow_with_folder();
         let (page, problems) = PageState::from_address();
         let context = RunContext(Rc::new(Shared {

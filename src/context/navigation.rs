@@ -23,13 +23,16 @@ impl RunContext {
                 }
             });
         }
+        // The app replaces the static article that came with the page, and the URL's path follows the new link.
         article::element().iter().for_each(Element::remove);
         address::follow_with_folder();
+        // Remember this URL as opened, so that the page may overwrite it.
         self.take_address();
         if address::is_start() {
             self.change(PageState::open_start);
             return self.report(None);
         }
+        // On the start page there is no open run to keep if the link cannot be played.
         let opened = address::open(self.read().layout.is_at_start);
         self.change(|page| page.open_link(opened.playback, opened.link_state));
         self.report(opened.problems);
@@ -73,9 +76,11 @@ impl RunContext {
         if !is_kept {
             self.say("The browser cannot keep this file, so it is not in the list.");
         }
+        // Add a history entry for the file's run. `take_address` allows the page to overwrite its URL.
         address::clear();
         self.take_address();
         self.change(|page| page.open_own(Playback::new(run), origin));
+        // Close the banner with any earlier problems.
         self.report(None);
         self.write_address();
     }

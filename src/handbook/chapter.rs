@@ -26,6 +26,7 @@ pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Ht
         .iter()
         .find(|section| section.anchor == address.heading);
     let shown = HandbookAddress::new(&chapter.id, heading.map_or("", |section| &section.anchor));
+    // If the page was loaded as a static article, this component now replaces it.
     use_effect_with(shown, |shown| match article::element() {
         // The reader may have scrolled the static article, so its scroll position is kept.
         Some(article) => {
@@ -36,6 +37,7 @@ pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Ht
         }
         None => show_heading(shown),
     });
+    // An unknown chapter falls back to the table of contents, which is the chapter with the empty id.
     let problem = if chapter.id != address.chapter {
         Some(format!(
             "There is no chapter “{}”. Choose one below.",
@@ -90,6 +92,7 @@ fn headings(chapter: &Chapter) -> Html {
     }
 }
 
+/// Renders a section: its heading, its figures, links to the lesson steps that show it (*moments*), and its text.
 fn section(section: &Section, files: &ChapterFiles) -> Html {
     let address = HandbookAddress::new(&files.chapter.id, &section.anchor);
     let moments = files.moments.iter().filter(|moment| moment.heading == section.anchor);

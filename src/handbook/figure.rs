@@ -23,6 +23,7 @@ pub(super) fn figure(step: &HandbookStep, lessons: &[Scenario]) -> Option<Html> 
     let picture = pictures.picture(SIZE).ok()?;
 
     let (width, height) = picture.size;
+    // Without a theme, the colours are CSS variables, so they follow the theme of the page.
     let shapes = svg_elements(&picture.shapes, None);
     let svg = format!(r#"<svg class="drawing-picture" viewBox="0 0 {width:.0} {height:.0}">{shapes}</svg>"#);
     Some(html! {

@@ -23,6 +23,7 @@ pub struct ChapterFiles {
 
 /// Fetches the chapter `id`, the next chapter, and the lessons that it links to.
 pub async fn load(id: String) -> Result<ChapterFiles, String> {
+    // The empty id names the table of contents. A moment is a lesson step that is listed below a heading of a chapter.
     let (contents, moments) = try_join(library::chapter(""), library::moments()).await?;
     let ids = contents.linked_chapters();
     // The chapter itself and the one after it. Neither is found if `id` is unknown.

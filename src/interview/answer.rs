@@ -15,6 +15,7 @@ pub struct SpokenAnswerProps {
 #[partitura_component::component]
 pub fn SpokenAnswer(props: &SpokenAnswerProps) -> Html {
     let id = props.lesson;
+    // `true`: the file is needed at once.
     match use_loaded(true, move || library::lessons([id])) {
         Loaded::Waiting => html! { <p>{ "Loading the answer …" }</p> },
         Loaded::Failed(problem, retry) => html! {

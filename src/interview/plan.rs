@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 #[partitura_component::component]
 pub(super) fn PathPlan() -> Html {
-    let loaded = use_loaded(true, || library::lessons(BEFORE_AN_INTERVIEW));
+    let is_needed = true;
+    let loaded = use_loaded(is_needed, || library::lessons(BEFORE_AN_INTERVIEW));
     let heading = use_first_focus(matches!(loaded, Loaded::Ready(_)));
     let lessons = match loaded {
         Loaded::Waiting => return waiting("Loading the lessons …"),

@@ -24,7 +24,8 @@ pub(super) fn Announcement() -> Html {
     let setter = announced.setter();
     use_effect_with(text, move |text| {
         let text = text.clone();
-        // A screen reader reads a new page by itself.
+        // A screen reader reads a new page by itself. Later, the text follows the heading after a delay, because a
+        // change of the focus interrupts speech. Dropping the timers cancels them.
         let timers = (!is_first.replace(false)).then(|| {
             [
                 Timeout::new(0, focus_heading),
@@ -71,8 +72,10 @@ fn plain_text(playback: &Playback) -> String {
             Answers::Number(number) => sentences.push(format!("Enter your guess, in {}.", number.unit)),
         }
     } else if let Some(situation) = playback.situation() {
+        // The clip has yet to show the result.
         sentences.push(situation.text.to_string());
     } else if playback.is_trying_answers() && !playback.awaits_verdict() {
+        // The answers are actions, and the step's own text does not describe the one that is played.
         sentences.extend(attempts::played(playback).map(|choice| choice.why.to_string()));
     } else if !playback.awaits_verdict() {
         sentences.extend(attempts::played(playback).map(attempts::heading));

@@ -38,14 +38,17 @@ fn LineAndMetric() -> Html {
     let playback = &context.read().playback;
     let mut text = String::new();
     let line = use_unless_seeking(playback, || {
+        // An invitation to tap the picture replaces the status line.
         let line = match tap::hint(playback) {
             Some(hint) => StatusLine::plain(&hint),
             None => line(playback, &context.shown(Side::Left).symptoms),
         };
         text.clone_from(&line.text);
-        status_line(&line, true)
+        let has_time = true;
+        status_line(&line, has_time)
     });
     let metric = use_unless_seeking(playback, || metric(playback));
+    // While the run plays, the picture lags behind it, so both texts are delayed as much.
     let line = use_with_picture(&context, &text, line);
     let metric = use_with_picture(&context, "", metric);
     html! { <>{ line }{ metric }</> }
@@ -82,8 +85,9 @@ pub fn line(playback: &Playback, symptoms: &Symptoms) -> StatusLine {
 /// Renders the row above the picture: the status line, the metric, what lies ahead, and the button that plays the clip.
 pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
+    // The predicted result of the last change, if it is still in the future.
     let ahead = playback.ahead().map(|ahead| {
-        // The stage does not give away what a class is waiting for.
+        // The stage does not give away what a class is waiting for, so it gets the button without the text.
         if playback.mode().is_stage() {
             return None;
         }
@@ -91,8 +95,9 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
         let wait = time_exact(rounded_seconds * 1_000_000);
         Some(format!("In {wait}: {}.", ahead.text))
     });
-    let is_watched = playback.is_lesson() && !playback.is_asking();
+    let is_watching_lesson = playback.is_lesson() && !playback.is_asking();
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();
+    // Once the reader has used the step's control, such as a slider, the run no longer plays the clip.
     let is_over = playback.step().is_some_and(has_ended) && !playback.is_playing() && playback.control_use().is_none();
     let play = on_intent.reform(|_| Intent::TogglePlay);
     let (icon, label) = if playback.is_playing() {
@@ -115,9 +120,9 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                 </p>
             }
             // The timeline has this button, too. A lesson shows only one of them.
-            if is_watched && !is_over || !playback.is_lesson() && !playback.mode().is_stage() {
+            if is_watching_lesson && !is_over || !playback.is_lesson() && !playback.mode().is_stage() {
                 { button("quiet square phone-play", "caption-play").screen_only().label(label).on(play).icon(icon) }
-            } else if is_watched {
+            } else if is_watching_lesson {
                 { button("quiet watch-again", "watch-again").screen_only().on(play)
                     .html(html! { <>{ icon_svg(Icon::Replay) }<span>{ "Watch again" }</span></> }) }
             }

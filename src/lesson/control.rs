@@ -40,6 +40,8 @@ pub fn StepControl() -> Html {
     }
 }
 
+/// Renders a slider whose positions are the indexes of `values`. The CSS variable `--at` fills its track up to the
+/// thumb.
 fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: &Callback<ControlInput>) -> Html {
     let position = chosen.unwrap_or(0);
     let last = values.len() - 1;
@@ -89,6 +91,7 @@ fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
     let oninput = context.on_change(|page, event: InputEvent| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         page.layout.key = (!typed.is_empty()).then_some((typed, KeyEncoding::Text));
+        // The address bar follows the key, but throttled as during a drag, because keystrokes come quickly.
         page.is_touched = true;
         page.is_dragged = true;
     });

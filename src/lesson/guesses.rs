@@ -23,6 +23,7 @@ pub fn GuessRecorder() -> Html {
 /// Returns the guesses that have a verdict. Empty unless a built-in lesson runs as written.
 fn judged(page: &PageState) -> Vec<JudgedGuess> {
     let playback = &page.playback;
+    // Only a run that starts from a file or a task has an origin.
     let is_as_written = page.origin.is_none() && !playback.has_left_lesson();
     if !is_as_written {
         return Vec::new();

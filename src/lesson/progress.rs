@@ -20,6 +20,7 @@ pub fn use_progress() {
     let page = context.read();
     let playback = &page.playback;
     let layout = &page.layout;
+    // A run from a file or a task, the start page, an embedded page and the proof of a practice answer do not count.
     let is_untracked = page.origin.is_some() || layout.is_at_start || layout.is_embedded || page.proof.is_unchanged();
     let step = if is_untracked || playback.step().is_none() {
         None
@@ -27,7 +28,9 @@ pub fn use_progress() {
         Some((playback.step_number(), playback.is_asking()))
     };
     let scenario = playback.run().scenario().clone();
+    // Any other learning path leads back to its own page, and so would have no next lesson to continue with.
     let path = layout.path.filter(|path| *path == PathId::Interview);
+    // `subjects` goes up when another run is opened, so the same step of another lesson is stored too.
     use_effect_with((page.counts.subjects, step), move |(_, step)| match *step {
         Some((step, is_asking)) if !is_asking && step + 1 == scenario.steps.len() => finish(&scenario.id, path),
         Some((step, _)) => {

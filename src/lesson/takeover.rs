@@ -19,10 +19,13 @@ pub fn Takeover() -> Html {
     let is_seeking = context.read().playback.is_seeking();
     use_effect_with((*is_taken, is_seeking), move |_| {
         let Some(article) = article::element() else { return };
+        // The first pass repeats the reader's actions in the app. The next ones run after the app has drawn their
+        // result.
         if !*is_taken {
             context.change(|page| follow_reader(page, &article));
             return is_taken.set(true);
         }
+        // This attribute hides all of the article but its picture. The reading position is copied once, before that.
         if !article.has_attribute("data-taken") {
             keep_reading_position(&article);
         }
@@ -43,6 +46,7 @@ fn find(inside: &Element, selector: &str) -> Option<Element> {
 /// Repeats in the app what the reader has done in the article: their guesses, and the step that they have turned to.
 fn follow_reader(page: &mut PageState, article: &Element) {
     let count = page.playback.run().scenario().steps.len();
+    // The markup counts steps from 1.
     let section = |step: usize| find(article, &format!("[data-step='{}']", step + 1));
     let turned_to = article
         .get_attribute("data-turned-to")
@@ -51,6 +55,7 @@ fn follow_reader(page: &mut PageState, article: &Element) {
     // The open step comes last. The summary follows the last step.
     let last = open.min(count.saturating_sub(1));
     for step in (0..count).filter(|step| *step != last).chain([last]) {
+        // Visit each step that has a guess, answer it, and skip to the end of its clip.
         let guess = section(step).and_then(|section| guess_in(&section));
         if step != page.playback.step_number() && (guess.is_some() || step == last) {
             page.execute(Intent::GoToStep(step));

@@ -44,15 +44,18 @@ pub fn LessonText() -> Html {
     })
 }
 
+/// Renders the text for the phase of the open step: its question, the wait for the answer, the situation until its clip
+/// has shown the result, or its explanation.
 fn view(shown: &LessonTextModel) -> Html {
     let playback = shown.playback;
     let scenario = shown.playback.run().scenario();
-    let count = scenario.steps.len();
     let number = playback.step_number();
+    let is_last = number + 1 == scenario.steps.len() && !playback.has_summary_next();
     let Some(step) = playback.step() else {
         return Html::default();
     };
     let is_summary = playback.is_at_summary();
+    // Once the reader has used the step's control, such as a slider, this describes the outcome.
     let live = live_text(playback, &shown.on_intent);
     let text_class = classes!("step-text", live.is_some().then_some("is-live"));
     let fold = button("ghost square", "fold-reader")
@@ -81,12 +84,13 @@ fn view(shown: &LessonTextModel) -> Html {
                     <StepControl />
                 }
             </div>
-            { navigation(shown, number + 1 == count && !playback.has_summary_next()) }
+            { navigation(shown, is_last) }
         </>
     }
 }
 
-/// Renders the reader's position in the lesson: the step number and a progress indicator.
+/// Renders the reader's position in the lesson: the step number and a progress indicator. `path` is the page from which
+/// the lesson was opened, and gets a link back.
 pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     let scenario = playback.run().scenario();
     let is_summary = playback.is_at_summary();
@@ -100,7 +104,7 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     let name = scenario.question.as_ref().unwrap_or(&scenario.title);
     // At the summary, the last step is done, too.
     let current = if is_summary { number + 1 } else { number };
-    let beat = |step: usize| match step.cmp(&current) {
+    let class_of = |step: usize| match step.cmp(&current) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "on",
         std::cmp::Ordering::Greater => "",
@@ -119,7 +123,7 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
             </p>
             // Beside the name of a path, that of the lesson would be cut off.
             if number == 0 && path.is_none() { <p class="lesson-name" data-testid="lesson-name">{ name }</p> }
-            <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
+            <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={class_of(n)}></i> }) }</div>
         </>
     }
 }
@@ -253,6 +257,7 @@ pub fn step_explanation(step: &Step, scenario: &Scenario, reply: Html) -> Html {
     }
 }
 
+/// Renders the notice that the reader has changed the run, so that it no longer follows the lesson's script.
 fn changed(shown: &LessonTextModel) -> Html {
     let back = button("quiet", "back-to-lesson").on(shown.on_intent.reform(|_| Intent::BackToLesson));
     let release = button("ghost", "release").on(shown.on_intent.reform(|_| Intent::ReleaseScript));
@@ -272,6 +277,7 @@ fn changed(shown: &LessonTextModel) -> Html {
 /// Renders *Back*, and the one button that leads on: through the open step, to the next one, or out of the lesson.
 fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     let id = &shown.playback.run().scenario().id;
+    // The story is the first six lessons. A lesson that comes from a file has no successor.
     let ends_story = is_last && !shown.is_file && ends_story(id, shown.path);
     let offers_next_lesson = is_last && !shown.is_file && !ends_story;
     let next = if offers_next_lesson {
@@ -296,6 +302,7 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     } else if shown.playback.situation().is_some() {
         button("strong", "finish-clip").on(finish).text("Show the result")
     } else if shown.playback.owes_attempt() {
+        // The reader's answers have all failed so far. The lesson's script plays the one that works, if there is any.
         let has_fix = shown
             .playback
             .action_question()
@@ -316,6 +323,8 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
         .filter(|path| is_last || *path == PathId::Practice)
         .map(PathId::row)
     {
+        // This leads back to the page that opened the lesson. A flashcard repeats only one guess, so it does so from
+        // any step.
         html! { <a class="strong" {href} data-testid="path-result">{ label }</a> }
     } else if is_last {
         html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
@@ -376,6 +385,7 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
             }
             Some(meaning) => {
                 let term = glossary.main_term(term);
+                // The link to the lesson step that demonstrates the term.
                 let moment =
                     Glossary::moment_of(term).map(|(lesson, step)| format!("#v1;scenario={lesson};step={step}"));
                 html! { <Term word={shown.clone()} title={term.to_owned()} meaning={meaning.to_string()} {moment} /> }

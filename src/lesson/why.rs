@@ -14,7 +14,7 @@ pub(super) fn view(paragraphs: &[Text], scenario: &Scenario) -> Html {
     html! {
         if !paragraphs.is_empty() || !scenario.rests_on.is_empty() {
             <details class="why" data-testid="step-why">
-                // Without a reason, the section has only what the lesson rests on.
+                // Without paragraphs, the section has only the evidence for the lesson.
                 <summary>{ if paragraphs.is_empty() { "Evidence" } else { "Why?" } }</summary>
                 { for paragraphs.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
                 <dl class="rests-on" data-testid="rests-on">{ for scenario.rests_on.iter().map(line) }</dl>

@@ -30,6 +30,8 @@ pub fn LiveBar() -> Html {
     let server = use_store_value::<ServerState>();
     let page = context.read();
     let playback = &page.playback;
+    // The feed is the server's journal, which the page replays. It is known up to its horizon, and may disagree with
+    // the replay.
     let feed = page.playback.run().feed();
     if feed.is_none() && !address::is_live() {
         return Html::default();

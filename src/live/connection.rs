@@ -43,6 +43,7 @@ async fn follow(context: RunContext) {
     state.set(ServerState::default());
     let mut follower = JournalFollower::default();
     loop {
+        // Sends the user's actions to the server. With `None`, taking them redraws nothing.
         for action in context.advance(|page| (page.playback.take_outgoing(), None)) {
             if let Err(why) = server::act(action).await {
                 context.change(|page| page.say(why));
@@ -84,6 +85,7 @@ impl JournalFollower {
             self.start_again(context);
             return Ok(0);
         }
+        // With the first chunk of a run, fetch the address that clients connect to.
         if self.run.replace(chunk.run.clone()).is_none() {
             let bootstrap = server::bootstrap().await;
             context
@@ -135,6 +137,7 @@ impl JournalFollower {
                 Feed::MAX_BYTES / 1_000_000
             ));
         }
+        // The server sets `complete_until_us` only in a chunk that reaches the journal's end.
         let is_at_end = chunk.complete_until_us.is_some() || chunk.bytes.is_empty();
         if is_at_end && let Some(why) = &chunk.ended {
             return Err(format!("The picture ends here: {why}. {GOES_ON}"));

@@ -32,6 +32,7 @@ pub fn Panel() -> Html {
     let fold = |is_folded| context.on_change(move |page, _| page.layout.is_panel_folded = is_folded);
     let tabs = tabs_of(page.panel_run());
     if page.layout.is_panel_folded {
+        // The folded panel is one button, labelled with the name of its first tab.
         let unfold = button("ghost", "fold-panel").title("Open the panel").folded();
         return html! {
             <aside class="panel right rail" aria-label="Panel, closed">
@@ -79,15 +80,16 @@ fn tabs_of(run: &Run) -> &'static [PanelTab] {
 
 /// Renders the buttons that choose which of two compared runs the settings change, or the panel shows.
 fn choice_of_side(context: &RunContext, page: &PageState) -> Html {
+    // Each button is its label, whether it is selected, and its click handler. `on` names the runs to change.
     let (label, choice) = if page.layout.tab == PanelTab::Settings {
         let sides = [
             ("left", TargetSides::Left),
             ("both", TargetSides::Both),
             ("right", TargetSides::Right),
         ]
-        .map(|(name, on)| {
+        .map(|(word, on)| {
             let choose = context.on_intent().reform(move |_| Intent::On(on));
-            (name, page.playback.on() == on, choose)
+            (word, page.playback.on() == on, choose)
         });
         ("Change", choice("Run to change", "on", &sides))
     } else {

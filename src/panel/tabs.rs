@@ -25,6 +25,7 @@ pub(super) fn id(tab: PanelTab) -> String {
 pub(super) fn Tabs(props: &TabsProps) -> Html {
     let tab = |tab: PanelTab| {
         let open = tab == props.open;
+        let title = tab.row();
         html! {
             <button
                 type="button"
@@ -36,7 +37,7 @@ pub(super) fn Tabs(props: &TabsProps) -> Html {
                 aria-controls={open.then_some("panel-panel")}
                 tabindex={if open { "0" } else { "-1" }}
                 onclick={props.on_open.reform(move |_| tab)}
-            >{ tab.row() }</button>
+            >{ title }</button>
         }
     };
     let tabs = props.tabs;

@@ -81,6 +81,7 @@ fn list(context: &RunContext, line: &VerdictLine) -> Html {
     }
 }
 
+/// Renders a lost or duplicated record. A click shows its content, if the log still has it.
 fn record(context: &RunContext, record: &VerdictRecord) -> Html {
     let content = record.content;
     let onclick = context.on_change(move |page, _| page.layout.real_records = content.into_iter().collect());

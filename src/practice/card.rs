@@ -31,7 +31,7 @@ pub struct QuestionCardProps {
 pub fn QuestionCard(props: &QuestionCardProps) -> Html {
     let QuestionCardProps { progress, id, .. } = props;
     let card = progress.memory.card(id);
-    let first = use_first_focus((id.clone(), card.revealed));
+    let focused_heading = use_first_focus((id.clone(), card.revealed));
     let Some((question, subject)) = progress.bank.find(id).zip(progress.bank.subject_of(id)) else {
         return Html::default();
     };
@@ -49,10 +49,10 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
             </div>
             if card.revealed {
                 <h1>{ prose(&question.question) }</h1>
-                { model_answer(props, question, &card, first) }
+                { model_answer(props, question, &card, focused_heading) }
                 { next_button(props, subject, question, &card) }
             } else {
-                <h1 ref={first} tabindex="-1">{ prose(&question.question) }</h1>
+                <h1 ref={focused_heading} tabindex="-1">{ prose(&question.question) }</h1>
                 if question.is_true.is_some() {
                     { guesses(props) }
                 } else {
@@ -172,6 +172,7 @@ fn next_button(
     question: &InterviewQuestion,
     card: &OpenCard,
 ) -> Html {
+    // A true-or-false question is graded by the guess, and an open one by the points that the user has ticked.
     let (is_known, text) = match question.is_true {
         Some(truth) => (card.guess == Some(truth), "Next"),
         None if card.points.is_known() => (true, "I knew it"),

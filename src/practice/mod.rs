@@ -90,6 +90,7 @@ fn PracticePages(PracticePagesProps { bank, address }: &PracticePagesProps) -> H
             context.show_proof(proof.clone());
         }
     });
+    // This address is only an entry point: it starts a round, and redirects to it.
     let starts_round = *address == Some(PracticeAddress::Page(PracticePage::PathRound));
     let rounds = progress.dispatcher();
     use_effect_with(starts_round, move |starts_round| {

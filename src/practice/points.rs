@@ -22,6 +22,7 @@ pub fn Points(
         on_change,
     }: &PointsProps,
 ) -> Html {
+    // Each key clicks the checkbox that gets its ref.
     let boxes = [use_shortcut("1"), use_shortcut("2"), use_shortcut("3")];
     let point = |(index, (text, node)): (usize, (&str, NodeRef))| {
         let mut toggled = *made;

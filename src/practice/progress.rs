@@ -85,6 +85,7 @@ impl Reducible for PracticeProgress {
                 card.used_ms = card.used_ms.saturating_add(ms);
             }
             ProgressMsg::Reveal { id } => memory.card_mut(&id).revealed = true,
+            // The user has ticked off the points that their answer has made.
             ProgressMsg::Tick { id, points } => memory.card_mut(&id).points = points,
             ProgressMsg::Guess { id, is_true } => memory.guess(&id, is_true),
             ProgressMsg::Answer { id, is_known } => memory.answer(&id, is_known),

@@ -64,6 +64,7 @@ pub fn ProgressFile() -> Html {
             { (*refusal).clone().map(problem) }
             <p class="practice-buttons">
                 <button class="quiet" {onclick}>{ "Save progress as a file" }</button>
+                // `false` allows only one file.
                 { file_button("Load progress", false, &on_files) }
             </p>
         }

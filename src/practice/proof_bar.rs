@@ -20,12 +20,13 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let bar = use_first_focus(());
     let shows_all = use_state(|| false);
     let metrics = question.compared_metrics();
-    let has_few = metrics.is_some() && !*shows_all;
+    let is_limited = metrics.is_some() && !*shows_all;
     let chosen = use_dispatch::<ChosenMetrics>();
     let rows = match &metrics {
-        Some(metrics) if has_few => ChosenMetrics::Only(metrics.clone()),
+        Some(metrics) if is_limited => ChosenMetrics::Only(metrics.clone()),
         _ => ChosenMetrics::All,
     };
+    // The table goes back to its usual rows when the bar is gone.
     use_effect_with(rows, move |rows| {
         chosen.set(rows.clone());
         move || chosen.set(ChosenMetrics::Differing)
@@ -34,14 +35,15 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
         PracticeSection::Practice => "Back to the question",
         PracticeSection::CheatSheet => "Back to the cheat sheet",
     };
-    let class = classes!("proof", has_few.then_some("few"));
+    let class = classes!("proof", is_limited.then_some("few"));
     html! {
         <aside {class} ref={bar} aria-label="What to look for" tabindex="-1">
             <a class="strong" href={way_back.to_string()}>{ back }</a>
             <p class="proof-text">{ prose(&question.see) }</p>
             if metrics.is_some() {
-                <button class="quiet" onclick={move |_| shows_all.set(has_few)}>
-                    { if has_few { "All metrics" } else { "Fewer metrics" } }
+                // This toggles: a limited table shows all metrics next.
+                <button class="quiet" onclick={move |_| shows_all.set(is_limited)}>
+                    { if is_limited { "All metrics" } else { "Fewer metrics" } }
                 </button>
             }
         </aside>

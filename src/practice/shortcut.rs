@@ -67,12 +67,12 @@ fn is_pressed(shortcut: &str, event: &KeyboardEvent) -> bool {
             .as_ref()
             .is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
     };
-    let is_taken = if is_within("dialog") {
+    let is_for_something_else = if is_within("dialog") {
         true
     } else if shortcut == "Enter" {
         !has_control && is_within("a, button, textarea")
     } else {
         has_control
     };
-    event.key().eq_ignore_ascii_case(shortcut) && !is_taken && !event.alt_key() && !event.repeat()
+    event.key().eq_ignore_ascii_case(shortcut) && !is_for_something_else && !event.alt_key() && !event.repeat()
 }

@@ -23,6 +23,7 @@ pub fn Countdown(props: &CountdownProps) -> Html {
     let on_tick = props.on_tick.clone();
     use_effect_with((), move |()| {
         let last_ms = Rc::new(Cell::new(now_ms()));
+        // Restart the measurement when the page is shown again, so that the time in which it was hidden does not count.
         let shown_ms = last_ms.clone();
         let listener = EventListener::new(&document(), "visibilitychange", move |_| shown_ms.set(now_ms()));
         let ticking = Interval::new(1_000, move || {

@@ -37,6 +37,7 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
         }
     });
     let has_query = !query.trim().is_empty();
+    // The search index is only loaded once there is a query.
     let first_load = load.clone();
     use_effect_with(has_query, move |has_query| {
         if *has_query {
@@ -80,6 +81,7 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
             </div>
             if has_query {
                 <div class="search-results" data-testid="search-results">
+                    // Some of the texts have failed to load.
                     if kept.coverage == Coverage::Partial {
                         <button type="button" class="quiet" onclick={load.reform(drop)}>{ "Try again" }</button>
                     }

@@ -48,6 +48,7 @@ pub fn SearchDialog() -> Html {
 /// The search field of the start page. Replaces the static field in `index.html`, and keeps what was typed there.
 #[partitura_component::component]
 pub fn StartSearch() -> Html {
+    // Take the text of the static field and whether it has the focus, once, and then remove the field.
     let early = use_memo((), |()| {
         let field = document().query_selector("#search > input").ok().flatten();
         field.map(Element::unchecked_into::<HtmlInputElement>).map(|field| {

@@ -71,15 +71,19 @@ pub fn toggle(context: &RunContext) {
 /// Moves forward or back through the lesson, for the two keys of a presentation remote.
 pub fn turn(context: &RunContext, is_forward: bool) {
     let dispatch = context.dispatch::<SlidesState>();
+    // A beat is the phase of a step: its clip, its takeaway, or the summary. It is stored with the number of intents so
+    // far, so that the next intent resets it.
     let show = |beat| dispatch.reduce_mut(|state| state.beat = (beat, context.read().counts.intents));
     let page = context.read();
     let beat = dispatch.get().beat(&page);
+    // In the ready-made class, turning past either end of a lesson opens the neighbouring part.
     let part = class_part(&page);
     let is_first_step = page.playback.step_number() == 0;
     let next = match is_forward {
         true => beat.forward(&page.playback),
         false => beat.back(&page.playback),
     };
+    // The moves below change the page, so its borrow must end.
     drop(page);
     match next {
         Move::Do(Intent::PreviousStep) if is_first_step && let Some(part) = part => {

@@ -40,7 +40,8 @@ pub(super) fn caption(playback: &Playback, symptoms: &Symptoms, on: &Callback<Ms
         let play = on.reform(|_| Msg::Intent(Intent::PlayClip));
         return button("strong play-clip", "play-clip").on(play).text(label.to_owned());
     }
-    status_line(&StatusLine::for_slide(playback, symptoms), true)
+    let has_time = true;
+    status_line(&StatusLine::for_slide(playback, symptoms), has_time)
 }
 
 /// Renders the slide's metric. A click switches to the next metric, unless the step has fixed it.
@@ -63,6 +64,8 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
     let glossary = &scenario.glossary;
     let paragraph = |text: &Text| html! { <p>{ text::prose(text, glossary) }</p> };
     let verdict = step.ask.as_ref().and_then(|ask| playback.guess()?.verdict(ask));
+    // With the reply, a verdict also says why the guess is right or wrong.
+    let has_reply = true;
     let (class, content) = match (open_question(playback), beat, verdict) {
         (Some(ask), ..) => {
             let on_answer = on.reform(|given| Msg::Intent(Intent::Answer(given)));
@@ -72,13 +75,14 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
             "slide-summary",
             html! { <><h2>{ "Remember" }</h2>{ for scenario.remember.iter().map(paragraph) }</> },
         ),
+        // If the answers are actions, show the verdict on the last attempt, and the row of attempts.
         _ if playback.action_question().is_some() && !playback.awaits_verdict() => {
             let row = attempts::row(playback, &on.reform(Msg::Intent));
             ("slide-point", html! { <>{ attempts::verdict(playback) }{ row }</> })
         }
         (_, Beat::Point, Some(verdict)) => (
             "slide-point",
-            crate::lesson::verdict::view(&verdict, true, Some("status"), glossary),
+            crate::lesson::verdict::view(&verdict, has_reply, Some("status"), glossary),
         ),
         (_, Beat::Point, None) if !playback.is_playing() => {
             let point = step.say.as_ref().or(step.paragraphs.first());
@@ -99,6 +103,7 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             .icon(icon)
     };
     let position = if playback.is_lesson() && playback.step().is_some() {
+        // A step has no title while that would give its answer away.
         let title = match playback.control_use() {
             Some(_) => "Your turn",
             None => playback.title_of(playback.step_number()).unwrap_or("Your guess"),
@@ -118,6 +123,7 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
                 { key("step", "Next event", Msg::Intent(Intent::StepEvent), Icon::Step) }
             }
             <p data-testid="slide-place">{ position }</p>
+            // The predicted result of the user's last change is still in the future.
             if playback.ahead().is_some() {
                 { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook)))
                     .text("Go to the result") }

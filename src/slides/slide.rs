@@ -30,7 +30,8 @@ pub fn Slide() -> Html {
     let contrast = context.contrast();
     let playback = &page.playback;
     let on = context.callback(update);
-    let chosen = |run: &Run| {
+    // The metric that the viewer has chosen. A click turns to the next one, unless the step has fixed it (`true`).
+    let chosen_metric = |run: &Run| {
         let (name, value) = number::chosen(run, state.turns);
         parts::number((&name, value), false, &on)
     };
@@ -42,7 +43,7 @@ pub fn Slide() -> Html {
             Some(contrast) => html! {
                 <>
                     <div class="slide-side"><h2>{ contrast.titles.or_left(side) }</h2><SideStatus {side} /></div>
-                    { chosen(run) }
+                    { chosen_metric(run) }
                 </>
             },
             None => html! {
@@ -51,7 +52,7 @@ pub fn Slide() -> Html {
                     if let Some(metric) = playback.metric() {
                         { parts::number(metric, true, &on) }
                     } else if lag_matters {
-                        { chosen(run) }
+                        { chosen_metric(run) }
                     }
                 </>
             },
@@ -79,6 +80,8 @@ pub fn Slide() -> Html {
     }
 }
 
+/// Renders the buttons for full screen and for leaving the slides. An embedded run gets a link to the whole app
+/// instead.
 fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
     if !page.layout.is_embedded {
         let full_screen = button("ghost full-screen", "").on(on.reform(|_| Msg::FullScreen));
@@ -86,6 +89,7 @@ fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
         return html! { <>if has_full_screen() { { full_screen.text("Full screen (F)") } }{ leave.text("Leave (P)") }</> };
     }
     // Link to the same moment of the run, without `?embed`.
+    // Until the viewer changes something, the address still describes the run.
     let moved = if page.is_touched {
         page.link().to_fragment().ok()
     } else {

@@ -39,6 +39,8 @@ pub fn SlideWindow() -> Html {
     html! { <div class="halo" hidden={pointer.is_none()} {style}></div> }
 }
 
+/// Registers the window's listeners. `pointer` gets the position of the halo, which hides when the pointer leaves the
+/// window or a key is pressed.
 fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) -> [EventListener; 7] {
     let options = |phase| EventListenerOptions { phase, passive: false };
     let capture = |name, handle: Box<dyn FnMut(&Event)>| {
@@ -65,11 +67,13 @@ fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) ->
     };
     [
         capture("resize", Box::new(|_| fit())),
+        // A click in the picture does nothing, so that a presenter can point at things.
         capture("mousedown", Box::new(only_point)),
         capture("click", Box::new(only_point)),
         capture("pointermove", Box::new(on_move)),
         capture("pointerout", Box::new(on_out)),
         capture("keydown", Box::new(move |_| typed.set(None))),
+        // Shortcuts run while the event bubbles, so that a field or a menu can take the key first.
         EventListener::new_with_options(&window(), "keydown", options(EventListenerPhase::Bubble), on_key),
     ]
 }
@@ -98,6 +102,7 @@ fn only_point(event: &Event) {
     }
 }
 
+/// Returns the message for a keyboard shortcut of the slides, unless a field, a dialog or a menu takes the key.
 fn key_of(context: &RunContext, event: &KeyboardEvent) -> Option<Msg> {
     let layout = &context.read().layout;
     let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat());
@@ -106,6 +111,7 @@ fn key_of(context: &RunContext, event: &KeyboardEvent) -> Option<Msg> {
         return None;
     }
     match event.key().to_lowercase().as_str() {
+        // This shows the slide's next metric. It is the only shortcut that works in an embedded page.
         "n" => Some(Msg::NextNumber),
         _ if layout.is_embedded => None,
         // The start button of a remote control sends F5.

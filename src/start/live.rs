@@ -24,6 +24,7 @@ pub(super) fn Live() -> Html {
     let has_begun = use_mut_ref(|| false);
     *has_begun.borrow_mut() |= !playback.is_seeking();
     let size = if *has_begun.borrow() { size } else { None };
+    // `data-live` lets the styles replace the still picture.
     use_effect_with(size.is_some(), |is_live| {
         if let Some(host) = gloo::utils::document().get_element_by_id("live") {
             let _ = host.toggle_attribute_with_force("data-live", *is_live);

@@ -16,6 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Url};
 use yew::prelude::*;
 
+/// Adds click handlers to the static page, and renders the app's parts into its placeholders.
 #[partitura_component::component]
 pub fn StartPage() -> Html {
     let context = use_run(Pace::Still);
@@ -31,18 +32,19 @@ pub fn StartPage() -> Html {
         );
         move || drop(listeners)
     });
+    // This counter changes when another run is opened, so the address is checked again on each visit.
     let visit = context.read().counts.subjects;
     use_effect_with(visit, move |_| {
         if address::is_calculator() {
             sizing::open_without_run(&context);
         }
     });
-    let inside = |id, part| document().get_element_by_id(id).map(|host| create_portal(part, host));
+    let portal = |id, part| document().get_element_by_id(id).map(|host| create_portal(part, host));
     html! {
         <>
-            { inside("search", html! { <StartSearch /> }) }
-            { inside("live", html! { <Live /> }) }
-            { inside("own-lessons", html! { <OwnLessons /> }) }
+            { portal("search", html! { <StartSearch /> }) }
+            { portal("live", html! { <Live /> }) }
+            { portal("own-lessons", html! { <OwnLessons /> }) }
         </>
     }
 }

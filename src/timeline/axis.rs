@@ -186,6 +186,7 @@ impl Axis {
     }
 }
 
+/// Renders the line above the axis: the tools, the last event, the legend of the curves, and the run's seed and digest.
 fn head(scene: &TimelineScene, is_playing: bool, tools: Html) -> Html {
     let curve = |class: &'static str, name: &'static str, value: String| {
         html! {
@@ -204,6 +205,7 @@ fn head(scene: &TimelineScene, is_playing: bool, tools: Html) -> Html {
             <p class="legend" aria-hidden={is_playing.then_some("true")}>
                 { curve("key area", "throughput ", grouped(scene.per_second) + "/s") }
                 if let Some(lag) = scene.lag { { curve("key line", "committed lag ", grouped(lag)) } }
+                // The dashed curves belong to the compared run on the right.
                 if scene.beside.is_some() {
                     <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
                 }
@@ -330,6 +332,7 @@ struct Pen<'a> {
 }
 
 impl Pen<'_> {
+    /// Draws the throughput curve and shades the area below it. The x of a point is a share of the width.
     fn area(&self, points: &[(f64, f64)]) {
         let Some(last) = points.last() else { return };
         let c = &self.context;

@@ -43,7 +43,9 @@ impl RunContext {
 impl PageState {
     /// Starts a comparison with the run of `plan`, or with a copy of this run if it is `None`.
     fn compare(&mut self, plan: Option<Plan>) {
+        // This invalidates what was kept for the single run, such as the first result of a trial.
         self.counts.versions += 1;
+        // The view *Keys* cannot show two runs.
         if !self.layout.view.is_of_the_run() {
             self.layout.view = self.layout.view.main_view();
         }

@@ -51,6 +51,7 @@ impl PageState {
 
     /// Lays out the page for a run that proves a practice answer. A link to a step plays it without asking for a guess.
     /// A link to a point in time shows the metrics, and hides the lesson's text, which is about another moment.
+    /// `names_view` is whether the link chooses a view. Then, or in a comparison, the panel stays folded.
     fn show_proof(&mut self, is_moment: bool, names_view: bool) {
         if is_moment {
             self.layout.is_text_folded = true;
@@ -62,6 +63,7 @@ impl PageState {
         } else {
             self.playback.execute(Intent::Answer(GivenAnswer::Pass));
             self.playback.execute(Intent::PlayClip);
+            // These were not the user's changes, so they cannot be undone.
             self.playback.forget_versions();
             self.follow_step();
             self.follow_to_view();
@@ -77,12 +79,15 @@ impl PageState {
         self.follow_key();
         let pointed = self.pointed();
         let layout = &mut self.layout;
+        // `page` means that the step points at the tab *Read*.
         if pointed.page {
             let key = pointed.targets.iter().find_map(|target| match target {
                 Target::Key(key) => Some(*key),
                 _ => None,
             });
+            // Only the first subjects have their own list of records.
             let key = key.filter(|key| key.index() < ProcessedRecords::SUBJECTS);
+            // The counter makes a repeated request for the same key count as a new one.
             let (_, requests) = layout.read_key;
             layout.tab = PanelTab::Read;
             layout.read_key = (key, requests + 1);
@@ -96,6 +101,7 @@ impl PageState {
     /// Fills the key field if the open step has a control for a key. Otherwise clears the key that the previous step
     /// has set.
     fn follow_key(&mut self) {
+        // While the step waits for an answer, its key is not filled in.
         let step = if self.playback.is_asking() {
             None
         } else {

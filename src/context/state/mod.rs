@@ -63,6 +63,7 @@ impl PageState {
         };
 
         self.is_touched = true;
+        // These intents can come many times a second.
         self.is_dragged = matches!(
             intent,
             Intent::Control(_) | Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack | Intent::StepEvent
@@ -101,6 +102,7 @@ impl PageState {
             IntentOutcome::Refused(text) if !is_setting => self.say(text),
             IntentOutcome::Done | IntentOutcome::Refused(_) => {}
         }
+        // With reduced motion, skip the clip that leads to the solution.
         if is_answer && self.playback.awaits_verdict() && !self.layout.is_at_start && prefers_reduced_motion() {
             self.playback.execute(Intent::FinishClip);
         }
@@ -114,6 +116,7 @@ impl PageState {
 
         // The layout follows what the intent has changed.
         if topic(&self.playback) != topic_before {
+            // Clear the selections that refer to partitions and keys of the previous topic.
             self.change_subject();
             self.layout.record = None;
         }
@@ -123,6 +126,7 @@ impl PageState {
         }
         if step(&self.playback) != step_before {
             self.layout.record = None;
+            // Open the tab and the view that the new step is about.
             self.follow_step();
             self.follow_to_view();
         }

@@ -25,7 +25,8 @@ impl PageState {
         let opened = if is_at_start {
             OpenedLink::default()
         } else {
-            address::open(true)
+            let is_first = true;
+            address::open(is_first)
         };
         let is_embedded = address::is_embedded();
         let mut page = Self {
@@ -128,11 +129,14 @@ impl PageState {
         if self.closes_panel() {
             self.layout.is_panel_folded = is_narrower(TWO_PANELS_PX);
         }
+        // The new playback continues the run counter, so that the views notice the change.
         self.playback = playback.after(&self.playback);
         self.origin = origin;
         self.layout.real_records.clear();
+        // Check whether the page still shows the run that proves a practice answer.
         self.proof.follow_address();
         self.counts.intents += 1;
+        // Clear the selections that refer to the old run's partitions and keys.
         self.change_subject();
         self.layout.menu = None;
         self.layout.side = Side::default();
@@ -158,6 +162,7 @@ impl PageState {
 
     /// Applies the part of a link that is about the page: its view, its selections and its mode.
     fn go_to(&mut self, link_state: LinkedPage) {
+        // The view that the lesson would open: for the point in time that the link names, or else for its step.
         let led_view = match link_state.is_moment {
             true => self.playback.moment_view(),
             false => self.playback.step_view(),
@@ -174,6 +179,8 @@ impl PageState {
             layout.key = Some((link_state.key, link_state.encoding));
         }
 
+        // Choose between the lesson, the workbench with all tools, and the plain stage. The ready-made class also turns
+        // presentation mode on.
         self.choose_mode(link_state.is_moment, link_state.view_id.is_some());
         self.choose_stage();
         self.follow_class();

@@ -31,10 +31,12 @@ impl PageState {
             Destination::PartitionLog(index) => self.open_replica(index, self.first_broker(index)),
             Destination::ReplicaLog(index, broker) => self.open_replica(index, Some(broker)),
         }
+        // The view is now the user's choice, and no longer one that a lesson step has opened.
         if !self.playback.is_lesson() {
             self.layout.is_view_led = false;
         }
         self.layout.view = view;
+        // The address bar is updated only once the user has changed something.
         self.is_touched = true;
     }
 

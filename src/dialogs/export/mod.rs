@@ -46,6 +46,7 @@ pub fn start(context: &RunContext, format: ExportFormat) {
     let state = context.dispatch::<ExportState>();
     let (abort, registration) = AbortHandle::new_pair();
     state.reduce_mut(|state| {
+        // Cancel any export that is still running.
         state.end();
         state.abort = Some(abort);
     });
@@ -57,6 +58,7 @@ pub fn start(context: &RunContext, format: ExportFormat) {
     });
 }
 
+/// Has a worker produce the file of each run piece by piece, updates the progress, and saves the file.
 async fn write_files(context: &RunContext, format: ExportFormat) -> Result<(), String> {
     let state = context.dispatch::<ExportState>();
     let lesson_file = context.lesson_file().await?;

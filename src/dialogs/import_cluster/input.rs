@@ -62,6 +62,7 @@ pub fn PasteBox(PasteBoxProps { on_paste, is_empty }: &PasteBoxProps) -> Html {
             let chooser = event.target_unchecked_into::<HtmlInputElement>();
             let files = chooser.files().map(|files| FileList::from(files).to_vec());
             read_files(files.unwrap_or_default(), on_paste.clone());
+            // Otherwise choosing the same file again would fire no event.
             chooser.set_value("");
         }
     };

@@ -84,6 +84,7 @@ pub fn ImportDialog() -> Html {
     }
 
     let on_close = dispatch.reduce_mut_callback(|state| state.is_open = false);
+    // Leaving the dialog for a run closes it. If it was opened on the start page, it reopens on the return there.
     let on_leave = dispatch.reduce_mut_callback(move |state| {
         state.is_open = false;
         state.opens_at_start = is_at_start;

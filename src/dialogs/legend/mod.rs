@@ -64,6 +64,7 @@ pub fn Legend() -> Html {
         let [width, height] = [SAMPLE.w, SAMPLE.h].map(px);
         let sample = html! {
             <svg class="drawing-picture" {width} {height} aria-hidden="true">
+                // Without a theme, the colours are the page's CSS variables.
                 { Html::from_html_unchecked(svg_elements(&shapes, None).into()) }
             </svg>
         };

@@ -29,6 +29,7 @@ struct ShareState {
 
 /// Opens the dialog for the run on the page. With `from_start`, the link opens the start of its lesson.
 pub fn open(context: &RunContext, from_start: bool) {
+    // A run with real clients cannot be replayed from a link. The call tells the user so.
     if context.change(PageState::refuses_replay) {
         return;
     }
@@ -44,6 +45,7 @@ pub fn open(context: &RunContext, from_start: bool) {
             state.forms.len() - 1
         });
         state.forms[index].1.from_start |= from_start;
+        // The counter rises when another run is opened, which closes the dialog.
         state.open = Some((index, context.read().counts.subjects));
     });
 }
@@ -74,6 +76,7 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
     let status = use_state(String::new);
     let field = use_node_ref();
     let actions = use_node_ref();
+    // Focuses the button *Copy link* when the dialog opens.
     use_effect_with(actions.clone(), |actions| {
         let copy = actions.cast::<HtmlElement>().and_then(|row| row.first_element_child());
         let _ = copy.map(|copy| copy.unchecked_into::<HtmlElement>().focus());

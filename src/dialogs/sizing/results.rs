@@ -61,6 +61,7 @@ fn bars(size: &ClusterSize) -> Html {
             </li>
         }
     };
+    // The CSS divides each bar into a cell for each broker, unless there are too many.
     let class = classes!("sizing-bars", (size.brokers <= MAX_CELLS).then_some("has-cells"));
     html! {
         <figure {class} style={format!("--brokers: {}", size.brokers)}>

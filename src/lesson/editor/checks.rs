@@ -53,8 +53,10 @@ impl EditorHandle {
         }
     }
 
-    /// Calls `then` if the lesson has no mistakes, and lists them otherwise.
+    /// Calls `then` if the lesson has no mistakes, and lists them otherwise. `offers_saving` adds a button to that
+    /// list, which saves the lesson unfinished.
     fn after_check(&self, offers_saving: bool, then: fn(&Self)) {
+        // End the step that is being recorded, if any. The new number supersedes checks that are still running.
         self.end_step();
         self.update(|state| state.checks += 1);
         let editor = self.clone();

@@ -25,6 +25,7 @@ impl Fields<'_> {
                 </>
             },
         };
+        // A collapsible section: its id, its title, and the note beside the title.
         self.part(
             &format!("control.{step}"),
             "Control",
@@ -36,6 +37,7 @@ impl Fields<'_> {
     /// Renders the fields of a control. `kind` is its key in the file: `slider`, `choice`, `button` or `key`.
     fn control_fields(&self, control: &FieldPath, kind: &str) -> Html {
         let kind_path = control.key(kind);
+        // A button has its label as its value: `button = "Redrive"`. The other kinds have it in `name`.
         let label = if kind == "button" {
             kind_path.clone()
         } else {
@@ -65,6 +67,7 @@ impl Fields<'_> {
     /// Renders the fields for a control's values: the bounds and step of a range, or each value of a list plus an empty
     /// field to add one.
     fn value_fields(&self, values: &FieldPath) -> Html {
+        // In the file, a range is a TOML table, and a list is an array.
         if self.draft.is_table(values) {
             let ends = [("From", "from"), ("To", "to"), ("In steps of", "by")];
             return ends
@@ -75,6 +78,7 @@ impl Fields<'_> {
         let field = |index: usize| {
             let label = format!("Value {}", index + 1);
             let value = values.index(index);
+            // An entry that is a table has its label in `words`, and only that can be edited here.
             if self.draft.is_table(&value) {
                 self.line(&label, &value.key("words"))
             } else {

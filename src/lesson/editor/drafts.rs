@@ -29,14 +29,15 @@ pub(super) fn DraftsForm() -> Html {
     let editor = EditorHandle::new(&use_run(Pace::Still));
     let state = use_store_value::<EditorState>();
     let field = use_node_ref();
-    // The list is memoized, because reading all drafts on every keystroke is too slow.
+    // The list is memoized, because reading all drafts on every keystroke is too slow. It is read again when another
+    // draft opens, or when the entry of the open draft changes while this section is unfolded.
     let key = state.open.as_ref().map(|open| open.key().to_owned());
-    let visible = if state.unfolded.contains(PART) {
+    let visible_entry = if state.unfolded.contains(PART) {
         state.open.as_ref().map(option)
     } else {
         None
     };
-    let options = use_memo((key.clone(), visible), |_| {
+    let options = use_memo((key.clone(), visible_entry), |_| {
         state.drafts.all().iter().map(option).collect::<Vec<_>>()
     });
     let Some(open) = &state.open else {

@@ -16,12 +16,14 @@ impl EditorHandle {
         };
         self.update(|state| state.focus = None);
         let opens_share = matches!(target, FocusTarget::Share);
+        // `.strong` is the main button. It gets the focus before the dialog opens, so that the dialog returns it there.
         let control = match target {
             FocusTarget::MainButton | FocusTarget::Share => find(&root, ".strong"),
             FocusTarget::Field(path) => nearest_field(&root, path).inspect(|field| unfold_only(&root, field)),
         };
         let _ = control.map(|control| control.unchecked_into::<HtmlElement>().focus());
         if opens_share {
+            // `true` makes the shared link open the lesson at its start.
             share::open(&self.context, true);
         }
     }

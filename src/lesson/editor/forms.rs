@@ -106,7 +106,8 @@ impl Fields<'_> {
             if title.is_empty() { "Without a title" } else { &title }
         );
         let form = self.part(&step.to_string(), &title, &seconds(start_us), content);
-        // Handles `pointerdown` as well as `focusin`, because not every browser focuses a clicked element.
+        // Using a step's form makes it the step being edited. This handles `pointerdown` as well as `focusin`, because
+        // not every browser focuses a clicked element.
         let picture = editor.on(move |editor| editor.picture_step(index));
         html! { <div class="editor-step" onfocusin={picture.reform(drop)} onpointerdown={picture.reform(drop)}>{ form }</div> }
     }

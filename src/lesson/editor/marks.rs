@@ -20,6 +20,7 @@ impl EditorHandle {
         self.context.change(PageState::pause);
         let clip = self.with_draft(|draft| draft.step_start(step)..=draft.step_end(step));
         let now_us = self.context.read().playback.run().now();
+        // While a step is being recorded, it extends to the current moment, so the run must not jump.
         if let Some(clip) = clip
             && !clip.contains(&now_us)
             && self.state().recorded.is_none()
@@ -69,11 +70,11 @@ impl Fields<'_> {
     }
 
     fn mark_form(&self, DraftHighlight { path, target, .. }: &DraftHighlight) -> Html {
-        let own = path.clone();
+        let edited = path.clone();
         let removed = path.clone();
         let on_input = self
             .editor
-            .on_edit(move |draft, label: String| draft.set_mark_label(&own, &label));
+            .on_edit(move |draft, label: String| draft.set_mark_label(&edited, &label));
         let remove = button("ghost square", "").label(format!("Remove the mark of {target}"));
         let remove = remove.on(self
             .editor
@@ -96,6 +97,7 @@ struct PartChooserProps {
 /// Lets the author choose a part of the picture to highlight: by clicking it, or from a list for keyboard users.
 #[partitura_component::component]
 fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
+    // Renders again while the run plays, so that the list follows the parts in the picture.
     use_run(Pace::Panel);
     let names = use_state_eq(BTreeSet::new);
     use_effect({
@@ -105,8 +107,8 @@ fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
     use_effect_with(editor.clone(), |editor| {
         // Listens in the capture phase, so that the clicked part does not handle the click itself.
         let editor = editor.clone();
-        let first = EventListenerOptions::run_in_capture_phase();
-        let clicks = EventListener::new_with_options(&document(), "click", first, move |event| {
+        let capture = EventListenerOptions::run_in_capture_phase();
+        let clicks = EventListener::new_with_options(&document(), "click", capture, move |event| {
             if let Some(name) = event.target().and_then(|area| name_of(area.dyn_ref()?)) {
                 event.stop_propagation();
                 editor.mark(&name);

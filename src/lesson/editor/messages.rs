@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 const REFUSED: &str = "The browser cannot keep this draft. Save it as a file before you leave.";
 
+/// Renders the editor's current message, below a warning if the browser has refused to store the draft.
 pub(super) fn view(editor: &EditorHandle, state: &EditorState) -> Html {
     let message = match &state.message {
         Message::None if state.recorded.is_some() => {
@@ -54,6 +55,7 @@ fn mistake_list(editor: &EditorHandle, mistakes: &[DraftMistake]) -> Html {
     };
     // Variants come only from files, and have no form.
     let remove_variants = editor.on(|editor| {
+        // The name goes into the message that offers to undo the removal.
         editor.remove("Each variant", |draft| draft.remove(&FieldPath::new("variant")));
     });
     html! {

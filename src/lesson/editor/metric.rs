@@ -32,6 +32,7 @@ fn part_name(step: usize) -> String {
 pub(super) fn use_step_changes(editor: &EditorHandle, state: &EditorState) {
     let step = state.pictured_step();
     let path = FieldPath::step(step);
+    // The step's form is open if it is unfolded, and the author is neither previewing nor recording a step.
     let is_open = !state.is_preview && state.recorded.is_none() && state.unfolded.contains(&path.to_string());
     let draft = if is_open {
         state.open.as_ref().map(|open| &open.draft)
@@ -41,6 +42,7 @@ pub(super) fn use_step_changes(editor: &EditorHandle, state: &EditorState) {
     // Only the forms of a question and of a metric suggest metrics.
     let draft = draft.filter(|draft| draft.has(&path.key("ask")) || state.unfolded.contains(&part_name(step)));
     let editor = editor.clone();
+    // This file has only the run and the clip of the step, so editing a text does not play the step again.
     use_effect_with(draft.map(|draft| draft.file_of_clip(step)), move |file| {
         let changes = if file.is_some() {
             StepChanges::Playing
@@ -106,12 +108,13 @@ impl Fields<'_> {
             let add = self.editor.callback(move |editor, metric: String| {
                 editor.on_add(move |draft| draft.add_metric(step, &metric)).emit(());
             });
-            let other = button("quiet", "").on(add.reform(|_| "lag".to_owned()));
+            // This button adds the lag, which the author can then replace with any other metric.
+            let add_other = button("quiet", "").on(add.reform(|_| "lag".to_owned()));
             html! {
                 <>
                     { note("One number stands above the picture, and changes while the step plays.") }
                     { self.changes_in(step).view("", &add) }
-                    <div class="stack-row">{ other.text("Another number") }</div>
+                    <div class="stack-row">{ add_other.text("Another number") }</div>
                 </>
             }
         };

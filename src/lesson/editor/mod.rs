@@ -44,6 +44,7 @@ pub fn use_editor() {
         let editor = EditorHandle::new(context);
         let options = EventListenerOptions::enable_prevent_default();
         let warn = EventListener::new_with_options(&gloo::utils::window(), "beforeunload", options, move |event| {
+            // If the browser's storage has refused a draft, closing the page would lose it.
             if editor.state().drafts.has_refused() {
                 event.prevent_default();
             }
@@ -55,6 +56,7 @@ pub fn use_editor() {
     use_effect_with(page.playback.mode().is_editor(), |is_editing| {
         storage::remember_editing(*is_editing);
     });
+    // The counter rises with every intent of the user, and any of them may have changed the run.
     use_effect_with(page.counts.intents, move |_| editor.follow_run());
 }
 

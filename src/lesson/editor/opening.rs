@@ -147,12 +147,13 @@ impl EditorHandle {
 
     /// Closes the editor. The page then shows the lesson with its steps, if it is finished.
     pub(super) fn close(&self) {
+        // Finish the step that is being recorded, if there is one.
         self.end_step();
         self.update(|state| {
             state.followed = None;
             state.focus = None;
         });
-        // A file with mistakes is not shown, and the run stays.
+        // Play the lesson from its first step. A file with mistakes is not shown, and the run stays.
         if let Some(file) = self.with_draft(Draft::file) {
             self.show(file, 0, None);
         }

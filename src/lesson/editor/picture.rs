@@ -25,6 +25,7 @@ pub(super) fn use_step_picture(state: &EditorState) {
     };
     let step = state.pictured_step();
     let marks = draft.map(|draft| draft.marks(step));
+    // Resolving the highlights parses a scenario, so it is done only when they change.
     let highlight = use_memo((marks, step, opened), |_| draft.map(|draft| draft.step_pointers(step)));
     let drafted = draft.map(|draft| DraftedStep {
         details: draft.step_details(step),
@@ -75,6 +76,7 @@ impl Fields<'_> {
                 .on_edit(move |draft, is_drawn| draft.set_detail(step, detail, is_drawn));
             html! { <div title={detail.meaning()}>{ checkbox(detail.name(), details.has(detail), &toggle) }</div> }
         };
+        // A step without a `draw` list of its own inherits the details of the step before.
         let list = FieldPath::step(step).key("draw");
         let has_own = self.draft.has(&list);
         let inherit = button("ghost", "").on(self.editor.on_edit(move |draft, _| draft.remove(&list)));

@@ -54,7 +54,9 @@ impl Fields<'_> {
         }
     }
 
+    /// Renders the choices of a question. Each is right if a metric of the run is within its bounds.
     fn choices_form(&self, step: usize) -> Html {
+        // If all choices observe the same metric, it is chosen once above them. In a hand-written file they may differ.
         let is_shared = self.draft.choices_count_the_same(step);
         let condition_form = |condition: FieldPath| {
             html! {
@@ -147,6 +149,7 @@ fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
         let counted = counted.clone();
         let result = result.setter();
         move |editor| {
+            // The worker plays a lesson with only this step, and a question whose answer is the value of the metric.
             let Some(file) = editor.with_draft(|draft| draft.file_asking_for(step, &counted)) else {
                 return;
             };
@@ -170,6 +173,7 @@ fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
         })
     };
     let on_since = on_field(|counted, since| counted.since = since);
+    // `since` is the number, from 1, of the step at which counting starts. If it is empty, the whole run counts.
     let on_since = on_since.reform(move |is_on| if is_on { (step + 1).to_string() } else { String::new() });
 
     let mut options: Vec<_> = Metric::all()
@@ -190,6 +194,7 @@ fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
     let on_choose = on_field(|counted, name| *counted = counted.with_metric(&name));
     html! {
         <div class="stack">
+            // Shortcuts to the metrics that change during the step.
             { props.changes.view(&counted.observe, &on_choose) }
             <SelectField
                 label={props.label}

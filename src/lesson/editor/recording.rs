@@ -25,10 +25,12 @@ fn recording(page: &PageState) -> StepRecording {
 impl EditorHandle {
     /// Plays a file from a step. A file without steps waits at `at_us`. Returns `false` if the file has mistakes.
     pub(super) fn show(&self, file: String, step: usize, at_us: Option<Micros>) -> bool {
+        // The file needs no name, because that appears only in error messages, which are dropped here.
         let Ok((run, origin)) = files::open("", Ok(file)) else {
             return false;
         };
         let mut playback = Playback::at(run, Some(step), at_us);
+        // Without a step to set the speed, the run plays in real time.
         if playback.step().is_none() {
             playback.execute(Intent::Speed(Speed::Permille(1_000)));
         }
@@ -37,6 +39,7 @@ impl EditorHandle {
             page.set_editing(true);
         });
         self.update(|state| state.is_marking = false);
+        // Closes the banner with earlier problems.
         self.context.report(None);
         self.context.write_address();
         true
@@ -82,6 +85,7 @@ impl EditorHandle {
         if !page.playback.mode().is_editor() {
             return;
         }
+        // `followed` is the plan as it was last recorded. It is `None` if the page does not play the draft's run.
         let Some(followed) = &state.followed else {
             return;
         };
@@ -120,12 +124,14 @@ impl EditorHandle {
         let now_us = moment.now_us;
         self.update(|state| {
             state.message = Message::None;
+            // This gives up a check that is still running, because only the latest one has an effect.
             state.checks += 1;
             state.recorded = state.edit(|draft| {
                 let step = draft.add_step(now_us);
                 draft.record_step(step, &moment);
                 step
             });
+            // The new step becomes the one being edited, and no click is awaited to add a highlight.
             state.pictured = state.recorded;
             state.is_marking = false;
         });

@@ -80,6 +80,7 @@ impl EditorState {
     pub(super) fn edit<R>(&mut self, change: impl FnOnce(&mut Draft) -> R) -> Option<R> {
         let open = self.open.as_mut()?;
         let result = change(&mut open.draft);
+        // The browser may refuse to store the draft.
         self.is_refused = !self.drafts.keep(open);
 
         // A list of mistakes gets shorter while the author works through it. Any other message ends with the edit.

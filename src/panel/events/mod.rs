@@ -71,7 +71,8 @@ pub(super) fn EventsPanel() -> Html {
     let (state, dispatch) = use_store::<EventsState>();
     let page = context.read();
     let explained = state.explained.clone();
-    if let Some((_, explanation)) = explained.filter(|(subject, _)| *subject == page.counts.subjects) {
+    // The counter rises when another run or topic is shown, which makes the explanation stale.
+    if let Some((_, explanation)) = explained.filter(|(valid_for, _)| *valid_for == page.counts.subjects) {
         let on_close = dispatch.reduce_mut_callback(|state| {
             state.explained = None;
             focus(&tabs::id(PanelTab::Events));

@@ -17,6 +17,7 @@ pub fn lag_table(drains: &[Drain]) -> Html {
         0,
         TableCell::heading(html! { <span class="visually-hidden">{ "Partition" }</span> }),
     );
+    // A `Drain` is the lag of a partition with the time until it is `gone`. The sum of all partitions is the last row.
     let rows: Vec<_> = rows(drains).iter().chain([&sum]).flat_map(lines).collect();
     html! {
         <details class="lag" data-testid="lag">

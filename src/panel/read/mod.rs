@@ -29,6 +29,8 @@ pub(super) fn ReadPanel() -> Html {
     let page = context.read();
     let run = page.panel_run();
     let shown = context.shown(page.layout.side);
+    // `about` is the key by which the records are filtered. The choice of the user holds until the lesson makes its
+    // next request for a key; the requests are numbered.
     let (_, lesson_request) = page.layout.read_key;
     let (about, _) = state
         .chosen
@@ -74,12 +76,12 @@ struct ReadPanelModel {
 
 /// Renders the last processed records.
 fn view(shown: &ReadPanelModel) -> Html {
-    let only = |lead: &str| html! { <div class="panel-body reading"><p class="panel-lead">{ lead }</p></div> };
+    let only_text = |lead: &str| html! { <div class="panel-body reading"><p class="panel-lead">{ lead }</p></div> };
     if shown.is_real_group {
-        return only("No broker knows what a real client has processed. Flow shows what it has fetched.");
+        return only_text("No broker knows what a real client has processed. Flow shows what it has fetched.");
     }
     if shown.has_only_share_groups {
-        return only("Only share groups read this topic. Flow shows what their members work on.");
+        return only_text("Only share groups read this topic. Flow shows what their members work on.");
     }
     html! {
         <div class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">
@@ -119,9 +121,11 @@ fn key_filter(shown: &ReadPanelModel) -> Html {
 }
 
 fn row(row: &ReadRow, shown: &ReadPanelModel) -> Html {
+    // If the list is filtered by one key, its rows need not repeat it.
     let with_subject = shown.about.is_none();
     let key = row.subject.clone();
     let on_where = shown.on_where.reform(move |_| key.clone());
+    // `row.after` is set for a record that was read after a later one about the same subject.
     html! {
         <li key={row.id} class={classes!("read-row", row.after.map(|_| "late"), row.written.then_some("written"))}>
             <button

@@ -47,7 +47,9 @@ pub(super) fn ResultPanel() -> Html {
     let page = context.read();
     let run = page.panel_run();
     let palette = context.shown(page.layout.side).palette.clone();
+    // The first result and the trial that is compared with it, if one is playing.
     let kept = state.tried(&page);
+    // A bottleneck is pointed out only outside lessons, and only if the scenario does not cause lag on purpose.
     let is_own_design = !page.playback.is_lesson() && !page.playback.intended().has(IntendedSymptom::Lag);
     let bottleneck = if is_own_design { run.bottleneck() } else { None };
     let is_shown = |found: &Bottleneck| (found.topic, found.group) == (run.focus().topic, run.focus().group);
@@ -73,6 +75,7 @@ pub(super) fn ResultPanel() -> Html {
         is_real_group: run.focus().is_real_group(),
         has_only_share_groups: run.focus().has_only_share_groups(),
         has_regions: run.focus().mirrored().is_some(),
+        // A run that follows a real server cannot be played again.
         trials: if run.is_live() {
             Rc::default()
         } else {
@@ -102,6 +105,7 @@ pub(super) fn try_with(context: &RunContext, trial: Trial) {
     }
     let dispatch = context.dispatch::<ResultState>();
     context.change(|page| {
+        // A further trial starts from the first result again, and not from the previous trial.
         let kept = dispatch.get().tried(page).map(|(kept, _)| kept);
         let kept = kept.unwrap_or_else(|| Rc::new(KeptResult::from_run(page.playback.run())));
         let plan = match trial.plan(&kept.plan) {
@@ -110,6 +114,7 @@ pub(super) fn try_with(context: &RunContext, trial: Trial) {
         };
         let before = page.playback.run_number();
         page.execute(Intent::Play(Box::new(plan), trial.title.clone()));
+        // The run number changes only if the plan was accepted.
         if page.playback.run_number() != before {
             dispatch.reduce_mut(|state| state.tried = Some((page.counts.versions, kept, trial)));
         }
@@ -162,6 +167,8 @@ struct ResultPanelModel {
 fn view(props: &ResultPanelModel) -> Html {
     let lines = || LINES.iter().zip(props.metrics);
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
+    // A line whose value is 0 in both runs is left out, unless it is always shown. No broker knows what real clients
+    // have processed, so that exception does not hold for lines about their application.
     let rows: Vec<_> = lines()
         .enumerate()
         .filter(|(_, (line, _))| !(props.has_only_share_groups && line.is_about_group()))
@@ -193,6 +200,7 @@ fn view(props: &ResultPanelModel) -> Html {
     }
 }
 
+/// Renders the head of the table. During a trial, it has a column for the first result and one for the trial.
 fn head(props: &ResultPanelModel) -> Vec<TableCell> {
     let Some((kept, trial)) = &props.kept else {
         return headings(["Records", "so far"]);
@@ -201,12 +209,12 @@ fn head(props: &ResultPanelModel) -> Vec<TableCell> {
         .title("Close the first result")
         .label("Close the first result")
         .on(props.on_close.reform(|_| ()));
-    let run =
+    let run_heading =
         |name: &str, at_us| TableCell::heading(html! { <>{ name }<small class="mono">{ clock_ms(at_us) }</small></> });
     vec![
         TableCell::heading(close.icon(Icon::Close)),
-        run(&trial.before, kept.at_us),
-        run(&trial.title, props.now_us),
+        run_heading(&trial.before, kept.at_us),
+        run_heading(&trial.title, props.now_us),
         TableCell::heading("±").label("Difference"),
     ]
 }
@@ -297,7 +305,7 @@ struct TrialProps {
 #[partitura_component::component]
 fn Trials(props: &TrialProps) -> Html {
     let chosen = use_state(|| (0, props.trials.clone()));
-    // A new list of trials resets the choice to the first one.
+    // The state is the chosen index and the list that it refers to. A new list resets the choice to the first trial.
     let chosen_index = if chosen.1 == props.trials { chosen.0 } else { 0 };
     let Some(trial) = props.trials.get(chosen_index).cloned() else {
         return Html::default();

@@ -8,6 +8,7 @@ use partitura_scene::panel::lesson_settings::LessonSettings;
 use partitura_scene::panel::result::Trial;
 use yew::prelude::*;
 
+/// Renders the section. `row` renders one setting. A setting of another topic or group gets a button that shows it.
 pub(super) fn section(
     lesson: &LessonSettings,
     row: &dyn Fn(&'static Setting) -> Html,

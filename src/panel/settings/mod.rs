@@ -80,11 +80,13 @@ pub(super) fn SettingsPanel() -> Html {
     });
     let page = context.read();
     let run = page.run(page.playback.on().shown());
+    // Reading all values is slow, so it is done only when a counter or `version` says that they may have changed.
     let version = Values::version(run, page.playback.is_playing());
     let current = use_memo((page.counts, page.playback.run_number(), version), |_| {
         Values::from_run(run, page.playback.is_comparing())
     });
-    // With the same values and the same callback, the long list is not drawn again.
+    // Keep the old `Rc` while the values are equal. With the same values and the same callback, the long list is not
+    // drawn again.
     let values = (*use_memo(current, Rc::clone)).clone();
     let lesson = use_memo((page.counts.intents, values.clone()), |_| LessonSettings::from_run(run));
     let notes = use_memo((page.counts.intents, values.clone()), |_| notes(run));
@@ -161,6 +163,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             }
         });
     }
+    // Likewise, scroll to the setting that the lesson's step points at.
     use_effect_with((props.pointed.clone(), *shows_all), {
         let shows_all = shows_all.clone();
         move |(pointed, shown)| {
@@ -188,7 +191,8 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             />
         }
     };
-    // The setting for own keys has several lines of text, which an ordinary row cannot show.
+    // In the design for a challenge, a setting that the challenge gives is only text. The setting for own keys has
+    // several lines of text, which an ordinary row cannot show.
     let any_row = |setting: &'static Setting| {
         if props.values.is_design && !Challenge::lets_choose(setting) {
             given(setting, &props.values)
@@ -290,13 +294,16 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
     match below {
         Below::Nothing => Html::default(),
         Below::OwnKeys => {
-            let is_above = |setting| props.lesson.shown.contains(&setting);
-            let has_weights = now(Setting::KEYS) == "weights" && !is_above(Setting::OWN_WEIGHTS);
+            // The lesson's own section, further up, shows these settings already.
+            let is_listed_by_lesson = |setting| props.lesson.shown.contains(&setting);
+            let has_weights = now(Setting::KEYS) == "weights" && !is_listed_by_lesson(Setting::OWN_WEIGHTS);
             let weights = has_weights.then_some(Setting::OWN_WEIGHTS);
+            // In a comparison, `sides` shows both values of a setting that differs, and `on_alike` gives one of them to
+            // both runs.
             let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
             html! {
                 <>
-                    if !is_above(Setting::OWN_KEYS) { { own_keys(props) } }
+                    if !is_listed_by_lesson(Setting::OWN_KEYS) { { own_keys(props) } }
                     { for weights.map(row) }
                     { sides(difference(props, Setting::OWN_KEYS.name), &on_alike) }
                 </>
@@ -374,6 +381,8 @@ fn change_summary(props: &SettingsListProps) -> Html {
     }
 }
 
+/// Renders the row of the seed. In a comparison of two seeds, it also shows both, with buttons to use one for both
+/// runs.
 fn seed(props: &SettingsListProps) -> Html {
     let values = &props.values;
     let problem = props.problems.get(SEED).cloned();

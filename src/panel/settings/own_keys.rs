@@ -59,6 +59,7 @@ impl Component for OwnKeys {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
+        // The setting separates its keys with commas, or ends each with a newline if a key contains a comma.
         let in_use = if props.keys.ends_with('\n') {
             props.keys.clone()
         } else {
@@ -68,6 +69,7 @@ impl Component for OwnKeys {
         let (count, problem) = match count(shown) {
             Ok(count) => (
                 counted(count as u64, "key"),
+                // The reason for the last rejection is shown only while there is a draft.
                 self.draft.as_ref().and(props.problem.clone()),
             ),
             Err(problem) => (String::new(), Some(problem)),

@@ -99,10 +99,12 @@ impl Component for SettingRow {
                 self.draft = Some(text);
                 self.is_committed = false;
             }
+            // The value is the current one, perhaps spelled differently, so there is nothing to set.
             SettingRowMsg::Commit(text) if props.setting.canonical(&text).is_ok_and(|text| text == props.value) => {
                 self.draft = None;
             }
             SettingRowMsg::Commit(text) => {
+                // The draft stays until the new value arrives in the props. A rejected one stays in the field.
                 self.draft = Some(text.clone());
                 self.is_committed = true;
                 if props.setting.canonical(&text).is_ok() {
@@ -120,6 +122,7 @@ impl Component for SettingRow {
         let problem = match setting.canonical(shown) {
             Err(_) if shown.trim().is_empty() => Some(nothing_typed(setting)),
             Err(error) => Some(error.to_string()),
+            // The text is valid by itself, but the run may have rejected it. That matters only while it is shown.
             Ok(_) => self.draft.as_ref().and(props.problem.clone()),
         };
         let changed = if props.value == props.original { "" } else { "changed" };
@@ -130,6 +133,7 @@ impl Component for SettingRow {
             <div {class}>
                 { self.control(ctx, &id, shown, problem.is_some()) }
                 { facts(props) }
+                // If two runs are compared and their values differ, this shows both.
                 { sides(props.differs.as_ref(), &props.on_alike) }
                 if let Some(problem) = problem {
                     <p class="field-problem" id={format!("{id}-problem")} role="alert">{ problem }</p>
@@ -179,6 +183,7 @@ impl SettingRow {
             SettingKind::Millis { min_us, max_us, .. } => html! {
                 <>
                     { line(self.number(ctx, id, shown, wrong)) }
+                    // The slider moves in whole milliseconds, so it ignores the decimals of the value.
                     { self.slider(ctx, whole_millis(min_us, max_us), whole(shown), |n| n.to_string()) }
                 </>
             },
@@ -205,6 +210,7 @@ impl SettingRow {
         (shown, wrong): (&str, bool),
         line: &dyn Fn(Html) -> Html,
     ) -> Html {
+        // A form is a pair of an example value and its label. Parameters follow a colon or a comma.
         let chosen_index = index_of(shown, forms);
         let has_parameters = forms[chosen_index].0.contains([':', ',']);
         let on_change = ctx.link().callback(move |event: Event| {
@@ -237,6 +243,7 @@ impl SettingRow {
         }
     }
 
+    /// Renders a text field, for a number or any other typed value. `wrong` marks it as invalid.
     fn number(&self, ctx: &Context<Self>, id: &str, shown: &str, wrong: bool) -> Html {
         let link = ctx.link();
         let setting = ctx.props().setting;
@@ -256,6 +263,7 @@ impl SettingRow {
                 data-testid={id.to_owned()}
                 aria-label={setting.label()}
                 aria-invalid={wrong.then_some("true")}
+                // The message of the row has the id `<row id>-problem`, and the field of a form `<row id>-text`.
                 aria-describedby={wrong.then(|| format!("{}-problem", id.trim_end_matches("-text")))}
                 value={shown.to_owned()}
                 oninput={link.callback(|event: InputEvent| SettingRowMsg::Draft(text_of(&event)))}
@@ -289,7 +297,9 @@ impl SettingRow {
         }
     }
 
+    /// Renders the options as buttons side by side, or as a drop-down list if they are too long for that.
     fn choice(&self, ctx: &Context<Self>, id: &str, options: &'static [&'static str], shown: &str) -> Html {
+        // Each option counts three extra letters for the gap beside it.
         let letters: usize = options.iter().map(|word| word.len() + 3).sum();
         if letters > MAX_LETTERS_SIDE_BY_SIDE {
             return self.list(ctx, id, options, shown);
@@ -326,6 +336,8 @@ impl SettingRow {
         }
     }
 
+    /// Renders a drop-down list of key distributions. One hot key, written `hot:<percent>`, also gets a slider. `line`
+    /// puts the list beside the name of the setting.
     fn distribution(&self, ctx: &Context<Self>, id: &str, shown: &str, line: &dyn Fn(Html) -> Html) -> Html {
         const OPTIONS: [(&str, &str); 7] = [
             ("uniform", "all equal"),

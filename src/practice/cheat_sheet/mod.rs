@@ -27,11 +27,11 @@ pub struct CheatSheetProps {
 #[partitura_component::component]
 pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) -> Html {
     let is_all_open = use_state(|| false);
-    let first = use_first_focus(());
+    let first_focus = use_first_focus(());
     let subjects = use_links_in_print();
     let page = &home();
     let sheet = CheatSheet::new(bank);
-    let marked = |question: &InterviewQuestion| (line.as_ref() == Some(&question.id)).then_some(&first);
+    let marked = |question: &InterviewQuestion| (line.as_ref() == Some(&question.id)).then_some(&first_focus);
     let lines = |section: &SheetSection| {
         let lines = section
             .questions
@@ -39,6 +39,7 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
             .map(|question| sheet_line(question, marked(question)));
         html! { <ul>{ for lines }</ul> }
     };
+    // The key recreates each `details` on *Open all* and *Close all*, because the user may have toggled it meanwhile.
     let folded = |section: &SheetSection| {
         let has_line = section.questions.iter().any(|question| marked(question).is_some());
         html! {
@@ -55,7 +56,7 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
     html! {
         <main class="cheat-sheet">
             { notice.clone() }
-            <h1 ref={if line.is_none() { first.clone() } else { NodeRef::default() }} tabindex="-1">
+            <h1 ref={if line.is_none() { first_focus.clone() } else { NodeRef::default() }} tabindex="-1">
                 { "Kafka cheat sheet" }
             </h1>
             <p class="practice-lead">

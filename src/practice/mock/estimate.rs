@@ -19,6 +19,7 @@ pub(super) struct EstimateCardProps {
 pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardProps) -> Html {
     let context = use_run(Pace::Still);
     let typed = use_state(String::new);
+    // Stores the first answer in the interview. An empty one means "I do not know".
     let give = changing(&context, |interview, answer: String| {
         _ = interview.estimate.get_or_insert(answer);
     });

@@ -50,6 +50,7 @@ pub(super) fn AfterDesign(
     let context = use_run(Pace::Still);
     let loading = context.clone();
     let design = MockSubmission::new(interview);
+    // The runs are always needed (`true`), so they start as soon as this is mounted.
     match (
         use_loaded(true, move || runs_of(loading.clone(), design.clone())),
         interview.stage,
@@ -94,6 +95,7 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
         let commit = changing(context, move |interview, event: MouseEvent| {
             // The second half of a double click on Next must not count as an answer.
             if event.detail() <= 1 {
+                // Append the choice. Unlike `push`, this adds nothing if the question is already answered.
                 interview.choices.resize(index + 1, choice);
             }
         });

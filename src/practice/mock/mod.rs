@@ -47,6 +47,8 @@ pub struct MockPageProps {
     pub shared: Option<String>,
 }
 
+/// Renders the current stage of the interview that this browser has stored. With `shared`, a packed interview from a
+/// link, renders that one's report instead.
 #[partitura_component::component]
 pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
     let context = use_run(Pace::Still);

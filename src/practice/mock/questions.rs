@@ -20,7 +20,9 @@ pub(super) struct ClosingQuestionProps {
 #[partitura_component::component]
 pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &ClosingQuestionProps) -> Html {
     let context = use_run(Pace::Still);
+    // The points that the candidate has ticked. `None` until the answer is revealed.
     let made = use_state(|| None::<MadePoints>);
+    // Each answered question has an entry in `points`, so their number is the index of the open one.
     let Some(question) = interview
         .questions
         .get(interview.points.len())

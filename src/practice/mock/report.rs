@@ -16,6 +16,7 @@ use yew::prelude::*;
 /// The number of things to improve that the report begins with.
 const FIRST_SHORTFALLS: usize = 3;
 
+/// Renders the report. `is_own` is false for an interview that was opened from a shared link.
 pub(super) fn view(
     context: &RunContext,
     interview: &MockInterview,
@@ -23,6 +24,7 @@ pub(super) fn view(
     report: &MockReport,
     is_own: bool,
 ) -> Html {
+    // An interview that an earlier version has stored has no seed.
     let has_level = interview.seed.is_some();
     let title = match report.level {
         _ if !has_level => "An interview of an earlier version, without a level".to_owned(),
@@ -35,6 +37,7 @@ pub(super) fn view(
         interview.level.name(),
         counted(interview.used_ms.div_ceil(60_000), "minute"),
     );
+    // The link contains the whole interview, compressed.
     let link = article::address_of(&PracticePage::Mock(Some(pack(interview))).to_string());
     let next_level = if has_level { report.next_level.as_ref() } else { None };
     let lessons = html! {

@@ -73,6 +73,7 @@ struct ExerciseProps {
     exercise: OnCallProps,
 }
 
+/// Shows an incident and asks for its cause, then for a fix. The answer is revealed once a fix has played to its end.
 #[partitura_component::component]
 fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
     let attempt = use_state(|| None::<Result<IncidentRun, String>>);
@@ -93,6 +94,7 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
         Callback::from(move |fix| {
             bring_into_view(&chart);
             let playing = play_fix(run.0.with_fix(fix), attempt.clone(), on_outcome.clone());
+            // Replacing the task aborts a fix that is still playing.
             task.replace(Some(spawn_until_dropped(playing)));
         })
     };
@@ -150,6 +152,7 @@ async fn play_fix(
         if is_animated || run.is_over() {
             shown.set(Some(Ok(run.clone())));
         }
+        // Even a pause of 0 yields to the browser, so that the page stays responsive.
         TimeoutFuture::new(if is_animated { FIX_PAUSE_MS } else { 0 }).await;
     }
     if let Some(outcome) = run.outcome() {

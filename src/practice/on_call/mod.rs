@@ -46,9 +46,11 @@ pub struct OnCallPageProps {
 #[partitura_component::component]
 pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
     let context = use_run(Pace::Still);
+    // The cause that the user has named, once they have answered.
     let named = use_state(|| None::<LagCause>);
     let memory = context.dispatch::<Kept<OnCallMemory>>();
     let is_beginner = memory.get().0.is_beginner();
+    // Without a seed in the URL, choose an incident by what the user has practised, and redirect to it.
     use_effect_with(seed.is_none(), move |is_new| {
         if *is_new {
             let seed = memory.get().0.next_seed(is_done, &mut random());
@@ -56,7 +58,7 @@ pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
         }
     });
 
-    let new =
+    let new_incident_link =
         |text: &'static str| html! { <a class="strong" href={PracticePage::OnCall(None).to_string()}>{ text }</a> };
     let setter = named.setter();
     let on_name = context.callback(move |context, [named, cause]: [LagCause; 2]| {
@@ -69,13 +71,13 @@ pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
     {
         None => Html::default(),
         Some(Ok(seed)) => {
-            html! { <OnCall {seed} named={*named} {on_name} {is_beginner} next={new("Next incident")} /> }
+            html! { <OnCall {seed} named={*named} {on_name} {is_beginner} next={new_incident_link("Next incident")} /> }
         }
         Some(Err(text)) => html! {
             <>
                 { heading("On call") }
                 { problem(format!("There is no incident “{text}”. Its link ends in a number, and may be cut off.")) }
-                <p class="practice-buttons">{ new("Start another incident") }</p>
+                <p class="practice-buttons">{ new_incident_link("Start another incident") }</p>
             </>
         },
     };

@@ -39,14 +39,17 @@ async fn draw_incident(seed: u32) -> Result<Option<StaticPicture>, String> {
     const STEP_US: u64 = 1_000_000;
     let incident = Incident::from_seed(seed);
     let mut run = Run::open(incident.script.plan()?)?;
+    // Play one virtual second at a time, so that the page can draw in between. `|| true` sets no other time limit.
     in_slices(|| {
         run.advance_to((run.now() + STEP_US).min(Incident::INSPECTION_US), || true);
         run.now() >= Incident::INSPECTION_US
     })
     .await;
 
+    // A picture is drawn from a playback. This one opens no lesson step, and needs no keyframes to seek in.
     let mut playback = Playback::at(run, None, Some(Incident::INSPECTION_US)).without_scouts();
     playback.enter_stage();
+    // Finish the seek to that moment.
     while playback.seek().is_some() {
         playback.frame(0, || true);
     }
@@ -58,10 +61,12 @@ async fn draw_incident(seed: u32) -> Result<Option<StaticPicture>, String> {
     ))
 }
 
+/// Shows whether `named`, the cause that the user has chosen, is the real one, and explains the incident.
 #[partitura_component::component]
 pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Html {
     let seed = *seed;
-    let drawn = match use_loaded(true, move || draw_incident(seed)) {
+    let is_needed = true;
+    let drawn = match use_loaded(is_needed, move || draw_incident(seed)) {
         Loaded::Ready(drawn) => drawn.as_ref().as_ref().map(|drawn| picture(drawn, "Before the fix")),
         Loaded::Waiting | Loaded::Failed(..) => None,
     };

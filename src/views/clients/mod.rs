@@ -11,7 +11,8 @@ use yew::prelude::*;
 #[partitura_component::component]
 pub fn ClientsView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);
-    let chosen = use_choices(false).clients;
+    let is_preview = false;
+    let chosen = use_choices(is_preview).clients;
     let page = context.read();
     let choices = context.dispatch::<PictureChoices>();
     let shown = chosen.unwrap_or_else(|| ClientsPicture::from_setup(page.run(side).focus().setup()));

@@ -18,6 +18,7 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
     // Most of the element must lie inside the part. So a region, which surrounds several parts, belongs to none.
     let is_inside = |(_, part): &&(PartId, Rect)| 2.0 * choice.rect.overlap_area(part) > choice.rect.w * choice.rect.h;
     let target = choice.click.target;
+    // A right click and a click on a record work as they do outside the board.
     let is_plain = !choice.is_menu && !matches!(target, Some(Target::Record(_)));
     let drawing = context.dispatch::<ShownDrawings>().get().of(side);
     let part = if is_plain
@@ -35,14 +36,15 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
     let Some(part) = part else {
         return carry_out(context, side, choice);
     };
-    let on_faults = target.map(|_| context.callback(move |context, ()| carry_out(context, side, choice.clone())));
-    board::choose_part(context, part, on_faults);
+    let open_menu = target.map(|_| context.callback(move |context, ()| carry_out(context, side, choice.clone())));
+    board::choose_part(context, part, open_menu);
 }
 
 /// Handles a click outside the design board. A second click on a key, a record or a replica's files deselects it.
 fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu, .. }: PictureClick) {
     let choices = context.dispatch::<PictureChoices>();
     let palette = context.shown(side).palette.clone();
+    // A lesson step may be waiting for a tap on this very element.
     let in_lesson = |target| tap::intent(&context.read().playback, target, &palette);
     if !is_menu && let Some(intent) = click.target.and_then(in_lesson) {
         return context.execute(intent);
@@ -69,6 +71,7 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
         // A slide has no panel, and no bar that leads back.
         (Some(Target::Cause(_)) | None, _) if is_presenting => {}
         (Some(Target::Cause(event)), _) => show_causes_by_id(context, event),
+        // The element leads to another view.
         (_, Some(destination)) if !is_presenting => context.open_view(destination),
         (Some(target), _) => menu(target),
         (None, _) => {}

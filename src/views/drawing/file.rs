@@ -18,6 +18,7 @@ pub fn svg(context: &RunContext) -> String {
     let page = context.read();
     let shown = context.dispatch::<ShownDrawings>().get();
     let runs = page.playback.runs().iter();
+    // A still is one side's picture without its animations. Its captions are the status line, and the news beside it.
     let still = |(side, _)| {
         let still = shown.of(side)?.still();
         Some(

@@ -136,18 +136,21 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         }
     };
 
+    // Each of these callbacks sets the area whose tooltip is shown. The focus shows one only if it came by keyboard.
     let hover = |id_of: fn(&Event) -> Option<String>| {
         let hovered = hovered.clone();
         Callback::from(move |event: Event| hovered.set(id_of(&event)))
     };
-    let enter = hover(|event| Some(thing_of(event)?.1));
+    let mouse_over = hover(|event| Some(thing_of(event)?.1));
     let leave = hover(|_| None);
-    let by_keyboard = hover(|event| {
+    let keyboard_focus = hover(|event| {
         thing_of(event)
             .filter(|(element, _)| element.matches(":focus-visible") == Ok(true))
             .map(|(_, id)| id)
     });
 
+    // While the run plays, the labels change only at the slow pace for screen readers. They leave out the metrics, so
+    // that an area is not rendered again for each new number.
     let revision = use_revision(Pace::ScreenReader);
     let label_revision = props.is_playing.then_some(revision);
     let area = |hotspot: &Hotspot| {
@@ -171,9 +174,9 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
                 data-screen-only=""
                 onclick={on_mouse(false)}
                 oncontextmenu={on_mouse(true)}
-                onmousemove={enter.reform(MouseEvent::into)}
+                onmousemove={mouse_over.reform(MouseEvent::into)}
                 onmouseleave={leave.reform(MouseEvent::into)}
-                onfocusin={by_keyboard.reform(FocusEvent::into)}
+                onfocusin={keyboard_focus.reform(FocusEvent::into)}
                 onfocusout={leave.reform(FocusEvent::into)}
                 {onkeydown}
             >
@@ -198,7 +201,9 @@ struct AreaProps {
 fn Area(props: &AreaProps) -> Html {
     let AreaProps { hotspot, is_stop, .. } = props;
     let current_label = || AttrValue::from(hotspot.description.clone() + &hotspot.metrics);
-    let held_label = use_memo(props.label_revision, |revision| revision.map(|_| current_label()));
+    // While the run plays, the label is renewed only with each `label_revision`, so that a screen reader is not
+    // flooded. In a pause there is no revision, and the label is always current.
+    let throttled_label = use_memo(props.label_revision, |revision| revision.map(|_| current_label()));
     let [x, y, width, height] = [hotspot.rect.x, hotspot.rect.y, hotspot.rect.w, hotspot.rect.h].map(px);
     html! {
         <rect
@@ -206,7 +211,7 @@ fn Area(props: &AreaProps) -> Html {
             rx="9"
             role={if hotspot.click == Click::NOTHING { "img" } else { "button" }}
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={(*held_label).clone().unwrap_or_else(current_label)}
+            aria-label={(*throttled_label).clone().unwrap_or_else(current_label)}
             data-testid={hotspot.id.clone()}
             data-value={hotspot.value.map(|value| value.to_string())}
         />

@@ -111,6 +111,7 @@ impl CanvasPen {
 
     /// Paints a shape, of which nothing is visible before the x `left`.
     fn shape(&mut self, frame_shape: &FrameShape, left: f64) {
+        // Each is an ink and, while the shape changes its colour, a second ink with its percentage of the mix.
         let [fill, stroke] = [0, 1].map(|index| {
             let own = frame_shape.shape.inks()[index]?;
             let other = frame_shape
@@ -119,6 +120,7 @@ impl CanvasPen {
                 .and_then(|(shape, share)| Some((shape.inks()[index]?, (100.0 * share) as u8)));
             Some((own, other.filter(|(ink, _)| *ink != own)))
         });
+        // `changes` caches what the canvas is set to, so that a style is set only if it differs.
         if let Some(mix) = fill
             && changes(&mut self.settings.fill, mix)
         {
@@ -163,6 +165,7 @@ impl CanvasPen {
     }
 
     fn write(&mut self, label: &Label) {
+        // The font size is rounded to quarter pixels, so that nearly equal sizes do not set the font again.
         let quarters = (4.0 * label.size).round() as u32;
         if changes(&mut self.settings.font, (quarters, label.strong, label.mono)) {
             let weight = if label.strong { 600 } else { 400 };
@@ -181,9 +184,10 @@ impl CanvasPen {
         let _ = self.context.fill_text(&label.text, label.at.x, label.at.y);
     }
 
+    /// Paints an outline. Rectangles that end before the x `left` may be left out.
     fn fill_and_stroke(&mut self, outline: &Outline, paint: &Paint, left: f64) {
         let context = &self.context;
-        // A single rectangle is much faster than a path with many.
+        // Filling square-cornered rectangles one by one is much faster than filling one path with all of them.
         if let (Outline::Path(path), None) = (outline, paint.stroke)
             && path
                 .segments()
@@ -247,7 +251,7 @@ impl CanvasPen {
                     centre.y,
                     arc.radius_x,
                     arc.radius_y,
-                    0.0,
+                    0.0, // The rotation of the ellipse.
                     arc.start,
                     end,
                     arc.sweep < 0.0,

@@ -40,16 +40,19 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let context = use_run(Pace::Picture(props.side));
     let choices = use_choices(props.is_preview);
     let canvases = context.dispatch::<Canvases>().get();
+    // A new canvas fades in from the last picture on its side. A preview has no side, and so does not.
     let canvas = use_memo((), |()| canvases.add((!props.is_preview).then_some(side)));
     let back = use_node_ref();
     let front = use_node_ref();
     let size = use_mut_ref(|| props.size);
     let is_printing = use_store_value::<Printing>().0;
+    // The time and the text of the last description for screen readers. A playing run renews it only at intervals.
     let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
     let on_choice = use_memo(side, |&side| {
         context.callback_of(side, move |context, choice| choose(context, side, choice))
     });
     let at_us = canvases.drawing_time_us();
+    // After each render, give the canvas its two elements and the size of the latest drawing.
     use_effect({
         let canvas = canvas.clone();
         let back = back.clone();
@@ -89,14 +92,14 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             *description = drawing.sentences.join(" ").into();
         }
         context.dispatch::<ShownDrawings>().get().keep(side, &drawing);
-        let summary = match side {
+        let summary_id = match side {
             _ if props.is_preview => "live-summary",
             Side::Left => "stage-summary",
             Side::Right => "stage-summary-right",
         };
         html! {
             <div class="drawing-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
-                <p id={summary} class="visually-hidden" data-testid="stage-summary">{ description.clone() }</p>
+                <p id={summary_id} class="visually-hidden" data-testid="stage-summary">{ description.clone() }</p>
                 <canvas ref={back} class="drawing-backdrop" aria-hidden="true" />
                 <canvas ref={front} class="drawing-canvas" aria-hidden="true" data-testid="canvas" />
                 if is_printing { { svg(&drawing) } }
@@ -106,7 +109,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
                         {is_playing}
                         on_choice={(*on_choice).clone()}
                         label={view.about}
-                        {summary}
+                        summary={summary_id}
                     />
                 }
                 { mark_areas(&shown.pointed.needed_bounds(&drawing.targets)) }

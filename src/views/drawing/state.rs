@@ -46,6 +46,7 @@ pub fn use_choices(is_preview: bool) -> Choices {
             (_, window) if page.layout.is_presenting => (ChartLanes::Partitions, window),
             chosen => chosen,
         },
+        // The choice of picture applies only where its toolbar is shown. `None` derives the picture from the setup.
         clients: if page.has_picture_tools() {
             own_choices.clients
         } else {

@@ -46,6 +46,7 @@ fn update(context: &RunContext, msg: Msg) {
 #[partitura_component::component]
 pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
+    // This is not a preview, so it follows the user's selections.
     let choices = use_choices(false);
     let host = use_node_ref();
     let size = use_size(host.clone());
@@ -56,6 +57,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let is_real = page.run(side).focus().is_real_group();
     let on = &context.callback_of(side, update);
     let size = if is_real { None } else { size };
+    // The height is only a minimum: the picture grows to fit its lanes.
     let picture = size.map(|(width, _)| html! { <DrawnPicture view={ViewId::Groups} {side} size={(width, 120.0)} /> });
     html! {
         <section
@@ -81,13 +83,13 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
 }
 
 fn chart_choices((shown, window): (ChartLanes, ChartWindow), on: &Callback<Msg>) -> Html {
-    let reading = |name, reading| {
-        let choose = on.reform(move |_: MouseEvent| Msg::Chart(reading, window));
-        (name, shown == reading, choose)
+    let lane_choice = |name, lanes| {
+        let choose = on.reform(move |_: MouseEvent| Msg::Chart(lanes, window));
+        (name, shown == lanes, choose)
     };
-    let readings = [
-        reading("by member", ChartLanes::Members),
-        reading("by partition", ChartLanes::Partitions),
+    let lane_choices = [
+        lane_choice("by member", ChartLanes::Members),
+        lane_choice("by partition", ChartLanes::Partitions),
     ];
     let windows = ChartWindow::ALL.map(|(one, name)| {
         let choose = on.reform(move |_: MouseEvent| Msg::Chart(shown, one));
@@ -96,7 +98,7 @@ fn chart_choices((shown, window): (ChartLanes, ChartWindow), on: &Callback<Msg>)
     html! {
         <div class="groups-bar">
             <h3>{ "Partition owners" }</h3>
-            { choice("Chart", "groups-reading", &readings) }
+            { choice("Chart", "groups-reading", &lane_choices) }
             { choice("Time span", "groups-window", &windows) }
         </div>
     }
@@ -105,6 +107,7 @@ fn chart_choices((shown, window): (ChartLanes, ChartWindow), on: &Callback<Msg>)
 /// Renders the group's name, which opens its menu, and buttons that switch to the other groups.
 fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     let menu = on.reform(|event: MouseEvent| Msg::Menu(Target::Group, under(&event)));
+    // This view does not know whether the menu is open, hence `menu(None)`.
     let name = button("ghost", "groups-menu")
         .title("Actions for this group")
         .menu(None)

@@ -10,6 +10,7 @@ use web_sys::HtmlInputElement;
 use yew::{Context, Html, InputEvent, TargetCast, html};
 
 impl Explorer {
+    /// Renders the partition, out of `n`, that each client library picks for `key`.
     pub(super) fn clients(&self, ctx: &Context<Self>, key: &[u8], n: u32) -> Html {
         let (warns, verdict) = clients::verdict(key, n);
         let find =
@@ -23,6 +24,7 @@ impl Explorer {
                     if warns { { icon_svg(Icon::Alert) } }
                     <span>{ verdict }</span>
                 </p>
+                // A sentence on how much of the load two libraries would put on different partitions.
                 if let Some(apart) = &self.apart { <p class="keys-said">{ apart }</p> }
                 <details class="keys-agree" data-testid="keys-all-clients">
                     <summary>{ icon_svg(Icon::Chevron) }{ "The partition in each client" }</summary>
@@ -96,13 +98,14 @@ fn one_topic_part(n: u32) -> Html {
         <details class="keys-agree" data-testid="keys-one-topic">
             <summary>{ icon_svg(Icon::Chevron) }{ "Clients that can write to one topic" }</summary>
             <p>{ format!("By default, with {n} partitions, the clients in one line agree about every key:") }</p>
-            <dl>{ for compatible_groups.iter().map(|circle| html! {
-                <><dt>{ circle.hash.name() }</dt><dd>{ by_language(&circle.clients) }</dd></>
+            <dl>{ for compatible_groups.iter().map(|group| html! {
+                <><dt>{ group.hash.name() }</dt><dd>{ by_language(&group.clients) }</dd></>
             }) }</dl>
             if !remedies.is_empty() { <p>{ "To agree with Java’s client, set:" }</p> }
             <dl>{ for remedies.iter().map(|remedied| html! {
                 <><dt>{ remedy(remedied.setting) }</dt><dd>{ by_language(&remedied.clients) }</dd></>
             }) }</dl>
+            // These clients agree with Java's only for some numbers of partitions.
             { for sometimes.iter().map(|(agreement, clients)| html! {
                 <p>{ about_sometimes(*agreement, clients, n) }</p>
             }) }

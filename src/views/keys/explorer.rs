@@ -85,10 +85,13 @@ pub(super) struct ImportedData {
 }
 
 impl ImportedData {
+    /// Analyses an import. `chosen` is the partitioner that the user has chosen, if any.
     fn new(import: Import, layout: Layout, refusal: Option<Refusal>, chosen: Option<ClientHash>) -> Self {
         let first_records = FirstRecord::all(&import);
         let topics = import.topics.clone();
+        // Refused data is dropped, so that no metric rests on a misreading.
         let import = if refusal.is_some() { Import::default() } else { import };
+        // Infer the partitioner and the partition count from the partitions in the file alone.
         let placed = placed(&import.keys, &import.key_partitions, None);
         let mut own = Self {
             refusal,
@@ -220,10 +223,10 @@ impl Explorer {
         }
         let partitions = self.partition_count(props);
         let target = self.target_partition_count(props);
-        let is_own = self.is_own && self.own.is_some();
+        let shows_import = self.is_own && self.own.is_some();
         let tile = |key: KeyIndex, rank: usize| {
             // A key of the run keeps the tile that it has in the pictures.
-            let of_run = if is_own {
+            let of_run = if shows_import {
                 None
             } else {
                 props.run.tiles.get(key as usize).cloned()
@@ -231,6 +234,7 @@ impl Explorer {
             of_run.unwrap_or_else(|| mark_of_rank(rank))
         };
         let keys = self.keys(props);
+        // The partitions that the imported file records for its keys, if those are shown instead of computed ones.
         let in_file = self.shown_own().and_then(|own| own.in_file(partitions));
         let metrics = metrics(keys, in_file, partitions, &tile);
         let change = change(keys, partitions, target, &tile);
@@ -250,7 +254,7 @@ impl Explorer {
 
     fn on_import_update(&mut self, update: ImportUpdate) {
         match update {
-            ImportUpdate::Progress(done, whole, rows) => self.progress = (done, whole, rows),
+            ImportUpdate::Progress(read_bytes, total_bytes, rows) => self.progress = (read_bytes, total_bytes, rows),
             ImportUpdate::Failed(problem) => {
                 self.reading = None;
                 self.own = None;
@@ -265,6 +269,7 @@ impl Explorer {
                     refusal,
                 } = *done;
                 self.reading = None;
+                // An import with a given layout makes no guess, so the earlier guess stays.
                 self.guess = guess.or(self.guess.take());
                 self.problem = if refusal.is_none() {
                     use_own::problem(&import, &layout)
@@ -315,6 +320,7 @@ impl Component for Explorer {
 
     fn update(&mut self, ctx: &Context<Self>, msg: ExplorerMsg) -> bool {
         let props = ctx.props();
+        // An arm returns early if it leaves the metrics as they are. A key only goes to the parent, which owns it.
         match msg {
             ExplorerMsg::Key(key) => {
                 props.on_key.emit((key, self.encoding));
@@ -332,7 +338,7 @@ impl Component for Explorer {
                 self.choose_partition_count(count.clamp(1, MAX_PARTITIONS), props);
             }
             ExplorerMsg::AsInRun => self.choose_partition_count(props.run.partitions, props),
-            ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MAX_PARTITIONS)),
+            ExplorerMsg::To(target) => self.to = Some(target.clamp(1, 2 * MAX_PARTITIONS)),
             ExplorerMsg::Own(is_own) => self.is_own = is_own,
             ExplorerMsg::Partitioner(chosen) => {
                 self.partitioner = chosen;
@@ -392,6 +398,7 @@ impl Component for Explorer {
         if !ctx.props().open {
             return never_empty(Html::default());
         }
+        // A browser allows a drop only if `dragover` is cancelled.
         let over = Callback::from(|event: DragEvent| event.prevent_default());
         html! {
             <div

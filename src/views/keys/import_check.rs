@@ -58,6 +58,7 @@ pub(super) fn alert(test_id: &'static str, content: Html) -> Html {
     }
 }
 
+/// Renders the ways out of a refusal: to confirm the keys, to change the format, or to make a new dump.
 fn next_steps(ctx: &Context<Explorer>, data: &ImportedData, refusal: &Refusal) -> Html {
     let layout = data.layout.clone();
     let confirm = ctx

@@ -23,20 +23,21 @@ use yew::prelude::*;
 /// Renders the *Keys* view, or nothing while another view is open.
 #[partitura_component::component]
 pub fn KeysView() -> Html {
+    // A pace says how often the component renders again. A closed view does not follow the run.
     let is_open = use_run(Pace::Still).read().layout.view == ViewId::Keys;
     let context = use_run(if is_open { Pace::Controls } else { Pace::Still });
-    let kept = use_mut_ref(|| None::<Rc<RunLoad>>);
+    let cached_load = use_mut_ref(|| None::<Rc<RunLoad>>);
     let page = context.read();
-    let mut kept = kept.borrow_mut();
+    let mut cached_load = cached_load.borrow_mut();
     if is_open {
         let shown = context.shown(Side::Left);
         let partitions = shown.view.partitions.len() as u32;
         let made_for = RunLoadKey::from_run(page.playback.run(), page.playback.run_number(), partitions);
-        if kept.as_ref().is_none_or(|load| load.cache_key != made_for) {
-            *kept = Some(Rc::new(RunLoad::new(&shown.palette, made_for)));
+        if cached_load.as_ref().is_none_or(|load| load.cache_key != made_for) {
+            *cached_load = Some(Rc::new(RunLoad::new(&shown.palette, made_for)));
         }
     }
-    let Some(load) = kept.clone() else {
+    let Some(load) = cached_load.clone() else {
         return Html::default();
     };
     let on_key = context.on_change(|page, key| {
@@ -80,6 +81,7 @@ fn play_load(page: &mut PageState, settings: &[(&'static Setting, String)]) {
     if let Some(right) = plans.next() {
         page.execute(Intent::Compare(Some(right)));
     }
+    // The run number changes only if the plan was accepted.
     if page.playback.run_number() != before {
         page.layout.view = ViewId::Flow;
     }

@@ -66,6 +66,8 @@ impl Explorer {
         }
     }
 
+    /// Renders the menu for the key's encoding. Of the two labels of an encoding, the first is the one for a single
+    /// key.
     fn written_as(&self, ctx: &Context<Self>) -> Html {
         let chosen = ctx.link().callback(|event: Event| {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();

@@ -37,13 +37,15 @@ impl Explorer {
         }
     }
 
+    /// Renders the field for pasted text and the file picker. A file, or a text too long for the field, is shown by its
+    /// name instead.
     fn source_input(&self, ctx: &Context<Self>) -> Html {
         let (name, text) = match &self.origin {
             Some((RowSource::Text(text), _)) if text.len() <= LONG => (None, &**text),
             Some((_, name)) => (Some(name.clone()), ""),
             None => (None, ""),
         };
-        let chosen = ctx.link().batch_callback(|event: Event| {
+        let on_file = ctx.link().batch_callback(|event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let file = input.files().and_then(|files| files.get(0));
             // So that the same file can be chosen again after a change.
@@ -68,7 +70,7 @@ impl Explorer {
                             type="file"
                             class="visually-hidden"
                             data-testid="keys-file"
-                            onchange={chosen}
+                            onchange={on_file}
                         />
                     </label>
                     <span>{ "or drop one here" }</span>
@@ -101,6 +103,7 @@ impl Explorer {
         let on_format = ctx.link().callback(|event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let chosen = FORMATS.get(index.max(0) as usize).map(|(format, _)| format.clone());
+            // The entry after those of `FORMATS` is a pattern, which starts as the key, a tab and the value.
             let by_pattern = || Pattern::parse("%k\\t%s").map_or(Format::List, Format::Pattern);
             ExplorerMsg::Read(LayoutChoice::As(chosen.unwrap_or_else(by_pattern)))
         });
@@ -110,11 +113,11 @@ impl Explorer {
                 Err(problem) => ExplorerMsg::Problem(format!("Wrong pattern: {problem}.")),
             }
         });
-        let written = layout.clone();
+        let current_layout = layout.clone();
         let on_encoding = ctx.link().callback(move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let encoding = KeyEncoding::ALL.get(index.max(0) as usize).copied().unwrap_or_default();
-            let mut layout = written.clone();
+            let mut layout = current_layout.clone();
             layout.key_form.encoding = encoding;
             ExplorerMsg::Read(LayoutChoice::By(Box::new(layout)))
         });
@@ -126,15 +129,17 @@ impl Explorer {
                 let field = value.parse::<usize>().ok().and_then(|index| fields.get(index));
                 let mut layout = layout.clone();
                 set(&mut layout, field.map(|field| field.field.clone()));
+                // The field that was guessed to be the value may just have become the key.
                 layout.value.take_if(|value| *value == layout.key);
                 ExplorerMsg::Read(LayoutChoice::Fields(Box::new(layout)))
             })
         };
         let current_format = layout.format.clone();
         let has_header = layout.has_header;
-        let header = ctx
+        let on_header = ctx
             .link()
             .callback(move |_: Event| ExplorerMsg::Read(LayoutChoice::Header(current_format.clone(), !has_header)));
+        // A drop-down list of the fields. An optional one also offers "none". `set` stores the choice in a layout.
         let picker = |label: &'static str, id: &'static str, chosen: Option<&Field>, is_optional: bool, set| {
             html! { <label>{ label }{ select(id, fields, chosen, is_optional, on_field(set)) }</label> }
         };
@@ -181,6 +186,7 @@ impl Explorer {
                     <select class="field" data-testid="keys-encoding" onchange={on_encoding}>
                         { for KeyEncoding::ALL.into_iter().map(|encoding| html! {
                             <option selected={encoding == layout.key_form.encoding}>
+                                // The second name is the one for many keys.
                                 { encoding_names(encoding)[1] }
                             </option>
                         }) }
@@ -192,7 +198,7 @@ impl Explorer {
                         <input
                             type="checkbox"
                             checked={layout.has_header}
-                            onchange={header}
+                            onchange={on_header}
                             data-testid="keys-header"
                         />
                         { "First row: names" }
@@ -207,6 +213,7 @@ impl Explorer {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();
             ExplorerMsg::Partitioner(ClientHash::ALL.into_iter().find(|hash| hash.name() == name))
         });
+        // The first entry infers the partitioner, which needs a file that has the partitions of its keys.
         let automatic = if own.import.key_partitions.is_empty() {
             "not known: Java’s"
         } else {
@@ -283,11 +290,11 @@ fn topic_choice(ctx: &Context<Explorer>, own: &ImportedData) -> Html {
 }
 
 fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
-    let typed = |event: InputEvent| ExplorerMsg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
-    let pasted = ctx.link().batch_callback(|event: Event| {
+    let on_input = |event: InputEvent| ExplorerMsg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let on_paste = ctx.link().batch_callback(|event: Event| {
         let event = event.dyn_into::<ClipboardEvent>().ok()?;
         let text = event.clipboard_data()?.get_data("text/plain").ok()?;
-        // The browser inserts a short text, which then arrives as input.
+        // The browser inserts a short text, which then arrives as input. A long one would make the field slow.
         if text.len() <= LONG {
             return None;
         }
@@ -305,8 +312,8 @@ fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
                 data-testid="keys-paste"
                 placeholder={"ad-1\nad-2\nad-1"}
                 value={text.to_owned()}
-                oninput={ctx.link().callback(typed)}
-                onpaste={pasted}
+                oninput={ctx.link().callback(on_input)}
+                onpaste={on_paste}
             />
         </label>
     }
@@ -322,6 +329,7 @@ fn summary(own: &ImportedData) -> Html {
         <>
             <p class="keys-said" data-testid="keys-summary">{ use_own::summary(&own.import) }{ "." }</p>
             if let Some(other_lines) = own.import.other_lines() { <p class="keys-said">{ other_lines }</p> }
+            // Sentences about which clients wrote the data.
             { for own.writers.iter().map(|line| html! {
                 <p class="keys-said" data-testid="keys-writers">{ line }</p>
             }) }
@@ -359,12 +367,13 @@ fn format_names() -> impl Iterator<Item = &'static str> {
     FORMATS.iter().map(|(_, name)| *name).chain([OF_A_TOOL])
 }
 
+/// Returns the position of `format` in the drop-down list of formats.
 fn format_index(format: &Format) -> usize {
     let is_same = |known: &Format| match (known, format) {
         (Format::Json(_), Format::Json(_)) => true,
         _ => known == format,
     };
-    // A pattern is the last entry. Another separator counts as a comma.
+    // A pattern is the entry after those of `FORMATS`. An unlisted separator is shown as entry 1, the comma.
     let otherwise = if matches!(format, Format::Pattern(_)) {
         FORMATS.len()
     } else {

@@ -74,7 +74,9 @@ fn typed(event: &Event) -> u32 {
 
 /// Renders a number field with a slider and minus and plus buttons.
 pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, max: u32, set: &Callback<u32>) -> Html {
-    let by = |to: u32| set.reform(move |_| to);
+    let set_to = |to: u32| set.reform(move |_| to);
+    // The slider covers only the small numbers, and the field takes the rest. The style sheet fills the slider's track
+    // up to `--at`.
     let slider_max = max.min(64);
     let percent = n.min(slider_max).saturating_sub(1) * 100 / (slider_max - 1);
     html! {
@@ -89,7 +91,7 @@ pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, max: u32, s
                 value={n.min(slider_max).to_string()}
                 oninput={set.reform(|event: InputEvent| typed(&event))}
             />
-            { button("quiet square", "").label("One fewer").disabled(n <= 1).on(by(n.saturating_sub(1))).text("−") }
+            { button("quiet square", "").label("One fewer").disabled(n <= 1).on(set_to(n.saturating_sub(1))).text("−") }
             <input
                 class="field mono"
                 type="text"
@@ -99,7 +101,7 @@ pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, max: u32, s
                 value={n.to_string()}
                 onchange={set.reform(|event: Event| typed(&event))}
             />
-            { button("quiet square", "").label("One more").disabled(n >= max).on(by(n + 1)).text("+") }
+            { button("quiet square", "").label("One more").disabled(n >= max).on(set_to(n + 1)).text("+") }
         </div>
     }
 }
@@ -113,12 +115,13 @@ pub(super) fn tile(tile: &KeyMark, title: &str) -> Html {
 fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32, u32)>, is_of_run: bool) -> Html {
     let many = metrics.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
+    // The style sheet moves the marker to the row `--here`, and draws the line of a fair share at `--fair`.
     let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), metrics.fair_at);
     let row = |(index, one): (usize, &PartitionLoad)| {
         let index = index as u32;
         let was = before
-            .filter(|(was, _)| *was == index && Some(index) != here)
-            .map(|(_, of)| of);
+            .filter(|(partition, _)| *partition == index && Some(index) != here)
+            .map(|(_, run_count)| run_count);
         let symptom = html! { if is_of_run { <RunSymptom partition={u16::try_from(index).ok()} /> } };
         row(index, one, key, Some(index) == here, was, many, symptom)
     };
@@ -133,7 +136,7 @@ fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32
 /// Renders the row of one partition. `here` says whether the typed key is in it. `was` has the run's partition count if
 /// the key is in it only with that count. With `many` rows, each is compact.
 fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, symptom: Html) -> Html {
-    let word = match row.heat {
+    let heat = match row.heat {
         Heat::Cool => "",
         Heat::Warm => "warm",
         Heat::Hot | Heat::Over => "hot",
@@ -141,19 +144,19 @@ fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
     html! {
         <li
             key={index}
-            class={classes!("keys-row", word, here.then_some("here"), was.map(|_| "was"))}
+            class={classes!("keys-row", heat, here.then_some("here"), was.map(|_| "was"))}
             data-testid={format!("keys-P{index}")}
         >
             <span class="keys-p">{ "P" }{ index }</span>
             <span class="mono keys-share">{ &row.share }</span>
             <span class="keys-bar"><i style={format!("width: {}%", row.bar)}></i></span>
-            <span class="keys-over mono">{ &row.over }<small>{ word }</small></span>
+            <span class="keys-over mono">{ &row.over }<small>{ heat }</small></span>
             if many {
                 if here { <span class="keys-here">{ key }</span> }
             } else {
                 <span class="keys-tiles">
                     if here { <span class="keys-here">{ if key.is_empty() { "the empty key" } else { key } }</span> }
-                    if let Some(of) = was { <span class="keys-was">{ format!("was here with {of}") }</span> }
+                    if let Some(count) = was { <span class="keys-was">{ format!("was here with {count}") }</span> }
                     { symptom }
                     { for row.tiles.iter().map(|(sign, text)| tile(sign, text)) }
                 </span>
@@ -220,6 +223,7 @@ impl Explorer {
     }
 }
 
+/// Renders the table row of one of the busiest keys. A click on it enters that key as the typed key.
 fn top_key(ctx: &Context<Explorer>, key: &TopKey) -> TableRow {
     let text = key.text.clone();
     let asked = ctx.link().callback(move |_| ExplorerMsg::Key(text.clone()));
@@ -297,20 +301,24 @@ impl Explorer {
         }
     }
 
-    fn play(&self, ctx: &Context<Self>, m: u32) -> Html {
-        let run = ctx.props().run.partitions;
-        let most = match Setting::PARTITIONS.kind {
+    /// Renders the button that grows the run's topic to `target_count` partitions, with its effect or the reason why it
+    /// is disabled.
+    fn play(&self, ctx: &Context<Self>, target_count: u32) -> Html {
+        let run_count = ctx.props().run.partitions;
+        let max_count = match Setting::PARTITIONS.kind {
             SettingKind::Number { max, .. } => max as u32,
-            _ => run,
+            _ => run_count,
         };
-        let refused = if m <= run {
-            Some(format!("The run has {run} partitions, and Kafka cannot remove any."))
-        } else if m > most {
-            Some(format!("A run can have at most {most} partitions."))
+        let refused = if target_count <= run_count {
+            Some(format!(
+                "The run has {run_count} partitions, and Kafka cannot remove any."
+            ))
+        } else if target_count > max_count {
+            Some(format!("A run can have at most {max_count} partitions."))
         } else {
             None
         };
-        let effect = format!("The run continues with {m} partitions, in the view Flow.");
+        let effect = format!("The run continues with {target_count} partitions, in the view Flow.");
         html! {
             <p class="keys-do">
                 { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| ExplorerMsg::Play))
@@ -323,6 +331,7 @@ impl Explorer {
 
 /// Renders links to side-by-side runs that compare partitioners for records without a key.
 pub(super) fn without_key() -> Html {
+    // `differs` is the rest of the link. In it, `at=` is the time to open, and `vs.` marks a setting of the second run.
     let beside = |id: &'static str, differs: &'static str, title: &'static str, about: &'static str| {
         html! {
             <li>
