@@ -54,7 +54,7 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
             <div class="board-card-head">
                 <div>
                     <p class="eyebrow">{ kind }</p>
-                    { title(&context, card.part.as_ref().filter(|id| board.check_own(id, run.setup()).is_ok()), name) }
+                    { title(&context, card.part.as_ref().filter(|id| board.check_editable(id, run.setup()).is_ok()), name) }
                 </div>
                 { close.icon(Icon::Close) }
             </div>
@@ -119,7 +119,7 @@ fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Ht
         .part
         .clone()
         // A part that the challenge gives or that the script needs cannot be removed.
-        .filter(|id| board.check_own(id, run.setup()).is_ok())
+        .filter(|id| board.check_editable(id, run.setup()).is_ok())
         .map(|id| {
             let onclick = context.callback(move |context, _| {
                 if apply(context, &Edit::Remove(id.clone())) {

@@ -43,8 +43,8 @@ pub fn WatchedMetric() -> Html {
     let run = page.playback.run();
     let is_shown = |(plan, _): &&(Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;
     let replay = state.watched.as_deref().filter(is_shown).map(|(_, replay)| replay);
-    // `counts.subjects` changes when another run is opened, whose playback needs the waits again.
-    use_effect_with((replay.map(Replay::waits), page.counts.subjects), {
+    // `counts.focus_changes` changes when another run is opened, whose playback needs the waits again.
+    use_effect_with((replay.map(Replay::waits), page.counts.focus_changes), {
         let context = context.clone();
         move |(waits, _)| context.change(|page| page.playback.skip_waits(waits.clone().unwrap_or_default()))
     });

@@ -102,7 +102,7 @@ pub fn Console() -> Html {
 /// that run.
 #[hook]
 fn use_console_address(context: &RunContext) {
-    let opened_runs = context.read().counts.subjects;
+    let opened_runs = context.read().counts.focus_changes;
     let context = context.clone();
     use_effect_with(opened_runs, move |_| {
         if address::is_console() {

@@ -272,7 +272,7 @@ pub fn push_current() {
 }
 
 /// Adds a history entry without a link.
-pub(super) fn clear() {
+pub(super) fn push_without_link() {
     push(&home());
 }
 

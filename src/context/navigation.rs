@@ -77,7 +77,7 @@ impl RunContext {
             self.say("The browser cannot keep this file, so it is not in the list.");
         }
         // Add a history entry for the file's run. `take_address` allows the page to overwrite its URL.
-        address::clear();
+        address::push_without_link();
         self.take_address();
         self.change(|page| page.open_own(Playback::new(run), origin));
         // Close the banner with any earlier problems.

@@ -31,7 +31,7 @@ pub fn use_progress() {
     // Any other learning path leads back to its own page, and so would have no next lesson to continue with.
     let path = layout.path.filter(|path| *path == PathId::Interview);
     // `subjects` goes up when another run is opened, so the same step of another lesson is stored too.
-    use_effect_with((page.counts.subjects, step), move |(_, step)| match *step {
+    use_effect_with((page.counts.focus_changes, step), move |(_, step)| match *step {
         Some((step, is_asking)) if !is_asking && step + 1 == scenario.steps.len() => finish(&scenario.id, path),
         Some((step, _)) => {
             let link = match path {

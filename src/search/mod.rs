@@ -15,7 +15,8 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
 
-/// The value of `counts.subjects` when the search dialog was opened, so that opening another run or page closes it.
+/// The value of `counts.focus_changes` when the search dialog was opened, so that opening another run or page
+/// closes it.
 /// `None` if closed.
 #[derive(Default, Clone, PartialEq, Store)]
 struct OpenSearch(Option<u64>);
@@ -26,15 +27,15 @@ pub fn open(context: &RunContext) {
         return focus(FIELD_ID);
     }
     let dispatch = context.dispatch();
-    let subject = context.read().counts.subjects;
+    let focus_changes = context.read().counts.focus_changes;
     // Open only after a closing menu has restored the focus, because the dialog later restores it to the same element.
-    spawn_local(async move { dispatch.set(OpenSearch(Some(subject))) });
+    spawn_local(async move { dispatch.set(OpenSearch(Some(focus_changes))) });
 }
 
 #[partitura_component::component]
 pub fn SearchDialog() -> Html {
     let (open, dispatch) = use_store::<OpenSearch>();
-    let is_open = open.0 == Some(use_run(Pace::Still).read().counts.subjects);
+    let is_open = open.0 == Some(use_run(Pace::Still).read().counts.focus_changes);
     let on_close = dispatch.reduce_mut_callback(|open| open.0 = None);
     html! {
         if is_open {

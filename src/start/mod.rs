@@ -33,7 +33,7 @@ pub fn StartPage() -> Html {
         move || drop(listeners)
     });
     // This counter changes when another run is opened, so the address is checked again on each visit.
-    let visit = context.read().counts.subjects;
+    let visit = context.read().counts.focus_changes;
     use_effect_with(visit, move |_| {
         if address::is_calculator() {
             sizing::open_without_run(&context);

@@ -135,7 +135,7 @@ impl Board {
     ///
     /// # Errors
     /// A sentence for the user if the part does not exist, the challenge provides it, or the run's script needs it.
-    pub fn check_own(&self, id: &PartId, setup: &Setup) -> Result<(), String> {
+    pub fn check_editable(&self, id: &PartId, setup: &Setup) -> Result<(), String> {
         let part = self
             .part(id)
             .ok_or_else(|| format!("There is no part “{}”.", id.name))?;
@@ -160,7 +160,7 @@ impl Board {
                 self.add(id.clone(), None);
             }
             Edit::Rename(id, name) => {
-                self.check_own(id, setup)?;
+                self.check_editable(id, setup)?;
                 self.check_name(name)?;
                 let new = PartId::new(id.kind, name);
                 let parts = self.parts.iter_mut().map(|part| &mut part.id);
@@ -173,7 +173,7 @@ impl Board {
                 changes.renamed = Some((id.clone(), new));
             }
             Edit::Remove(id) => {
-                self.check_own(id, setup)?;
+                self.check_editable(id, setup)?;
                 self.check_removal(id)?;
                 self.parts.retain(|part| part.id != *id);
                 self.connections.retain(|one| one.from != *id && one.to != *id);

@@ -23,7 +23,11 @@ fn a_restore_begins_again_with_an_empty_store() {
         .set("kafka.streams=false stream.operation=count restore.ms=50 rate=20")
         .actions(&actions)
         .play(45 * SECOND);
-    let in_log: u64 = world.first().longest_logs().map(|replica| replica.log().end()).sum();
+    let in_log: u64 = world
+        .first()
+        .leaders_or_longest()
+        .map(|replica| replica.log().end())
+        .sum();
     assert!(metric(&world, "restored") > in_log, "it has read records that are lost");
     assert_eq!(metric(&world, "counted"), in_log);
 }

@@ -79,7 +79,7 @@ pub fn committed(world: &World, topic: &str) -> Vec<StoredRecord> {
     let texts = world.dictionary();
     let mut stored = Vec::new();
     // These are the leaders' replicas. A partition without a leader is read from its longest log.
-    for (partition, replica) in topic.longest_logs().enumerate() {
+    for (partition, replica) in topic.leaders_or_longest().enumerate() {
         let log = replica.log();
         let entries = log.entries_between(0, log.last_stable(replica.high_watermark()));
         for entry in entries.filter(|entry| !log.is_aborted(entry)) {

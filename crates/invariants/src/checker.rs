@@ -19,20 +19,20 @@ pub(super) trait Invariant {
     ///
     /// # Errors
     /// A description of the violation.
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError>;
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError>;
 }
 
 /// A plain function can serve as an invariant that needs no state.
 impl<F: FnMut(&CheckContext) -> Result<(), InvariantError>> Invariant for F {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        self(moment)
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        self(context)
     }
 }
 
 /// A condition that must hold for one group's work on one topic.
 pub(super) trait GroupInvariant {
     /// Like [`Invariant::check`], but for the topic and group of `focus`.
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError>;
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError>;
 }
 
 /// Runs one instance of a `GroupInvariant`, with its own state, for each topic and group whose settings guarantee the
@@ -51,9 +51,9 @@ impl<T: GroupInvariant + Default> EachGroup<T> {
 }
 
 impl<T: GroupInvariant> Invariant for EachGroup<T> {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         let mut rules = self.0.iter_mut();
-        rules.try_for_each(|((topic, group), rule)| rule.check(moment, moment.world.on(*topic, *group)))
+        rules.try_for_each(|((topic, group), rule)| rule.check(context, context.world.on(*topic, *group)))
     }
 }
 
@@ -73,13 +73,13 @@ pub(super) struct CheckContext<'a> {
 impl<'a> CheckContext<'a> {
     /// Counts a check as applied or as waived. Returns whether the check must be made, which is when `waiver` is
     /// `None`.
-    pub(super) fn applies(&self, waiver: Option<Waiver>) -> bool {
+    pub(super) fn count_unless_waived(&self, waiver: Option<Waiver>) -> bool {
         self.checks.borrow_mut().count(waiver)
     }
 
     /// Counts a check that always applies.
-    pub(super) fn count(&self) {
-        self.applies(None);
+    pub(super) fn count_check(&self) {
+        self.count_unless_waived(None);
     }
 
     /// Whether retention, compaction or `delete-records` may have removed the committed record at this offset.
@@ -192,8 +192,8 @@ impl Checker {
         self.recovery.take();
     }
 
-    /// Like [`CheckContext::applies`], but for the recovery check called `name`.
-    pub(super) fn applies(&self, name: &'static str, waiver: Option<Waiver>) -> bool {
+    /// Like [`CheckContext::count_unless_waived`], but for the recovery check called `name`.
+    pub(super) fn count_unless_waived(&self, name: &'static str, waiver: Option<Waiver>) -> bool {
         self.recovery.borrow_mut().entry(name).or_default().count(waiver)
     }
 
@@ -225,14 +225,14 @@ impl Checker {
         let touched = world.touched();
         self.history.update(world, touched, self.seen);
         for (name, invariant, checks) in &mut self.invariants {
-            let moment = CheckContext {
+            let context = CheckContext {
                 world,
                 history: &self.history,
                 seen: self.seen,
                 touched,
                 checks,
             };
-            if let Err(broken) = invariant.check(&moment) {
+            if let Err(broken) = invariant.check(&context) {
                 return Err(Box::new(Violation::from_broken(name, broken, world)));
             }
         }

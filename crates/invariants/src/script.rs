@@ -8,7 +8,8 @@
 //! 2. Give it a [`Waiver`](crate::Waiver), unless one fits.
 //! 3. Use it where the history tracks what it harms. Lost records are in `history/promise.rs`, removed records in
 //!    `history/removal.rs`, forgotten sequence numbers in `history/numbering.rs`, and transactions in
-//!    `history/transactions.rs`. The invariants get their waivers from there, and pass them to `CheckContext::applies`.
+//!    `history/transactions.rs`. The invariants get their waivers from there, and pass them to
+//!    `CheckContext::count_unless_waived`.
 
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
 use partitura_engine::base::{BrokerId, BrokerSet, Micros, NodeId, Offset};

@@ -190,19 +190,19 @@ impl TestCluster {
 
     /// The violation that an invariant finds when it sees all events at once.
     pub(super) fn finding(&self, invariant: &mut dyn Invariant) -> Option<String> {
-        let moment = CheckContext {
+        let context = CheckContext {
             world: &self.world,
             history: self.checker.history(),
             seen: 0,
             touched: NodeSet::ALL,
             checks: &RefCell::default(),
         };
-        invariant.check(&moment).err().map(|broken| broken.message)
+        invariant.check(&context).err().map(|broken| broken.message)
     }
 
     /// The violation that an invariant about the group finds when it sees all events at once.
     pub(super) fn finding_of_group(&self, rule: &mut dyn GroupInvariant) -> Option<String> {
-        self.finding(&mut |moment: &CheckContext| rule.check(moment, moment.world.first()))
+        self.finding(&mut |context: &CheckContext| rule.check(context, context.world.first()))
     }
 
     /// Records an event that has not happened.

@@ -72,7 +72,7 @@ impl OverloadTracker {
     /// Returns the records per second appended to each partition of a topic since the first sample, by any writer.
     fn rates_of(&mut self, focus: Focus) -> Vec<f64> {
         // A partition that has lost its leader still has its records.
-        let end = |index| focus.longest_log(index).map_or(0, |replica| replica.log().end());
+        let end = |index| focus.leader_or_longest(index).map_or(0, |replica| replica.log().end());
         let now = focus.now();
         let ends = (0..focus.topic().partitions).map(end);
         let first = self.first_ends.entry(focus.topic);

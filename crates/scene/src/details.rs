@@ -30,7 +30,7 @@ impl ShownDetails {
     }
 
     /// Whether no lesson step restricts the details.
-    pub fn is_free(self) -> bool {
+    pub fn is_unrestricted(self) -> bool {
         self == Self::Free
     }
 

@@ -43,7 +43,7 @@ pub struct PageState {
 pub struct ChangeCounts {
     /// Incremented when another run is opened or another topic is shown, which invalidates references to partitions,
     /// keys and records.
-    pub subjects: u64,
+    pub focus_changes: u64,
     /// Incremented with `subjects`, and also on each switch to another version of the run or to a comparison.
     pub versions: u64,
     /// Incremented on every intent, and when another run is opened.
@@ -117,7 +117,7 @@ impl PageState {
         // The layout follows what the intent has changed.
         if topic(&self.playback) != topic_before {
             // Clear the selections that refer to partitions and keys of the previous topic.
-            self.change_subject();
+            self.reset_for_new_focus();
             self.layout.record = None;
         }
         if !self.playback.is_comparing() {
@@ -259,8 +259,8 @@ impl PageState {
 
     /// Clears the selections that refer to partitions and keys of the previous topic, and increments the change
     /// counters.
-    fn change_subject(&mut self) {
-        self.counts.subjects += 1;
+    fn reset_for_new_focus(&mut self) {
+        self.counts.focus_changes += 1;
         self.counts.versions += 1;
         self.layout.selected = None;
         self.layout.replica = None;

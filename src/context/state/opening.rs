@@ -137,7 +137,7 @@ impl PageState {
         self.proof.follow_address();
         self.counts.intents += 1;
         // Clear the selections that refer to the old run's partitions and keys.
-        self.change_subject();
+        self.reset_for_new_focus();
         self.layout.menu = None;
         self.layout.side = Side::default();
         self.layout.pane = Pane::default();

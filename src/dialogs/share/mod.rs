@@ -22,8 +22,8 @@ use yewdux::{Store, use_store};
 struct ShareState {
     /// The form contents for each lesson and task, kept so that they survive closing the dialog to look at the run.
     forms: Vec<((String, Task), HandoutForm)>,
-    /// The index of the open form, and the value of `counts.subjects` when it was opened. Opening another run closes
-    /// the form.
+    /// The index of the open form, and the value of `counts.focus_changes` when it was opened. Opening another run
+    /// closes the form.
     open: Option<(usize, u64)>,
 }
 
@@ -46,15 +46,15 @@ pub fn open(context: &RunContext, from_start: bool) {
         });
         state.forms[index].1.from_start |= from_start;
         // The counter rises when another run is opened, which closes the dialog.
-        state.open = Some((index, context.read().counts.subjects));
+        state.open = Some((index, context.read().counts.focus_changes));
     });
 }
 
 #[partitura_component::component]
 pub fn ShareDialog() -> Html {
     let (state, dispatch) = use_store::<ShareState>();
-    let subject = use_run(Pace::Still).read().counts.subjects;
-    let Some((index, _)) = state.open.filter(|(_, opened_for)| *opened_for == subject) else {
+    let focus_changes = use_run(Pace::Still).read().counts.focus_changes;
+    let Some((index, _)) = state.open.filter(|(_, opened_for)| *opened_for == focus_changes) else {
         return Html::default();
     };
     let on_edit = dispatch.reduce_mut_callback_with(move |state, form| state.forms[index].1 = form);

@@ -17,8 +17,8 @@ use yewdux::{Store, use_store};
 struct RunInputs {
     inputs: SizingInputs,
     remarks: AttrValue,
-    /// The value of `counts.subjects` when the dialog was opened. Opening another run closes the dialog.
-    subject: u64,
+    /// The value of `counts.focus_changes` when the dialog was opened. Opening another run closes the dialog.
+    focus_changes: u64,
 }
 
 #[derive(Default, Clone, PartialEq, Store)]
@@ -36,12 +36,12 @@ pub fn open_without_run(context: &RunContext) {
 }
 
 fn open_with(context: &RunContext, inputs: SizingInputs, remarks: AttrValue) {
-    let subject = context.read().counts.subjects;
+    let focus_changes = context.read().counts.focus_changes;
     let dispatch = context.dispatch();
     let start = RunInputs {
         inputs,
         remarks,
-        subject,
+        focus_changes,
     };
     // Deferred until a closing menu has restored the focus, so that the dialog later returns it to the same element.
     spawn_local(async move { dispatch.set(OpenCalculator(Some(start))) });
@@ -50,8 +50,8 @@ fn open_with(context: &RunContext, inputs: SizingInputs, remarks: AttrValue) {
 #[partitura_component::component]
 pub fn SizingDialog() -> Html {
     let (state, dispatch) = use_store::<OpenCalculator>();
-    let subject = use_run(Pace::Still).read().counts.subjects;
-    let Some(start) = state.0.clone().filter(|start| start.subject == subject) else {
+    let focus_changes = use_run(Pace::Still).read().counts.focus_changes;
+    let Some(start) = state.0.clone().filter(|start| start.focus_changes == focus_changes) else {
         return Html::default();
     };
     let on_close = dispatch.reduce_mut_callback(|state| {

@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub(super) fn use_step_picture(state: &EditorState) {
     let context = use_run(Pace::Still);
     // Most editing actions reopen the draft's run, which resets the picture, so the effects depend on this counter.
-    let opened = context.read().counts.subjects;
+    let opened = context.read().counts.focus_changes;
     let draft = if state.is_preview {
         None
     } else {

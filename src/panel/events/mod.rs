@@ -22,7 +22,7 @@ use yewdux::{Store, use_store};
 #[derive(Default, Clone, PartialEq, Store)]
 struct EventsState {
     filter: EventFilter,
-    /// The causes shown instead of the event list, with the value of `counts.subjects` for which they are valid.
+    /// The causes shown instead of the event list, with the value of `counts.focus_changes` for which they are valid.
     explained: Option<(u64, Rc<Explanation>)>,
 }
 
@@ -30,7 +30,7 @@ struct EventsState {
 pub fn show_causes(context: &RunContext, event: &Event) {
     let explained = context.change(|page| {
         page.open_tab(PanelTab::Events);
-        (page.counts.subjects, Rc::new(explain(page.panel_run(), event)))
+        (page.counts.focus_changes, Rc::new(explain(page.panel_run(), event)))
     });
     context
         .dispatch()
@@ -72,7 +72,7 @@ pub(super) fn EventsPanel() -> Html {
     let page = context.read();
     let explained = state.explained.clone();
     // The counter rises when another run or topic is shown, which makes the explanation stale.
-    if let Some((_, explanation)) = explained.filter(|(valid_for, _)| *valid_for == page.counts.subjects) {
+    if let Some((_, explanation)) = explained.filter(|(valid_for, _)| *valid_for == page.counts.focus_changes) {
         let on_close = dispatch.reduce_mut_callback(|state| {
             state.explained = None;
             focus(&tabs::id(PanelTab::Events));

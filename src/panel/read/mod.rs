@@ -37,7 +37,7 @@ pub(super) fn ReadPanel() -> Html {
         .filter(|(_, replaces)| *replaces == lesson_request)
         .unwrap_or(page.layout.read_key);
     view(&ReadPanelModel {
-        is_real_group: run.focus().is_real_group(),
+        is_group_of_real_clients: run.focus().is_group_of_real_clients(),
         has_only_share_groups: run.focus().has_only_share_groups(),
         rows: read_rows(run, &shown.palette, about),
         drains: shown.drains.iter().copied().collect(),
@@ -53,7 +53,7 @@ pub(super) fn ReadPanel() -> Html {
 /// The data and callbacks from which the panel *Read* is rendered.
 struct ReadPanelModel {
     /// Whether the group has only real clients as consumers.
-    is_real_group: bool,
+    is_group_of_real_clients: bool,
     /// Whether share groups read the topic, and the shown consumer group has never had a consumer.
     has_only_share_groups: bool,
     /// The last records in processing order.
@@ -77,7 +77,7 @@ struct ReadPanelModel {
 /// Renders the last processed records.
 fn view(shown: &ReadPanelModel) -> Html {
     let only_text = |lead: &str| html! { <div class="panel-body reading"><p class="panel-lead">{ lead }</p></div> };
-    if shown.is_real_group {
+    if shown.is_group_of_real_clients {
         return only_text("No broker knows what a real client has processed. Flow shows what it has fetched.");
     }
     if shown.has_only_share_groups {

@@ -72,7 +72,7 @@ pub(super) fn ResultPanel() -> Html {
         now_us: run.now(),
         metrics: scene::metrics(run.focus()),
         intended: page.playback.intended(),
-        is_real_group: run.focus().is_real_group(),
+        is_group_of_real_clients: run.focus().is_group_of_real_clients(),
         has_only_share_groups: run.focus().has_only_share_groups(),
         has_regions: run.focus().mirrored().is_some(),
         // A run that follows a real server cannot be played again.
@@ -136,7 +136,7 @@ struct ResultPanelModel {
     /// Whether the run has a second region, to which topics are mirrored.
     has_regions: bool,
     /// Whether the group has only real clients as consumers. No broker knows what those have processed.
-    is_real_group: bool,
+    is_group_of_real_clients: bool,
     /// Whether share groups read the topic, and the shown consumer group has never had a consumer.
     has_only_share_groups: bool,
     /// The ledger of the previous run, and the trial that is running now.
@@ -174,7 +174,7 @@ fn view(props: &ResultPanelModel) -> Html {
         .filter(|(_, (line, _))| !(props.has_only_share_groups && line.is_about_group()))
         .filter(|(index, (line, now))| {
             let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.metrics[*index]);
-            let is_unknown = props.is_real_group && line.needs_application();
+            let is_unknown = props.is_group_of_real_clients && line.needs_application();
             (line.is_always_shown(props.has_regions) && !is_unknown) || before > 0 || *now > 0
         })
         .map(|(index, (line, now))| row(props, index, line, now))

@@ -54,7 +54,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let shown = context.shown(side);
     let scene = &GroupsScene::from_run(page.run(side), &shown.view, &shown.marked_symptoms());
     // A group's history is recorded inside its simulated consumers, so a group of real clients has only the tables.
-    let is_real = page.run(side).focus().is_real_group();
+    let is_real = page.run(side).focus().is_group_of_real_clients();
     let on = &context.callback_of(side, update);
     let size = if is_real { None } else { size };
     // The height is only a minimum: the picture grows to fit its lanes.

@@ -26,7 +26,7 @@ pub(super) struct SummaryLine {
     name: String,
     value: String,
     /// Whether the result is normal, so that its line is dimmed instead of highlighted.
-    is_quiet: bool,
+    is_dimmed: bool,
     about: String,
     /// Detail lines that are printed below the result, one for each item.
     each: Vec<String>,
@@ -38,7 +38,7 @@ impl SummaryLine {
         Self {
             name: name.to_owned(),
             value: format!("{count} {what}{plural}"),
-            is_quiet: count == 0,
+            is_dimmed: count == 0,
             about,
             each: Vec::new(),
         }
@@ -53,7 +53,7 @@ impl SummaryLine {
             } else {
                 time_exact(time_us)
             },
-            is_quiet: time_us < noticed_us,
+            is_dimmed: time_us < noticed_us,
             about,
             each: Vec::new(),
         }
@@ -221,7 +221,7 @@ fn out_of_order(group: &Group, of_group: &str) -> impl Iterator<Item = SummaryLi
     let across = group.reordered_across_keys.as_slice();
     let across_keys = line("out of order across keys", across).map(|line| SummaryLine {
         // A salt gives up an order that the application had. A compound key says which order it needs.
-        is_quiet: across.iter().all(|part| part.cause == COMPOUND_KEY),
+        is_dimmed: across.iter().all(|part| part.cause == COMPOUND_KEY),
         about: format!("{}; each came in order for its own key", line.about),
         ..line
     });
@@ -330,7 +330,7 @@ fn gone(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let deleted = outcome.topic_deleted.then(|| SummaryLine {
         name: "deleted".to_owned(),
         value: "the topic".to_owned(),
-        is_quiet: false,
+        is_dimmed: false,
         about: "its records are gone, and do not count as lost".to_owned(),
         each: Vec::new(),
     });
@@ -430,7 +430,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let stopped = outcome.record_limit_reached.then(|| SummaryLine {
         name: "stopped early".to_owned(),
         value: Setting::RECORDS_MAX.name.to_owned(),
-        is_quiet: false,
+        is_dimmed: false,
         about: "the producers stopped there".to_owned(),
         each: Vec::new(),
     });
@@ -443,7 +443,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let waited = SummaryLine::time("send() blocked", (outcome.send_blocked_us, LONG_WAIT_US), about);
     [
         without_effect,
-        (!waited.is_quiet).then_some(waited),
+        (!waited.is_dimmed).then_some(waited),
         blocked,
         SummaryLine::if_any(
             "calls that threw",
@@ -564,7 +564,7 @@ pub(super) fn listed(answers: &[SummaryLine]) -> String {
     let value_width = width(|a| &a.value);
     let mut text = String::new();
     for answer in answers {
-        let (mark, style) = if answer.is_quiet {
+        let (mark, style) = if answer.is_dimmed {
             (' ', Style::new().dimmed())
         } else {
             ('!', Style::new().bold().fg_color(Some(AnsiColor::Yellow.into())))

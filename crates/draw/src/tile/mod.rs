@@ -108,7 +108,7 @@ pub struct Tile {
     /// The tile's state.
     pub look: RecordLook,
     /// Whether the tile is dimmed, because the picture highlights other records.
-    pub is_quiet: bool,
+    pub is_dimmed: bool,
     /// The record's name, if the record is highlighted. An empty name gets no callout.
     pub title: Option<String>,
     /// The remaining fraction of the record's wait, from 0 to 1, drawn as a ring around the tile.
@@ -133,7 +133,7 @@ impl Tile {
             mark,
             offset: None,
             look: RecordLook::Plain,
-            is_quiet: false,
+            is_dimmed: false,
             title: None,
             timer: None,
             callout: None,
@@ -144,7 +144,7 @@ impl Tile {
 
     /// Highlights the tile with a frame. Unless `text` is empty, it is shown beside the tile and moves with it.
     pub fn named(mut self, text: String) -> Self {
-        self.is_quiet = false;
+        self.is_dimmed = false;
         self.title = Some(text);
         self
     }
@@ -156,8 +156,8 @@ impl Tile {
     }
 
     /// Sets whether the tile is dimmed.
-    pub fn quiet_if(self, is_quiet: bool) -> Self {
-        Self { is_quiet, ..self }
+    pub fn quiet_if(self, is_dimmed: bool) -> Self {
+        Self { is_dimmed, ..self }
     }
 
     /// Sets the record state that the tile shows.

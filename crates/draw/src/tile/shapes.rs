@@ -32,7 +32,7 @@ struct Line {
 
 impl Tile {
     fn opacity(&self) -> f64 {
-        if self.is_quiet { QUIET } else { 1.0 }
+        if self.is_dimmed { QUIET } else { 1.0 }
     }
 
     /// Lays out the tile's two texts: its letters and its offset. Each is `None` if it is missing or does not fit.
@@ -81,7 +81,7 @@ impl Tile {
             shapes.push(Ink::Paper.fill().edged(Ink::Line, 3.0).circle(centre, radius));
             let ink = match self.look {
                 RecordLook::Acquired(_) => Ink::Focus,
-                _ if self.is_quiet => Ink::Soft,
+                _ if self.is_dimmed => Ink::Soft,
                 _ => Ink::Warn,
             };
             shapes.push(ink.stroke(3.0).path(PathData::arc(centre, radius, share_left)));

@@ -71,8 +71,8 @@ impl ShareApp {
             self.unprocessed.clear();
         }
 
-        // `go_on` sends metadata requests and heartbeats as needed, and returns whether the application may poll.
-        if !self.consumer.is_closed() && self.consumer.go_on(ctx) {
+        // `advance` sends metadata requests and heartbeats as needed, and returns whether the application may poll.
+        if !self.consumer.is_closed() && self.consumer.advance(ctx) {
             if self.unprocessed.is_empty() {
                 self.unprocessed = self.consumer.poll(ctx);
                 if self.is_busy() {

@@ -108,7 +108,7 @@ impl<'w> Focus<'w> {
     /// This reads the whole topic, so it is too slow to call on every frame.
     #[must_use]
     pub fn balance(self) -> Option<Balance> {
-        if self.is_real_group() {
+        if self.is_group_of_real_clients() {
             return None;
         }
         let (mut stored, aborted) = self.stored_and_aborted();

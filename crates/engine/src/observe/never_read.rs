@@ -51,7 +51,7 @@ impl<'w> Focus<'w> {
     /// `budget` records.
     pub(super) fn missed_within(self, budget: u64) -> Missed {
         // It is not known what a group of real clients, outside the simulation, has processed.
-        if self.is_real_group() {
+        if self.is_group_of_real_clients() {
             let partitions = self.topic_partitions().map(|_| NeverRead::default()).collect();
             return Missed {
                 partitions,
@@ -91,7 +91,7 @@ impl<'w> Focus<'w> {
         // Offsets tell nothing about a group that reads the same records in two regions. Nor is it known what a group
         // of real clients, outside the simulation, has processed.
         let reads_in_west = self.in_west().is_some_and(|west| west.reads().processed > 0);
-        if reads_in_west || self.is_real_group() {
+        if reads_in_west || self.is_group_of_real_clients() {
             return 0;
         }
 

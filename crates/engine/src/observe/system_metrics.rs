@@ -42,7 +42,7 @@ impl World {
             rows.apply(row.subject, row.sequence, false);
         }
         // Each partition is read from its leader, or from its longest replica if it has no leader.
-        for replica in topic.longest_logs() {
+        for replica in topic.leaders_or_longest() {
             for (_, record) in replica.log().entries_from(0).flat_map(LogEntry::records) {
                 events.apply(record.subject, record.sequence, false);
             }

@@ -123,7 +123,7 @@ config! {
         // The field has all groups, and at least one.
         #[setting(
             1010, more.groups, Group, form::<Vec<MoreGroup>>(),
-            then(Setup::share_client_settings), label("more groups"), section(Membership, 12)
+            then(Setup::copy_common_client_settings), label("more groups"), section(Membership, 12)
         )]
         pub groups: List<GroupSetup> = List::default(),
         /// Parts on the board that are not connected yet, and do nothing: the kind, the name, and what it will write.
@@ -302,7 +302,7 @@ impl Setup {
 
     /// Copies the timeouts and backoffs of the producers of each group's first topic to the group's consumers. Both
     /// kinds of client have these settings under the same names (`CommonClientConfigs`).
-    pub fn share_client_settings(&mut self) {
+    pub fn copy_common_client_settings(&mut self) {
         for group in self.group_indexes() {
             self.share_client_settings_with(group);
         }

@@ -19,6 +19,14 @@ impl World {
             .map(|(broker, _)| broker)
     }
 
+    /// Returns one replica of a partition: the leader's, or without a leader the one with the longest log.
+    #[must_use]
+    pub fn leader_or_longest_replica(&self, partition: PartitionId) -> Option<&Replica> {
+        let replicas = self.brokers().filter_map(|broker| broker.replica(partition));
+        self.leader_replica(partition)
+            .or_else(|| replicas.max_by_key(|replica| replica.log().end()))
+    }
+
     /// The leader's replica, with the leader from the authoritative metadata.
     pub(crate) fn leader_replica(&self, partition: PartitionId) -> Option<&Replica> {
         let leader = self.image().leader(partition)?;
@@ -43,19 +51,15 @@ impl<'w> Focus<'w> {
         (0..partitions).map(move |index| topic.partition_at(index))
     }
 
-    /// Returns the [longest log](Self::longest_log) of each partition.
-    pub fn longest_logs(self) -> impl Iterator<Item = &'w Replica> {
-        (0..self.partition_count()).filter_map(move |index| self.longest_log(index))
+    /// Returns [the leader or the longest replica](Self::leader_or_longest) of each partition.
+    pub fn leaders_or_longest(self) -> impl Iterator<Item = &'w Replica> {
+        (0..self.partition_count()).filter_map(move |index| self.leader_or_longest(index))
     }
 
-    /// Returns one replica of a partition: the leader's, or without a leader the one with the longest log.
+    /// Like [`World::leader_or_longest_replica`], for the partition `index` of this topic.
     #[must_use]
-    pub fn longest_log(self, index: u16) -> Option<&'w Replica> {
-        let partition = self.topic_id()?.partition_at(index);
-        let brokers = self.world().nodes.brokers.iter();
-        let replicas = brokers.filter_map(|(broker, _)| broker.replica(partition));
+    pub fn leader_or_longest(self, index: u16) -> Option<&'w Replica> {
         self.world()
-            .leader_replica(partition)
-            .or_else(|| replicas.max_by_key(|replica| replica.log().end()))
+            .leader_or_longest_replica(self.topic_id()?.partition_at(index))
     }
 }

@@ -291,7 +291,7 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareApp, Random)> {
             },
             acknowledgement_mode: of_topic.acknowledgement_mode,
             acquire_mode: of_topic.acquire_mode,
-            is_led: false,
+            is_driven_manually: false,
         };
         let application = Arc::new(template.application.clone());
         for _ in 0..group.consumers {

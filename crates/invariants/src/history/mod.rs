@@ -286,7 +286,7 @@ impl History {
                     // Note the log start offsets now: a process that was paused can delete records and end in one step.
                     for (id, replica) in world.broker_of(broker).into_iter().flat_map(Broker::replicas) {
                         if let Some(history) = self.partitions.get_mut(&id) {
-                            history.note_start(replica, world.now());
+                            history.note_log_start(replica, world.now());
                         }
                     }
                     // Snapshots of the previous process do not apply to the next one.
@@ -488,7 +488,7 @@ impl History {
             )
         });
         // Account for the records that the replica has deleted from the start of its log.
-        partition.note_start(replica, world.now());
+        partition.note_log_start(replica, world.now());
 
         if now.leads {
             // Two races in Kafka suspend the durability guarantee: a leader drops replicas from an ISR proposal that
@@ -518,7 +518,7 @@ impl History {
             return;
         };
         // Once more, because the deleted records may include those that were just committed.
-        partition.note_start(replica, world.now());
+        partition.note_log_start(replica, world.now());
         // Compaction can hide a divergent batch or a transaction marker from a follower. Both are noted as waivers.
         if !now.leads
             && partition.script.log.cleanup.compact

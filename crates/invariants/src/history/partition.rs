@@ -101,7 +101,7 @@ impl PartitionHistory {
     }
 
     /// Whether committed records were lost in the last step, which Kafka allowed.
-    pub(crate) fn was_cut(&self) -> bool {
+    pub(crate) fn has_just_lost_records(&self) -> bool {
         self.cut
     }
 
@@ -309,7 +309,7 @@ impl PartitionHistory {
 
     /// Advances `deleted_before` towards the replica's log start offset, as far as retention or `delete-records`
     /// justify it.
-    pub(super) fn note_start(&mut self, replica: &Replica, now: Micros) {
+    pub(super) fn note_log_start(&mut self, replica: &Replica, now: Micros) {
         let start = replica.log.start();
         if start <= self.deleted_before {
             return;

@@ -5,17 +5,17 @@ use partitura_engine::trace::Fact;
 
 /// **No aborted record reaches a `read_committed` consumer** (KIP-98), and a consumer drops no other record. Holds as
 /// long as the partition has lost no committed record, and no replica has missed a marker.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for event in moment.events() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for event in context.events() {
         let (partition, offsets, is_dropped) = match event.fact {
             Fact::RecordProcessed { partition, offset, .. } => (partition, offset..offset + 1, false),
             Fact::OffsetsSkipped { partition, from, to } => (partition, from..to, true),
             _ => continue,
         };
-        let Some(history) = moment.history.partition(partition) else {
+        let Some(history) = context.history.partition(partition) else {
             continue;
         };
-        if !moment.applies(history.transaction_waiver()) {
+        if !context.count_unless_waived(history.transaction_waiver()) {
             continue;
         }
         for offset in offsets {
@@ -25,15 +25,15 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             else {
                 continue;
             };
-            let is_hidden = moment.reads_committed(event.node) && history.removal().is_aborted(entry);
+            let is_hidden = context.reads_committed(event.node) && history.removal().is_aborted(entry);
             let what = match (is_dropped, is_hidden) {
                 (false, true) => "processed the aborted record",
-                (true, false) if !moment.may_have_removed(partition, offset) => "dropped the valid record",
+                (true, false) if !context.may_have_removed(partition, offset) => "dropped the valid record",
                 _ => continue,
             };
             return Err(InvariantError::at(
                 event.id,
-                format!("{} has {what} {}@{offset}", event.node, moment.name_of(partition)),
+                format!("{} has {what} {}@{offset}", event.node, context.name_of(partition)),
             ));
         }
     }

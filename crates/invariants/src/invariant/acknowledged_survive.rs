@@ -24,21 +24,21 @@ struct Acknowledged {
 
 impl Invariant for Rule {
     /// Checks that each acknowledged batch is committed, and that each new leader has all of them.
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
-            self.note(event, moment)?;
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
+            self.note(event, context)?;
         }
 
-        for change in moment.changes().filter(|change| change.became_leader()) {
-            let Some(history) = moment.history.partition(change.partition) else {
+        for change in context.changes().filter(|change| change.became_leader()) {
+            let Some(history) = context.history.partition(change.partition) else {
                 continue;
             };
             // A leader of an older epoch need not have records that were committed later. Nor need any leader, once the
             // partition's durability guarantee (its promise) is waived.
-            if change.now.epoch < history.epoch() || !moment.applies(history.promise().waiver()) {
+            if change.now.epoch < history.epoch() || !context.count_unless_waived(history.promise().waiver()) {
                 continue;
             }
-            let Some(replica) = moment.replica(change.broker, change.partition) else {
+            let Some(replica) = context.replica(change.broker, change.partition) else {
                 continue;
             };
             let acknowledged = self.acknowledged.get(&change.partition);
@@ -48,7 +48,7 @@ impl Invariant for Rule {
                     return Err(InvariantError::new(format!(
                         "{} leads {} in epoch {} without {}@{}, {} records, which was acknowledged",
                         change.broker,
-                        moment.name_of(change.partition),
+                        context.name_of(change.partition),
                         change.now.epoch,
                         batch.producer,
                         batch.base_offset,
@@ -63,7 +63,7 @@ impl Invariant for Rule {
 
 impl Rule {
     /// Checks that an acknowledged batch is committed.
-    fn note(&mut self, event: &Event, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn note(&mut self, event: &Event, context: &CheckContext) -> Result<(), InvariantError> {
         let Fact::BatchAcknowledged {
             partition,
             base_offset,
@@ -79,7 +79,7 @@ impl Rule {
             ordinal,
             records,
         };
-        let Some(history) = moment.history.partition(partition) else {
+        let Some(history) = context.history.partition(partition) else {
             return Ok(());
         };
         let entry = history.committed_at(base_offset);
@@ -87,14 +87,14 @@ impl Rule {
 
         // A coordinator that has lost its log reuses a producer epoch. The leader then mistakes new batches for
         // duplicates.
-        let waiver = (!moment.has_always(event.node, |config| config.acks == Acks::All))
+        let waiver = (!context.has_always(event.node, |config| config.acks == Acks::All))
             .then_some(Waiver::Settings)
             .or(history.loss())
-            .or_else(|| moment.history.transactions().coordinator_loss_of(event.node))
+            .or_else(|| context.history.transactions().coordinator_loss_of(event.node))
             // A former leader is not told to truncate records before its successor's log start offset. So it can
             // mistake a retry for a duplicate (`findings/retention-hides-a-divergence-and-a-retry-is-a-duplicate.sh`).
             .or((!is_committed && base_offset < history.deleted_before()).then_some(Waiver::Removed));
-        if !moment.applies(waiver) {
+        if !context.count_unless_waived(waiver) {
             return Ok(());
         }
 
@@ -107,7 +107,7 @@ impl Rule {
             format!(
                 "{} was told that {}@{base_offset} is stored, which is not committed: that ends at {}",
                 event.node,
-                moment.name_of(partition),
+                context.name_of(partition),
                 history.committed_end()
             ),
         ))

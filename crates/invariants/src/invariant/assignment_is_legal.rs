@@ -10,22 +10,22 @@ use partitura_engine::trace::Fact;
 /// state. Holds under all settings, with one exception after `__consumer_offsets` has lost records: the cleaner removes
 /// a member's record because a newer one exists, and a truncation then removes the newer one. A coordinator that loads
 /// this log has a member with partitions but without a subscription.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    if !moment
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    if !context
         .events()
         .any(|event| matches!(event.fact, Fact::GroupState { .. } | Fact::MemberReconciles { .. }))
     {
         return Ok(());
     }
-    let groups = moment
+    let groups = context
         .touched_brokers()
         .flat_map(|broker| broker.coordinator().groups());
-    groups.into_iter().try_for_each(|group| check_group(group, moment))
+    groups.into_iter().try_for_each(|group| check_group(group, context))
 }
 
 /// Checks that each assigned partition exists, belongs to a subscribed topic, and has one owner.
-fn check_group(group: &Group, moment: &CheckContext) -> Result<(), InvariantError> {
-    let image = moment.world.authoritative_image();
+fn check_group(group: &Group, context: &CheckContext) -> Result<(), InvariantError> {
+    let image = context.world.authoritative_image();
     let mut seen: Vec<PartitionId> = Vec::new();
     for (node, _, assigned) in group.members() {
         // A replayed member has this placeholder as its node until its own record is replayed. If `__consumer_offsets`
@@ -33,27 +33,28 @@ fn check_group(group: &Group, moment: &CheckContext) -> Result<(), InvariantErro
         let is_node_unknown = node == NodeId::User;
         let loss_waiver = || {
             if is_node_unknown {
-                moment.history.group_loss(group.id(), moment.world)
+                context.history.group_loss(group.id(), context.world)
             } else {
                 None
             }
         };
         for partition in assigned.iter() {
             // A member keeps a partition of a deleted topic until the next assignment.
-            let is_deleted = moment.history.is_deleted(*partition);
-            if !moment.applies(is_deleted.then_some(Waiver::DeletedTopic)) {
+            let is_deleted = context.history.is_deleted(*partition);
+            if !context.count_unless_waived(is_deleted.then_some(Waiver::DeletedTopic)) {
                 continue;
             }
-            let name = || moment.name_of(*partition);
+            let name = || context.name_of(*partition);
             // A new active controller may have older metadata than the brokers.
             let is_on_a_broker = || {
-                moment
+                context
                     .world
                     .brokers()
                     .any(|broker| broker.replica(*partition).is_some())
             };
             let exists = image.partitions.contains_key(partition) || is_on_a_broker();
-            let is_subscribed = || moment.world.subscribes(node, partition.topic) || !moment.applies(loss_waiver());
+            let is_subscribed =
+                || context.world.subscribes(node, partition.topic) || !context.count_unless_waived(loss_waiver());
             if !exists || !is_subscribed() {
                 let message = format!("{node} has {} in {}, which is not to be had", name(), group.id());
                 return Err(InvariantError::new(message));

@@ -44,12 +44,12 @@ pub(super) struct Commits {
 
 impl Commits {
     /// The commits of this step. Of several commits for the same partition the last one counts.
-    pub(super) fn of_step(&mut self, moment: &CheckContext) -> Vec<Commit> {
+    pub(super) fn of_step(&mut self, context: &CheckContext) -> Vec<Commit> {
         let mut commits = Vec::new();
-        for event in moment.events() {
+        for event in context.events() {
             match (event.fact, event.node) {
                 (Fact::Commanded(CommandFact::ResetOffsets { group: Some(group), .. }), _) => {
-                    let group = moment.world.dictionary().key_text(group).clone();
+                    let group = context.world.dictionary().key_text(group).clone();
                     *self.resets.entry(group).or_default() += 1;
                 }
                 // A later group with the same id starts without committed offsets.
@@ -61,7 +61,7 @@ impl Commits {
                     },
                     _,
                 ) => {
-                    let group = moment.world.dictionary().key_text(group);
+                    let group = context.world.dictionary().key_text(group);
                     self.known.retain(|(known, _), _| known != group);
                 }
                 (
@@ -72,19 +72,19 @@ impl Commits {
                     },
                     NodeId::Broker(number),
                 ) => {
-                    let name = moment.world.dictionary().key_text(name);
+                    let name = context.world.dictionary().key_text(name);
                     // A stale coordinator is late: it reports commits that its successor has loaded long ago.
-                    for (broker, group) in coordinated(moment, number).filter(|(_, group)| group.id() == name) {
-                        if group.committed(partition) == Some(offset) && !self.is_late(moment, broker, group.id()) {
-                            commits.extend(self.take(moment, group.id(), (partition, offset), event.id));
+                    for (broker, group) in coordinated(context, number).filter(|(_, group)| group.id() == name) {
+                        if group.committed(partition) == Some(offset) && !self.is_late(context, broker, group.id()) {
+                            commits.extend(self.take(context, group.id(), (partition, offset), event.id));
                         }
                     }
                 }
                 (Fact::CoordinatorLoaded { .. }, NodeId::Broker(number)) => {
-                    for (broker, group) in coordinated(moment, number) {
-                        if !self.is_late(moment, broker, group.id()) {
+                    for (broker, group) in coordinated(context, number) {
+                        if !self.is_late(context, broker, group.id()) {
                             // A loaded offset below the known one comes from a commit that was never reported.
-                            commits.extend(self.loaded_rewinds(moment, group, event.id));
+                            commits.extend(self.loaded_rewinds(context, group, event.id));
                         }
                     }
                 }
@@ -97,7 +97,7 @@ impl Commits {
     /// Stores a committed offset. Returns `None` if it is unchanged.
     fn take(
         &mut self,
-        moment: &CheckContext,
+        context: &CheckContext,
         group: &GroupId,
         (partition, offset): (PartitionId, Offset),
         event: EventId,
@@ -108,8 +108,8 @@ impl Commits {
             return None;
         }
 
-        let requests = requests_of(moment.world, event).into_iter();
-        let of_group = |asked: &CommitRequest| moment.world.group_of(asked.by) == Some(group);
+        let requests = requests_of(context.world, event).into_iter();
+        let of_group = |asked: &CommitRequest| context.world.group_of(asked.by) == Some(group);
         Some(Commit {
             request: requests.filter(of_group).map(|asked| asked.event).max(),
             group: group.clone(),
@@ -117,7 +117,7 @@ impl Commits {
             offset,
             before,
             // The offset may go back if this commit was requested before the last one, from another broker.
-            overtaken: last.is_some_and(|(before, last)| offset < before && overtaken(moment.world, event, last)),
+            overtaken: last.is_some_and(|(before, last)| offset < before && overtaken(context.world, event, last)),
             was_reset: self.may_be_reset(group, partition),
             event,
         })
@@ -126,7 +126,7 @@ impl Commits {
     /// Returns the offsets that a new coordinator has loaded and that are lower than the known ones. Its predecessor
     /// had written these commits, but not reported them. Higher offsets may still be lost, so they only count once they
     /// are reported.
-    fn loaded_rewinds(&mut self, moment: &CheckContext, group: &Group, event: EventId) -> Vec<Commit> {
+    fn loaded_rewinds(&mut self, context: &CheckContext, group: &Group, event: EventId) -> Vec<Commit> {
         let is_back = |&(partition, offset): &(PartitionId, Offset)| {
             let known = self.known.get(&(group.id().clone(), partition));
             known.is_some_and(|(known, _)| offset < *known)
@@ -134,14 +134,14 @@ impl Commits {
         let back: Vec<(PartitionId, Offset)> = group.offsets().filter(is_back).collect();
         let commits = back
             .into_iter()
-            .filter_map(|rewind| self.take(moment, group.id(), rewind, event));
+            .filter_map(|rewind| self.take(context, group.id(), rewind, event));
         commits.collect()
     }
 
     /// Whether the broker is a stale coordinator that was paused, and only now reports commits that were replicated
     /// before it was replaced. Its successor has loaded them and may have committed more since.
-    fn is_late(&mut self, moment: &CheckContext, broker: &Broker, group: &GroupId) -> bool {
-        let Some(replica) = offsets_partition_of(moment, group).and_then(|partition| broker.replica(partition)) else {
+    fn is_late(&mut self, context: &CheckContext, broker: &Broker, group: &GroupId) -> bool {
+        let Some(replica) = offsets_partition_of(context, group).and_then(|partition| broker.replica(partition)) else {
             return false;
         };
         let latest = self.led_in.entry(group.clone()).or_insert(replica.leader_epoch);
@@ -260,8 +260,8 @@ fn as_commit_request(event: &Event) -> Option<(CommitRequest, Sent)> {
 }
 
 /// The group's partition of `__consumer_offsets`.
-fn offsets_partition_of(moment: &CheckContext, group: &GroupId) -> Option<PartitionId> {
-    let (topic, state) = moment
+fn offsets_partition_of(context: &CheckContext, group: &GroupId) -> Option<PartitionId> {
+    let (topic, state) = context
         .world
         .authoritative_image()
         .topic(partitura_engine::server::coordinator::OFFSETS_TOPIC)?;
@@ -270,8 +270,8 @@ fn offsets_partition_of(moment: &CheckContext, group: &GroupId) -> Option<Partit
 }
 
 /// The groups that a broker coordinates.
-fn coordinated<'a>(moment: &'a CheckContext, broker: u8) -> impl Iterator<Item = (&'a Broker, &'a Group)> {
-    let broker = moment.world.broker_of(BrokerId(broker));
+fn coordinated<'a>(context: &'a CheckContext, broker: u8) -> impl Iterator<Item = (&'a Broker, &'a Group)> {
+    let broker = context.world.broker_of(BrokerId(broker));
     broker
         .into_iter()
         .flat_map(|broker| broker.coordinator().groups().map(move |group| (broker, group)))

@@ -41,12 +41,12 @@ pub(super) struct Rule {
 
 impl Rule {
     /// Records changes of an application's position.
-    fn note(&mut self, event: &Event, moment: &CheckContext) {
-        let Some(group) = moment.world.group_of(event.node) else {
+    fn note(&mut self, event: &Event, context: &CheckContext) {
+        let Some(group) = context.world.group_of(event.node) else {
             return;
         };
-        if may_have_put_back(event, moment) {
-            for (partition, offset) in processed(group, event.node, moment) {
+        if may_have_put_back(event, context) {
+            for (partition, offset) in processed(group, event.node, context) {
                 self.put_back.insert((group.clone(), partition), offset);
             }
             return;
@@ -75,7 +75,7 @@ impl Rule {
             }
             // An application that commits ahead of its work continues from its first unprocessed record.
             Fact::PartitionPaused { partition, .. } | Fact::SoughtBack { partition, .. } => {
-                let processed = processed(group, event.node, moment);
+                let processed = processed(group, event.node, context);
                 match processed.into_iter().find(|(owned, _)| *owned == partition) {
                     None => return,
                     Some((_, offset)) => (partition, Some(offset)),
@@ -148,11 +148,11 @@ impl Rule {
 }
 
 /// Whether the application may have sought back to its first unprocessed record, which has no event of its own.
-fn may_have_put_back(event: &Event, moment: &CheckContext) -> bool {
+fn may_have_put_back(event: &Event, context: &CheckContext) -> bool {
     match event.fact {
         Fact::CommitTimedOut { .. } => true,
         Fact::Polled { .. } => {
-            let consumer = moment.world.consumer(event.node.number());
+            let consumer = context.world.consumer(event.node.number());
             consumer.is_some_and(|consumer| consumer.config().heartbeats_between_records)
         }
         _ => false,
@@ -161,8 +161,8 @@ fn may_have_put_back(event: &Event, moment: &CheckContext) -> bool {
 
 /// Returns how far a consumer has processed each of its partitions. Empty unless its commits may be ahead of the
 /// work.
-fn processed(group: &GroupId, node: NodeId, moment: &CheckContext) -> Vec<(PartitionId, Offset)> {
-    let mut members = moment.world.consumer_apps_of(group);
+fn processed(group: &GroupId, node: NodeId, context: &CheckContext) -> Vec<(PartitionId, Offset)> {
+    let mut members = context.world.consumer_apps_of(group);
     let member = members.find(|(number, _)| node == NodeId::Consumer(*number));
     let app = member.map(|(_, app)| app);
     let app = app.filter(|it| {
@@ -178,13 +178,13 @@ fn processed(group: &GroupId, node: NodeId, moment: &CheckContext) -> Vec<(Parti
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
-            self.note(event, moment);
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
+            self.note(event, context);
         }
-        for commit in self.commits.of_step(moment) {
-            // The invariant is waived if the coordinator has lost records. `applies` also counts every check.
-            let applies = moment.applies(moment.history.commit_waiver(&commit.group, moment.world));
+        for commit in self.commits.of_step(context) {
+            // The invariant is waived if the coordinator has lost records.
+            let applies = context.count_unless_waived(context.history.commit_waiver(&commit.group, context.world));
             if self.is_right(&commit) {
                 continue;
             }
@@ -192,7 +192,7 @@ impl Invariant for Rule {
                 // An administrator's reset allows one step back, which this commit uses up.
                 self.commits.excuse(&commit);
             } else if applies {
-                let name = moment.name_of(commit.partition);
+                let name = context.name_of(commit.partition);
                 let message = format!(
                     "{} has committed {} of {name}, after {}",
                     commit.group,

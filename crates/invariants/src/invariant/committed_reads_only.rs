@@ -5,8 +5,8 @@ use partitura_engine::trace::Fact;
 
 /// **Processed records are committed and stay**: each was below the high watermark of a leader, and all later leaders
 /// have the same record there. Holds as long as no committed record is lost (`history/promise.rs`).
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for event in moment.events() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for event in context.events() {
         let Fact::RecordProcessed {
             partition,
             offset,
@@ -17,15 +17,15 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         else {
             continue;
         };
-        let Some(history) = moment.history.partition(partition) else {
+        let Some(history) = context.history.partition(partition) else {
             continue;
         };
-        if !moment.applies(history.loss()) {
+        if !context.count_unless_waived(history.loss()) {
             continue;
         }
         let committed = history.record_at(offset);
         if committed.is_none_or(|record| (record.subject, record.sequence) != (subject, sequence)) {
-            let partition = moment.name_of(partition);
+            let partition = context.name_of(partition);
             return Err(InvariantError::at(
                 event.id,
                 format!(

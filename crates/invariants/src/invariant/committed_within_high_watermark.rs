@@ -16,16 +16,16 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
             // An action can move a group beyond the end of the log. A commit up to that position is waived below.
             if let Fact::PositionSet {
                 partition,
                 offset,
                 why: PositionWhy::Reset | PositionWhy::Seek,
             } = event.fact
-                && let Some(group) = moment.world.group_of(event.node)
-                && moment.history.script().has_moved(group)
+                && let Some(group) = context.world.group_of(event.node)
+                && context.history.script().has_moved(group)
             {
                 let furthest = self.set_to.entry(partition).or_default();
                 *furthest = offset.max(*furthest);
@@ -33,15 +33,15 @@ impl Invariant for Rule {
             let Fact::OffsetCommitted { partition, offset, .. } = event.fact else {
                 continue;
             };
-            let end = moment
+            let end = context
                 .history
                 .partition(partition)
                 .map_or(0, PartitionHistory::committed_end);
             let was_set = offset > end && self.set_to.get(&partition).is_some_and(|set_to| offset <= *set_to);
             // The check is also waived if the partition was allowed to lose committed records.
-            let waiver = moment.history.loss(partition).or(was_set.then_some(Waiver::Moved));
-            if moment.applies(waiver) && offset > end {
-                let name = moment.name_of(partition);
+            let waiver = context.history.loss(partition).or(was_set.then_some(Waiver::Moved));
+            if context.count_unless_waived(waiver) && offset > end {
+                let name = context.name_of(partition);
                 let message =
                     format!("offset {offset} of {name} is committed for a group, and its log only up to {end}");
                 return Err(InvariantError::at(event.id, message));

@@ -10,11 +10,11 @@ use partitura_engine::server::broker::Replica;
 /// or if it is aborted. A tombstone stays for `delete.retention.ms`, and so does a marker, which also stays as long as
 /// a batch of its transaction does (KIP-534). Holds as long as the replicas have the same committed records and
 /// markers.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for change in moment.changes() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for change in context.changes() {
         let id = change.partition;
         let now = change.now;
-        let Some((history, replica)) = moment.history.partition(id).zip(moment.replica(change.broker, id)) else {
+        let Some((history, replica)) = context.history.partition(id).zip(context.replica(change.broker, id)) else {
             continue;
         };
         // Unless the cleaner has run, only newly replicated batches need a check.
@@ -26,11 +26,11 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             // A different batch at this offset is left to the invariant `log-matching`.
             let is_reduced = stored.is_none_or(|stored| is_same(stored, entry) && size(stored) != size(entry));
             if is_reduced
-                && moment.applies(history.transaction_waiver())
-                && let Some(offset) = wrongly_removed(entry, history, replica, moment.world.now())
+                && context.count_unless_waived(history.transaction_waiver())
+                && let Some(offset) = wrongly_removed(entry, history, replica, context.world.now())
             {
                 let broker = change.broker;
-                let name = moment.name_of(id);
+                let name = context.name_of(id);
                 let message = format!("{broker} lacks {name}@{offset}, which compaction may not remove");
                 return Err(InvariantError::new(message));
             }

@@ -62,8 +62,8 @@ struct Processed {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
             match event.fact {
                 Fact::PositionSet {
                     partition,
@@ -71,7 +71,7 @@ impl Invariant for Rule {
                     why: PositionWhy::Committed,
                 } => {
                     let reading = ReaderProgress {
-                        resumed: committed_epoch(event.node, partition, offset, moment).map(|epoch| (offset, epoch)),
+                        resumed: committed_epoch(event.node, partition, offset, context).map(|epoch| (offset, epoch)),
                         ..ReaderProgress::default()
                     };
                     self.readings.insert((event.node, partition), reading);
@@ -100,7 +100,7 @@ impl Invariant for Rule {
                         reading.resumed = None;
                     }
                     reading.fetched = base_offset + u64::from(records);
-                    reading.epoch = epoch_of(event.node, partition, moment);
+                    reading.epoch = epoch_of(event.node, partition, context);
                 }
                 Fact::RecordProcessed {
                     partition,
@@ -124,14 +124,14 @@ impl Invariant for Rule {
                     // The log must still have the previous record, unless both were fetched from a log that is now
                     // replaced.
                     if let Some(before) = before.filter(|before| before.offset + 1 == offset) {
-                        compare(event, partition, now, moment, |history| {
+                        compare(event, partition, now, context, |history| {
                             has(history, before) == Some(false) && !reading.is_of_former_log(history)
                         })?;
                     }
                     // After a start from a committed offset, the record before it must not be of a later epoch than the
                     // commit.
                     if let Some((_, epoch)) = reading.resumed.take().filter(|(at, _)| *at == offset && offset > 0) {
-                        compare(event, partition, now, moment, |history| {
+                        compare(event, partition, now, context, |history| {
                             history
                                 .committed_at(offset - 1)
                                 .is_some_and(|entry| entry.leader_epoch > epoch)
@@ -159,23 +159,23 @@ fn compare(
     event: &Event,
     id: PartitionId,
     now: Processed,
-    moment: &CheckContext,
+    context: &CheckContext,
     is_replaced: impl Fn(&PartitionHistory) -> bool,
 ) -> Result<(), InvariantError> {
-    let Some(history) = moment.history.partition(id) else {
+    let Some(history) = context.history.partition(id) else {
         return Ok(());
     };
     // A leader forgets the epochs before its log start offset, so it cannot tell where they ended.
-    if !moment.applies((now.offset <= history.deleted_before()).then_some(Waiver::Removed)) {
+    if !context.count_unless_waived((now.offset <= history.deleted_before()).then_some(Waiver::Removed)) {
         return Ok(());
     }
     // Records fetched before the election, or from the previous leader, may be lost too. Then the
     // consumer cannot know yet.
     if has(history, now) == Some(true)
         && is_replaced(history)
-        && detection(event.node, moment) != Some(TruncationDetection::Never)
+        && detection(event.node, context) != Some(TruncationDetection::Never)
     {
-        let partition = moment.name_of(id);
+        let partition = context.name_of(id);
         let message = format!(
             "{} reads on at {partition}@{}, and what it has read before that is not there any more",
             event.node, now.offset
@@ -185,24 +185,29 @@ fn compare(
     Ok(())
 }
 
-fn consumer_of<'a>(node: NodeId, moment: &'a CheckContext) -> Option<&'a Consumer> {
+fn consumer_of<'a>(node: NodeId, context: &'a CheckContext) -> Option<&'a Consumer> {
     let NodeId::Consumer(number) = node else { return None };
-    let group = moment.world.group_of(node)?;
-    let (_, consumer) = moment.world.consumers_of(group).find(|(of, _)| *of == number)?;
+    let group = context.world.group_of(node)?;
+    let (_, consumer) = context.world.consumers_of(group).find(|(of, _)| *of == number)?;
     Some(consumer)
 }
 
-fn detection(node: NodeId, moment: &CheckContext) -> Option<TruncationDetection> {
-    Some(consumer_of(node, moment)?.config().truncation_detection)
+fn detection(node: NodeId, context: &CheckContext) -> Option<TruncationDetection> {
+    Some(consumer_of(node, context)?.config().truncation_detection)
 }
 
 /// Returns the leader epoch that `__consumer_offsets` has for the offset that a consumer starts from. `None` if there
 /// is none, or the consumer need not validate it.
-fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment: &CheckContext) -> Option<LeaderEpoch> {
-    let group = moment.world.group_of(node)?;
-    let committed = moment.history.offsets().of(group, partition)?;
-    let is_promised = detection(node, moment) == Some(TruncationDetection::Always)
-        && moment.history.commit_waiver(group, moment.world).is_none();
+fn committed_epoch(
+    node: NodeId,
+    partition: PartitionId,
+    offset: Offset,
+    context: &CheckContext,
+) -> Option<LeaderEpoch> {
+    let group = context.world.group_of(node)?;
+    let committed = context.history.offsets().of(group, partition)?;
+    let is_promised = detection(node, context) == Some(TruncationDetection::Always)
+        && context.history.commit_waiver(group, context.world).is_none();
     if is_promised && committed.offset == offset {
         committed.leader_epoch
     } else {
@@ -211,8 +216,8 @@ fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment:
 }
 
 /// Leader epoch of the last fetched record.
-fn epoch_of(node: NodeId, partition: PartitionId, moment: &CheckContext) -> Option<LeaderEpoch> {
-    let owned = consumer_of(node, moment)?
+fn epoch_of(node: NodeId, partition: PartitionId, context: &CheckContext) -> Option<LeaderEpoch> {
+    let owned = consumer_of(node, context)?
         .owned()
         .find(|owned| owned.partition == partition)?;
     owned.last_epoch

@@ -11,18 +11,17 @@ use partitura_engine::wire::Feature;
 /// so an unexplained fatal error would disable them. Holds unless a second process may have the consumer's
 /// `group.instance.id` (KIP-345), `auto.offset.reset` is `none`, its user may lack a permission, `group.version` is
 /// switched off, or its group was deleted or lost.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
     let is_about_an_end = |fact| matches!(fact, Fact::CoordinatorRefused { .. } | Fact::ConsumerClosed);
-    if !moment.events().any(|event| is_about_an_end(event.fact)) {
+    if !context.events().any(|event| is_about_an_end(event.fact)) {
         return Ok(());
     }
-    // Count the check for the coverage report.
-    moment.count();
-    for errors in moment.world.fatal_errors() {
+    context.count_check();
+    for errors in context.world.fatal_errors() {
         let NodeId::Consumer(number) = errors.node else {
             continue;
         };
-        let Some(config) = moment.world.consumer(number).map(Consumer::config) else {
+        let Some(config) = context.world.consumer(number).map(Consumer::config) else {
             continue;
         };
         let by_settings = |is_allowed: bool| is_allowed.then_some(Waiver::Settings);
@@ -31,18 +30,18 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
                 by_settings(!config.instance_id.is_empty())
             }
             FatalError::Refused(ErrorCode::GroupIdNotFound | ErrorCode::IllegalGeneration) => {
-                (moment.history.group_loss(&config.group, moment.world)).or(moment
+                (context.history.group_loss(&config.group, context.world)).or(context
                     .history
                     .script()
                     .has_moved(&config.group)
                     .then_some(Waiver::Moved))
             }
             FatalError::Refused(ErrorCode::UnsupportedVersion) => {
-                by_settings(levels_of(Feature::Group, moment.world.setup()).contains(&0))
+                by_settings(levels_of(Feature::Group, context.world.setup()).contains(&0))
             }
             FatalError::Refused(error) => by_settings(error.is_auth_error() && config.login.is_some()),
             FatalError::NoOffset(_) => {
-                let mut settings = moment.settings_so_far(errors.node);
+                let mut settings = context.settings_so_far(errors.node);
                 by_settings(
                     config.auto_offset_reset.is_none() || settings.any(|it| it.consumer.auto_offset_reset.is_none()),
                 )
@@ -50,7 +49,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
             _ => continue,
         };
         // Without a waiver, nothing explains the error.
-        if moment.applies(waiver) {
+        if context.count_unless_waived(waiver) {
             return Err(InvariantError::new(format!(
                 "{} has ended: {:?}",
                 errors.node, errors.error

@@ -15,9 +15,9 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         let mut last = None;
-        for event in moment.events() {
+        for event in context.events() {
             if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
                 && focus.is_of_group(event)
             {
@@ -26,8 +26,7 @@ impl GroupInvariant for Rule {
             }
         }
         let Some(event) = last else { return Ok(()) };
-        // Count the check for the coverage report.
-        moment.count();
+        context.count_check();
         let SinkMetrics { applied, repeated, .. } = focus.sink();
         let records = self.processed.len() as u64;
         if repeated > 0 || applied != records {

@@ -51,9 +51,9 @@ pub(crate) fn results_of<'a>(
 
 /// Returns the group's results among the batches that a transaction wrote to one partition, each with the index of its
 /// output topic.
-pub(super) fn results_in(part: &TransactionPart, moment: &CheckContext, focus: Focus) -> Vec<(TopicIndex, RecordId)> {
+pub(super) fn results_in(part: &TransactionPart, context: &CheckContext, focus: Focus) -> Vec<(TopicIndex, RecordId)> {
     let setup = focus.setup();
-    let topic = moment.history.partition(part.partition);
+    let topic = context.history.partition(part.partition);
     let mut outputs = setup.outputs_of(focus.group);
     let Some(output) = outputs.find(|output| topic.is_some_and(|topic| topic.topic() == setup.topics[*output].name))
     else {

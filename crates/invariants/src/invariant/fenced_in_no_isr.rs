@@ -5,15 +5,14 @@ use crate::{CheckContext, InvariantError};
 /// **A fenced broker neither leads nor is in an ISR**, according to the controller. Exception:
 /// without eligible leader replicas an ISR never becomes empty, so its last member stays even if
 /// it is fenced (`ReplicationControlManager.handleBrokerFenced`).
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    if !moment.history.image_changed() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    if !context.history.image_changed() {
         return Ok(());
     }
-    let image = moment.world.authoritative_image();
-    let last_may_stay = !moment.history.has_eligible_leaders();
+    let image = context.world.authoritative_image();
+    let last_may_stay = !context.history.has_eligible_leaders();
     for (id, state) in image.partitions.iter() {
-        // Count the check for the coverage report.
-        moment.count();
+        context.count_check();
         let fenced = |broker| image.brokers.get(broker).is_none_or(|state| state.fenced);
         let may_stay = last_may_stay && state.isr.len() == 1;
         let in_isr = if may_stay {
@@ -24,7 +23,7 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         let leads = state.leader.as_ref().filter(|leader| fenced(leader));
         if let Some(broker) = leads.or(in_isr) {
             let what = if leads.is_some() { "leads" } else { "is in the ISR of" };
-            let partition = moment.name_of(*id);
+            let partition = context.name_of(*id);
             return Err(InvariantError::new(format!(
                 "{broker} is fenced, and {what} {partition}"
             )));

@@ -6,19 +6,19 @@ use partitura_engine::log::LogEntry;
 
 /// **No local segment is deleted before it is in the remote store**: when a replica deletes local batches that are
 /// still part of the log, the remote store has each of them (KIP-405). Always holds.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for change in moment.changes() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for change in context.changes() {
         let Some(before) = change
             .before
             .filter(|before| before.local_start < change.now.local_start)
         else {
             continue;
         };
-        let history = moment.history.partition(change.partition);
-        let Some((history, replica)) = history.zip(moment.replica(change.broker, change.partition)) else {
+        let history = context.history.partition(change.partition);
+        let Some((history, replica)) = history.zip(context.replica(change.broker, change.partition)) else {
             continue;
         };
-        let stored = moment.world.remote_store().segments(change.partition);
+        let stored = context.world.remote_store().segments(change.partition);
         let is_copied = |entry: &LogEntry| {
             let around = stored
                 .iter()
@@ -32,13 +32,13 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         if from >= change.now.local_start {
             continue;
         }
-        moment.count();
+        context.count_check();
         let mut freed = replica.log.entries_between(from, change.now.local_start);
         if let Some(entry) = freed.find(|entry| !is_copied(entry)) {
             return Err(InvariantError::new(format!(
                 "{} has freed {}@{}, and the remote store has no copy of it",
                 change.broker,
-                moment.name_of(change.partition),
+                context.name_of(change.partition),
                 entry.base_offset
             )));
         }

@@ -4,15 +4,14 @@ use crate::{CheckContext, InvariantError};
 
 /// **A leader's high watermark never goes back** within its epoch and process. Holds under all settings
 /// (`Partition.maybeIncrementLeaderHW`, `UnifiedLog.maybeIncrementHighWatermark`). A follower's may go back.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for change in moment.changes() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for change in context.changes() {
         let Some(before) = change.before else { continue };
         let same_leader = before.leads && change.now.leads && before.epoch == change.now.epoch;
-        // There is no waiver, so `applies` is always true. It only counts the check for the coverage report.
-        if same_leader && moment.applies(None) && change.now.high_watermark < before.high_watermark {
+        if same_leader && context.count_unless_waived(None) && change.now.high_watermark < before.high_watermark {
             return Err(InvariantError::new(format!(
                 "the high watermark of {} at its leader {} has gone back from {} to {}",
-                moment.name_of(change.partition),
+                context.name_of(change.partition),
                 change.broker,
                 before.high_watermark,
                 change.now.high_watermark

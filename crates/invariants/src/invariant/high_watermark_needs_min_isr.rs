@@ -23,12 +23,12 @@ impl Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         // A resumed process handles many inputs in one step, so its state when the high watermark advanced is unknown.
-        if moment.events().any(|event| event.fact == Fact::ProcessResumed) {
+        if context.events().any(|event| event.fact == Fact::ProcessResumed) {
             return Ok(());
         }
-        for change in moment.changes() {
+        for change in context.changes() {
             let Some(before) = change.before else { continue };
             let moved = before.leads
                 && change.now.leads
@@ -39,7 +39,7 @@ impl Invariant for Rule {
             let is_metadata_update = |event: &Event| {
                 event.node == NodeId::from(change.broker) && matches!(event.fact, Fact::MetadataApplied { .. })
             };
-            if moment.events().any(is_metadata_update) {
+            if context.events().any(is_metadata_update) {
                 continue;
             }
             // If the ISR has changed in the same step, it may have been large enough when the high watermark advanced.
@@ -47,7 +47,7 @@ impl Invariant for Rule {
                 continue;
             }
 
-            let Some(broker) = moment.world.broker_of(change.broker) else {
+            let Some(broker) = context.world.broker_of(change.broker) else {
                 continue;
             };
             let image = broker.image();
@@ -61,11 +61,11 @@ impl Invariant for Rule {
                 .or(image.configs.min_insync_replicas())
                 .unwrap_or(self.min_isr);
             let effective = usize::from(configured).min(state.replicas.len());
-            moment.count();
+            context.count_check();
             if (change.now.isr.len() as usize) < effective {
                 return Err(InvariantError::new(format!(
                     "the high watermark of {} moved to {} at {} with in-sync replicas {}, and {effective} are needed",
-                    moment.name_of(change.partition),
+                    context.name_of(change.partition),
                     change.now.high_watermark,
                     change.broker,
                     change.now.isr,

@@ -9,25 +9,25 @@ use partitura_engine::wire::PartitionState;
 /// only after its commit (KIP-497, `PendingPartitionChange.maximalIsr`). Holds under all settings for the leader
 /// of the controller's epoch, except for one gap in Kafka: metadata that repeats a known state makes the leader
 /// drop its open proposal (`history/races.rs`).
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    let image = moment.world.authoritative_image();
-    if moment.history.image_changed() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    let image = context.world.authoritative_image();
+    if context.history.image_changed() {
         return image
             .partitions
             .iter()
-            .try_for_each(|(id, state)| compare(*id, state, moment));
+            .try_for_each(|(id, state)| compare(*id, state, context));
     }
-    let changed = moment.changes().filter(|change| change.now.leads);
+    let changed = context.changes().filter(|change| change.now.leads);
     changed
         .filter_map(|change| Some((change.partition, image.partitions.get(&change.partition)?)))
-        .try_for_each(|(id, state)| compare(id, state, moment))
+        .try_for_each(|(id, state)| compare(id, state, context))
 }
 
 /// Checks that the controller's ISR is within the leader's maximal ISR: its own, plus the replicas that it has
 /// proposed.
-fn compare(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Result<(), InvariantError> {
+fn compare(id: PartitionId, state: &PartitionState, context: &CheckContext) -> Result<(), InvariantError> {
     let Some(leader) = state.leader else { return Ok(()) };
-    let Some(replica) = moment.replica(leader, id) else {
+    let Some(replica) = context.replica(leader, id) else {
         return Ok(());
     };
     // A standby controller may have older metadata than the leader.
@@ -40,17 +40,17 @@ fn compare(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Re
         .filter(|broker| !maximal.contains(*broker))
         .collect();
     // Kafka has a race in which a leader drops replicas from a proposal that the controller has already accepted.
-    let history = moment.history.partition(id);
+    let history = context.history.partition(id);
     let withdrawn = history
         .map(|history| history.withdrawn_by(leader, replica))
         .unwrap_or_default();
     let is_withdrawn = !beyond.is_empty() && beyond.iter().all(|broker| withdrawn.contains(broker));
-    if !moment.applies(is_withdrawn.then_some(Waiver::WithdrawnProposal)) || beyond.is_empty() {
+    if !context.count_unless_waived(is_withdrawn.then_some(Waiver::WithdrawnProposal)) || beyond.is_empty() {
         return Ok(());
     }
     Err(InvariantError::new(format!(
         "the controller has {beyond} in the ISR of {}, and its leader {leader} counts on {maximal} only",
-        moment.name_of(id),
+        context.name_of(id),
     )))
 }
 

@@ -26,9 +26,9 @@ fn partition_for_key(ignores_keys: bool, class: &PartitionerClass, key: &str, pa
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        let world = moment.world;
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        let world = context.world;
+        for event in context.events() {
             let (partition, key, number) = match (event.fact, event.node) {
                 (
                     Fact::Commanded(CommandFact::Send {
@@ -68,7 +68,7 @@ impl Invariant for Rule {
                 .peekable();
             let hashes_keys = candidates.peek().is_some();
             let is_expected = candidates.any(|candidate| candidate == u32::from(partition.index));
-            if moment.applies((!hashes_keys).then_some(Waiver::Settings)) && !is_expected {
+            if context.count_unless_waived((!hashes_keys).then_some(Waiver::Settings)) && !is_expected {
                 let partition = world.names().partition(partition);
                 let message = format!(
                     "{} has put the key {text} into {partition}, where {class} does not",

@@ -29,8 +29,8 @@ pub(super) struct Rule {
 impl Rule {
     /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the original
     /// topic, so one of its partitions can hold records of several.
-    fn disturb(&mut self, partition: PartitionId, moment: &CheckContext) {
-        let topics = &moment.world.authoritative_image().topics;
+    fn disturb(&mut self, partition: PartitionId, context: &CheckContext) {
+        let topics = &context.world.authoritative_image().topics;
         let count = topics.get(&partition.topic).map_or(0, |topic| topic.partitions).max(1);
         for index in (partition.index..Limits::MAX_PARTITIONS).step_by(count.into()) {
             self.disturbed.add(u32::from(index)..u32::from(index) + 1);
@@ -39,8 +39,8 @@ impl Rule {
 }
 
 /// Key, original partition and original offset of a record; `None` for a redriven one.
-fn origin(moment: &CheckContext, partition: PartitionId, offset: Offset) -> Option<(KeyId, u16, Offset)> {
-    let entry = moment.history.partition(partition)?.committed_at(offset)?;
+fn origin(context: &CheckContext, partition: PartitionId, offset: Offset) -> Option<(KeyId, u16, Offset)> {
+    let entry = context.history.partition(partition)?.committed_at(offset)?;
     let (index, record) = entry.record_at(offset)?;
     let key = record.key?;
     match entry.batch.headers().get(index) {
@@ -53,8 +53,8 @@ fn origin(moment: &CheckContext, partition: PartitionId, offset: Offset) -> Opti
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
-        for event in moment.events().filter(|event| focus.is_of_group(event)) {
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+        for event in context.events().filter(|event| focus.is_of_group(event)) {
             if self.is_over {
                 break;
             }
@@ -70,24 +70,25 @@ impl GroupInvariant for Rule {
                     }
                     | Fact::LogTruncationDetected { partition, .. },
                     _,
-                ) => self.disturb(partition, moment),
+                ) => self.disturb(partition, context),
                 (Fact::PositionSet { partition, .. }, node) => {
                     // A second position in a partition may lead the group to read records again. `disturb` exempts the
                     // partition from the check.
-                    let group = moment.world.group_of(node).cloned();
+                    let group = context.world.group_of(node).cloned();
                     if group.is_some_and(|group| !self.read.insert((group, partition))) {
-                        self.disturb(partition, moment);
+                        self.disturb(partition, context);
                     }
                 }
                 (Fact::RecordProcessed { partition, offset, .. }, _) => {
                     // A retry record is ordered by its place in the original topic.
-                    let Some((key, index, original_offset)) = origin(moment, partition, offset) else {
+                    let Some((key, index, original_offset)) = origin(context, partition, offset) else {
                         continue;
                     };
                     let last = self.last.entry((index, key)).or_insert(original_offset);
                     let is_disturbed = self.disturbed.contains(index.into());
-                    if moment.applies(is_disturbed.then_some(Waiver::ReadAgain)) && original_offset < *last {
-                        let text = moment.world.dictionary().key_text(key);
+                    if context.count_unless_waived(is_disturbed.then_some(Waiver::ReadAgain)) && original_offset < *last
+                    {
+                        let text = context.world.dictionary().key_text(key);
                         let message = format!(
                             "the record of {text} at offset {original_offset} of partition {index} is processed \
                              after the one at {last}"

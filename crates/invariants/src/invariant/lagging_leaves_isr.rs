@@ -28,17 +28,17 @@ impl Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        let now = moment.world.now();
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        let now = context.world.now();
+        for event in context.events() {
             // A leader could not shrink its ISRs while it was paused or down, so its clocks start again.
             if matches!(event.fact, Fact::ProcessResumed | Fact::BrokerStarted) {
                 self.behind
                     .retain(|(leader, _), _| partitura_engine::base::NodeId::from(*leader) != event.node);
             }
         }
-        let running = moment.touched_brokers();
-        for broker in running.filter(|broker| moment.world.is_running(broker.id().into())) {
+        let running = context.touched_brokers();
+        for broker in running.filter(|broker| context.world.is_running(broker.id().into())) {
             let leader = broker.id();
             for (id, replica) in broker.replicas() {
                 let Some(lagging) = replica.lagging_member(leader, now, self.lag_time_max_us) else {
@@ -52,14 +52,14 @@ impl Invariant for Rule {
                 }
 
                 // Count this as a case that the invariant has checked.
-                moment.count();
+                context.count_check();
                 // The leader checks its ISRs every half of `replica.lag.time.max.ms`, so it may take that long to
                 // notice. It gets one more millisecond as a margin.
                 let (known_lagging, since) = *self.behind.entry((leader, id)).or_insert((lagging, now));
                 if known_lagging != lagging {
                     self.behind.insert((leader, id), (lagging, now));
                 } else if now - since > self.lag_time_max_us / 2 + 1_000 {
-                    let partition = moment.name_of(id);
+                    let partition = context.name_of(id);
                     return Err(InvariantError::new(format!(
                         "{lagging} is behind in {partition} for more than {} ms, and {leader} has it in its ISR",
                         (self.lag_time_max_us + now - since) / 1000,

@@ -7,40 +7,40 @@ use partitura_engine::wire::PartitionState;
 /// **A leader has everything that was committed, and so has every replica in the ISR or the ELR**, because each may
 /// lead next. Holds as long as nothing committed may be lost (`history/promise.rs`). A replica that has lost its
 /// disk is ignored until it is complete again, unless it leads.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for change in moment.changes().filter(|change| change.became_leader()) {
-        leader_has_all(change.broker, change.partition, moment)?;
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for change in context.changes().filter(|change| change.became_leader()) {
+        leader_has_all(change.broker, change.partition, context)?;
     }
     // Without an active controller there are no elections, and standby controllers have older metadata.
-    if moment.world.active_controller().is_none() {
+    if context.world.active_controller().is_none() {
         return Ok(());
     }
-    let image = moment.world.authoritative_image();
-    if moment.history.image_changed() {
+    let image = context.world.authoritative_image();
+    if context.history.image_changed() {
         return image
             .partitions
             .iter()
-            .try_for_each(|(id, state)| candidates_have_all(*id, state, moment));
+            .try_for_each(|(id, state)| candidates_have_all(*id, state, context));
     }
-    let changed = moment.changes().map(|change| change.partition);
+    let changed = context.changes().map(|change| change.partition);
     changed
         .filter_map(|id| Some((id, image.partitions.get(&id)?)))
-        .try_for_each(|(id, state)| candidates_have_all(id, state, moment))
+        .try_for_each(|(id, state)| candidates_have_all(id, state, context))
 }
 
 /// Checks that a new leader has all committed batches, unless a later epoch has already replaced it.
-fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &CheckContext) -> Result<(), InvariantError> {
-    let (Some(history), Some(replica)) = (moment.history.partition(id), moment.replica(leader, id)) else {
+fn leader_has_all(leader: BrokerId, id: PartitionId, context: &CheckContext) -> Result<(), InvariantError> {
+    let (Some(history), Some(replica)) = (context.history.partition(id), context.replica(leader, id)) else {
         return Ok(());
     };
-    if replica.leader_epoch < history.epoch() || !moment.applies(history.promise().waiver()) {
+    if replica.leader_epoch < history.epoch() || !context.count_unless_waived(history.promise().waiver()) {
         return Ok(());
     }
     let agreed_batches = history.agreed_with(replica);
     match history.committed().get(agreed_batches) {
         Some(missing) => Err(InvariantError::new(format!(
             "{leader} leads {} in epoch {} without {}..{}, which was committed in epoch {}",
-            moment.name_of(id),
+            context.name_of(id),
             replica.leader_epoch,
             missing.base_offset,
             missing.end_offset(),
@@ -52,21 +52,21 @@ fn leader_has_all(leader: BrokerId, id: PartitionId, moment: &CheckContext) -> R
 
 /// Checks that each replica in the ISR or the ELR has all committed records. One that has lost records with its disk or
 /// in a power cut (`is_emptied`) is excused until it has caught up.
-fn candidates_have_all(id: PartitionId, state: &PartitionState, moment: &CheckContext) -> Result<(), InvariantError> {
-    let Some(history) = moment.history.partition(id) else {
+fn candidates_have_all(id: PartitionId, state: &PartitionState, context: &CheckContext) -> Result<(), InvariantError> {
+    let Some(history) = context.history.partition(id) else {
         return Ok(());
     };
-    if !moment.applies(history.promise().waiver()) {
+    if !context.count_unless_waived(history.promise().waiver()) {
         return Ok(());
     }
     for broker in state.isr.iter().chain(state.elr.iter()) {
-        let Some(replica) = moment.replica(*broker, id) else {
+        let Some(replica) = context.replica(*broker, id) else {
             continue;
         };
-        if !history.is_complete(replica) && !moment.history.is_emptied(*broker, id) {
+        if !history.is_complete(replica) && !context.history.is_emptied(*broker, id) {
             return Err(InvariantError::new(format!(
                 "{broker} may lead {}, and does not have all up to {}, which is committed: its log ends at {}",
-                moment.name_of(id),
+                context.name_of(id),
                 history.committed_end(),
                 replica.log.end()
             )));

@@ -19,20 +19,20 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for change in moment.changes() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for change in context.changes() {
             let broker = change.broker;
             let id = change.partition;
-            let Some(history) = moment.history.partition(id) else {
+            let Some(history) = context.history.partition(id) else {
                 continue;
             };
             // Committed records were just lost, in a way that Kafka allows. `None` exempts each replica until it has
             // matched again.
-            if history.was_cut() {
+            if history.has_just_lost_records() {
                 let of_partition = self.matched.iter_mut().filter(|((_, partition), _)| *partition == id);
                 of_partition.for_each(|(_, matched)| *matched = None);
             }
-            let Some(replica) = moment.replica(broker, id) else {
+            let Some(replica) = context.replica(broker, id) else {
                 continue;
             };
 
@@ -49,7 +49,7 @@ impl Invariant for Rule {
             let waiver = if matched.is_none() { history.loss() } else { None };
             // This only counts the check as applied or waived. An exempt replica is still compared, to see when it
             // matches.
-            moment.applies(waiver);
+            context.count_unless_waived(waiver);
 
             // Checks only new records, and those that replaced truncated ones.
             let from = matched.unwrap_or(0).min(replica.log.end());
@@ -60,7 +60,7 @@ impl Invariant for Rule {
                     return Err(InvariantError::new(format!(
                         "{broker} has something else at {}@{offset}, below its high watermark {}, than what is \
                          committed",
-                        moment.name_of(id),
+                        context.name_of(id),
                         replica.high_watermark
                     )));
                 }

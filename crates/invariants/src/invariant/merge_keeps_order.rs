@@ -17,10 +17,10 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         let reads = focus.reads();
         let before = self.processed;
-        for event in moment.events() {
+        for event in context.events() {
             if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
                 && focus.is_of_group(event)
             {
@@ -31,10 +31,10 @@ impl GroupInvariant for Rule {
         if before == self.processed {
             return Ok(());
         }
-        moment.count();
+        context.count_check();
 
         // Nothing is lost.
-        if let Some(metrics) = reads.merge_metrics(moment.world.now()) {
+        if let Some(metrics) = reads.merge_metrics(context.world.now()) {
             let accounted = metrics.released + metrics.held + metrics.duplicates;
             if accounted != self.processed {
                 let message = format!(
@@ -47,7 +47,7 @@ impl GroupInvariant for Rule {
 
         // Nothing is released early: each sequence number up to the released one has either reached the merge step, or
         // been given up.
-        for event in moment.events() {
+        for event in context.events() {
             let Fact::RecordProcessed { subject, .. } = event.fact else {
                 continue;
             };
@@ -65,7 +65,7 @@ impl GroupInvariant for Rule {
                 .flat_map(|came| came.common(&sequences));
             let came: u64 = came_ranges.map(|range| u64::from(range.end - range.start)).sum();
             if came + given_up != u64::from(released_to) {
-                let name = moment.world.dictionary().key_text(subject);
+                let name = context.world.dictionary().key_text(subject);
                 let message = format!(
                     "the merge step has let go all about {name} up to number {released_to}: {came} of them came, and \
                      {given_up} were given up"

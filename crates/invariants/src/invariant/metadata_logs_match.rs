@@ -25,10 +25,10 @@ fn identity(entry: &MetadataEntry) -> (QuorumEpoch, EventId) {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        let touched = |c: &&Controller| moment.touched.contains(NodeId::Controller(c.number()));
-        for controller in moment.world.controllers().filter(touched) {
-            moment.count();
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        let touched = |c: &&Controller| context.touched.contains(NodeId::Controller(c.number()));
+        for controller in context.world.controllers().filter(touched) {
+            context.count_check();
             self.compare(controller)?;
         }
         Ok(())

@@ -15,24 +15,23 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         let has_acted =
-            |own: &&Controller| own.is_active() && moment.touched.contains(NodeId::Controller(own.number()));
-        for controller in moment.world.controllers().filter(has_acted) {
+            |own: &&Controller| own.is_active() && context.touched.contains(NodeId::Controller(own.number()));
+        for controller in context.world.controllers().filter(has_acted) {
             let image = controller.image();
             for (id, topic) in image.topics.iter() {
                 let minimum = topic.min_insync_replicas;
                 // Only a change within one controller epoch is checked.
                 let before = self.minimums.insert((controller.epoch(), *id), minimum);
                 // A controller that was paused handles many inputs in one step, and may fence a broker after the change.
-                let is_resumed = || moment.events().any(|event| event.fact == Fact::ProcessResumed);
+                let is_resumed = || context.events().any(|event| event.fact == Fact::ProcessResumed);
                 if before.is_none_or(|before| before == minimum) || is_resumed() {
                     continue;
                 }
-                // This counts the check as applied, for the coverage of the storms.
-                moment.count();
+                context.count_check();
                 if let Some((partition, state)) = image.partitions_of(*id).find(|(_, state)| !state.elr.is_empty()) {
-                    let name = moment.name_of(partition);
+                    let name = context.name_of(partition);
                     let broker = state.elr[0];
                     return Err(InvariantError::new(format!(
                         "{broker} stays eligible for {name} under a new minimum"

@@ -11,10 +11,10 @@ use partitura_engine::base::Intervals;
 pub(super) struct Rule(Sequences<Intervals>);
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         // This runs for each newly committed batch. Ordinals number the records of one producer in one partition, and
         // `stored` has those committed so far. `add` returns how many are new.
-        self.0.check(moment, |stored, partition, entry| {
+        self.0.check(context, |stored, partition, entry| {
             let first = entry.batch.ordinal;
             let records = entry.batch.len();
             if stored.add(first..first.saturating_add(records)) == u64::from(records) {
@@ -24,7 +24,7 @@ impl Invariant for Rule {
                 "records {first} to {} of {} in {} are committed again at offset {}",
                 first + records - 1,
                 entry.batch.producer,
-                moment.name_of(partition),
+                context.name_of(partition),
                 entry.base_offset
             ))
         })

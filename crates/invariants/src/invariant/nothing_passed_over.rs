@@ -46,9 +46,9 @@ impl Rule {
         (node, group): (NodeId, &GroupId),
         partition: PartitionId,
         offset: Offset,
-        moment: &CheckContext,
+        context: &CheckContext,
     ) {
-        let app = moment.world.consumer_app(node.number());
+        let app = context.world.consumer_app(node.number());
         if app.is_some_and(|app| app.config().application.has_transactions()) {
             let work = self.in_transaction.entry(node.number()).or_default();
             work.push((partition, offset));
@@ -58,9 +58,9 @@ impl Rule {
     }
 
     /// Marks the records of the consumer's open transaction as handled if it commits, and discards them otherwise.
-    fn end_transaction(&mut self, consumer: u8, commits: bool, moment: &CheckContext) {
+    fn end_transaction(&mut self, consumer: u8, commits: bool, context: &CheckContext) {
         let work = self.in_transaction.remove(&consumer).unwrap_or_default();
-        if commits && let Some(group) = moment.world.group_of(NodeId::Consumer(consumer)) {
+        if commits && let Some(group) = context.world.group_of(NodeId::Consumer(consumer)) {
             for (partition, offset) in work {
                 self.mark_handled(group, partition, offset, offset + 1);
             }
@@ -77,13 +77,13 @@ impl Rule {
         (u64::from(reached) < offset).then_some(reached.into())
     }
 
-    fn check_commit(&self, commit: &Commit, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn check_commit(&self, commit: &Commit, context: &CheckContext) -> Result<(), InvariantError> {
         let partition = commit.partition;
         let offset = commit.offset;
         let Some(gap) = self.gap(&commit.group, partition, offset) else {
             return Ok(());
         };
-        let name = moment.name_of(partition);
+        let name = context.name_of(partition);
         let message = format!(
             "{} has committed {offset} of {name}, and is not done with offset {gap}",
             commit.group
@@ -93,22 +93,22 @@ impl Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
             match (event.fact, event.node) {
                 (Fact::TransactionEnding { commit }, NodeId::Relay(number)) => {
-                    self.end_transaction(number, commit, moment);
+                    self.end_transaction(number, commit, context);
                 }
                 // A restart aborts the open transaction.
-                (Fact::ConsumerStarted, NodeId::Consumer(number)) => self.end_transaction(number, false, moment),
+                (Fact::ConsumerStarted, NodeId::Consumer(number)) => self.end_transaction(number, false, context),
                 _ => {}
             }
-            let Some(group) = moment.world.group_of(event.node) else {
+            let Some(group) = context.world.group_of(event.node) else {
                 continue;
             };
             match event.fact {
                 Fact::RecordProcessed { partition, offset, .. } => {
-                    self.finish((event.node, group), partition, offset, moment);
+                    self.finish((event.node, group), partition, offset, context);
                 }
                 Fact::RecordSkipped { partition, offset, .. } => {
                     self.mark_handled(group, partition, offset, offset + 1);
@@ -131,7 +131,7 @@ impl Invariant for Rule {
                         && !from.is_empty()
                     {
                         let (partition, offset) = from.remove(0);
-                        self.finish((event.node, group), partition, offset, moment);
+                        self.finish((event.node, group), partition, offset, context);
                     }
                 }
                 Fact::ForwardFailed {
@@ -152,21 +152,23 @@ impl Invariant for Rule {
                     partition,
                     offset,
                     why: PositionWhy::Reset | PositionWhy::Seek,
-                } => self.mark_handled(group, partition, 0, offset.min(may_skip_to(group, partition, moment))),
+                } => self.mark_handled(group, partition, 0, offset.min(may_skip_to(group, partition, context))),
                 _ => {}
             }
         }
 
-        for commit in self.commits.of_step(moment) {
+        for commit in self.commits.of_step(context) {
             // MirrorMaker commits what the group has processed in the other region. The end of a storm compares both.
-            let remote_topic = moment.world.remote_topic().and_then(Focus::topic_id);
+            let remote_topic = context.world.remote_topic().and_then(Focus::topic_id);
             let is_promised =
-                commits_after_processing(&commit.group, moment) && remote_topic != Some(commit.partition.topic);
+                commits_after_processing(&commit.group, context) && remote_topic != Some(commit.partition.topic);
             let waiver = (!is_promised).then_some(Waiver::Settings);
-            if !moment.applies(waiver.or_else(|| moment.history.member_waiver(&commit.group, moment.world))) {
+            if !context
+                .count_unless_waived(waiver.or_else(|| context.history.member_waiver(&commit.group, context.world)))
+            {
                 continue;
             }
-            let Err(broken) = self.check_commit(&commit, moment) else {
+            let Err(broken) = self.check_commit(&commit, context) else {
                 continue;
             };
             if !commit.was_reset {
@@ -181,26 +183,26 @@ impl Invariant for Rule {
 }
 
 /// Returns the highest offset to which a consumer may legitimately set its position without a committed offset.
-fn may_skip_to(group: &str, partition: PartitionId, moment: &CheckContext) -> Offset {
-    let mut members = moment.world.consumers_of(group);
+fn may_skip_to(group: &str, partition: PartitionId, context: &CheckContext) -> Offset {
+    let mut members = context.world.consumers_of(group);
     let is_late = |config: &ConsumerConfig| config.auto_offset_reset == Some(OffsetSpec::Latest);
     let starts_late = members.any(|(_, own)| is_late(own.config()))
-        || settings_so_far(group, moment).any(|own| own.name() == group && is_late(&own.consumer));
-    let history = moment.history.partition(partition);
-    if starts_late || moment.history.script().has_moved(group) || moment.history.loss(partition).is_some() {
+        || settings_so_far(group, context).any(|own| own.name() == group && is_late(&own.consumer));
+    let history = context.history.partition(partition);
+    if starts_late || context.history.script().has_moved(group) || context.history.loss(partition).is_some() {
         return Offset::MAX;
     }
     history.map_or(0, PartitionHistory::deleted_before)
 }
 
 /// All settings that the application behind a `group.id` has had.
-fn settings_so_far<'c>(group: &str, moment: &'c CheckContext) -> impl Iterator<Item = &'c GroupSetup> + use<'c> {
-    let member = moment.world.consumers_of(group).next();
-    moment.settings_so_far(NodeId::Consumer(member.map_or(0, |(number, _)| number)))
+fn settings_so_far<'c>(group: &str, context: &'c CheckContext) -> impl Iterator<Item = &'c GroupSetup> + use<'c> {
+    let member = context.world.consumers_of(group).next();
+    context.settings_so_far(NodeId::Consumer(member.map_or(0, |(number, _)| number)))
 }
 
-fn commits_after_processing(group: &str, moment: &CheckContext) -> bool {
-    settings_so_far(group, moment).all(|group| {
+fn commits_after_processing(group: &str, context: &CheckContext) -> bool {
+    settings_so_far(group, context).all(|group| {
         !group.consumer.commits_unfinished()
             && !group.application.commits_before_ack
             && group.application.commit != CommitStrategy::BeforeProcessing

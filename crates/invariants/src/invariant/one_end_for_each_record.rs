@@ -214,11 +214,11 @@ impl Rule {
 
     /// Whether the record is at the reported position. Returns `true` if committed records may be lost, because the
     /// history cannot tell then.
-    fn is_stored(moment: &CheckContext, (partition, offset): (PartitionId, Offset), record: (KeyId, u32)) -> bool {
-        let Some(history) = moment.history.partition(partition) else {
+    fn is_stored(context: &CheckContext, (partition, offset): (PartitionId, Offset), record: (KeyId, u32)) -> bool {
+        let Some(history) = context.history.partition(partition) else {
             return true;
         };
-        if !moment.applies(history.loss()) {
+        if !context.count_unless_waived(history.loss()) {
             return true;
         }
         let found = history.record_at(offset);
@@ -226,7 +226,7 @@ impl Rule {
     }
 
     /// Checks that a record which is reported as stored in a retry topic or the DLQ is there.
-    fn stored(moment: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
+    fn stored(context: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
         let Fact::RecordStoredOn {
             partition,
             offset,
@@ -238,29 +238,29 @@ impl Rule {
             return Ok(());
         };
         let record = (subject, sequence);
-        if Self::is_stored(moment, (partition, offset), record) {
+        if Self::is_stored(context, (partition, offset), record) {
             return Ok(());
         }
-        let name = moment.name_of(partition);
-        let subject = moment.world.dictionary().key_text(subject);
+        let name = context.name_of(partition);
+        let subject = context.world.dictionary().key_text(subject);
         let message = format!("{subject} {sequence} is said to be stored in {name} at {offset}, and is not there");
         Err(InvariantError::at(event, message))
     }
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
             let NodeId::Consumer(_) = event.node else { continue };
             if matches!(event.fact, Fact::RecordProcessed { .. } | Fact::RecordSkipped { .. }) {
-                moment.count();
+                context.count_check();
             }
             // The settings are remembered for each process, because after a redeployment the world has those of its
             // successor.
             if matches!(event.fact, Fact::ConsumerStarted) {
                 self.processes.remove(&event.node);
             }
-            let app = moment.world.consumer_app(event.node.number());
+            let app = context.world.consumer_app(event.node.number());
             let process = *self
                 .processes
                 .entry(event.node)
@@ -274,10 +274,10 @@ impl Invariant for Rule {
                 self.note(event.node, event.fact)
             };
             noted.map_err(|(partition, message)| {
-                let name = moment.name_of(partition);
+                let name = context.name_of(partition);
                 InvariantError::at(event.id, format!("{message} of {name}"))
             })?;
-            Self::stored(moment, event.id, event.fact)?;
+            Self::stored(context, event.id, event.fact)?;
         }
         Ok(())
     }

@@ -13,16 +13,15 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for change in moment.changes().filter(|change| change.became_leader()) {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for change in context.changes().filter(|change| change.became_leader()) {
             let id = change.partition;
             let epoch = change.now.epoch;
             let broker = change.broker;
             let first = *self.leaders.entry((id, epoch)).or_insert(broker);
-            // Count the check for the storm's coverage.
-            moment.count();
+            context.count_check();
             if first != broker {
-                let partition = moment.name_of(id);
+                let partition = context.name_of(id);
                 return Err(InvariantError::new(format!(
                     "{broker} leads {partition} in epoch {epoch}, in which {first} has led"
                 )));

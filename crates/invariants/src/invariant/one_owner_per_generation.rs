@@ -31,8 +31,8 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
             match event.fact {
                 // A coordinator that loads existing groups has taken them over.
                 Fact::CoordinatorLoaded { partition, groups: 1.. } => _ = self.moved.insert(partition),
@@ -48,20 +48,20 @@ impl Invariant for Rule {
                     generation: 0,
                     group: Some(group),
                     ..
-                } => self.forget(moment.world.dictionary().key_text(group)),
+                } => self.forget(context.world.dictionary().key_text(group)),
                 // A new coordinator that did not load an uncommitted generation reuses its number.
                 Fact::GroupState {
                     state: GroupStateName::CompletingRebalance,
                     group: Some(group),
                     generation,
                     ..
-                } if self.has_moved(moment.world.dictionary().key_text(group), moment) => {
-                    let group = moment.world.dictionary().key_text(group);
+                } if self.has_moved(context.world.dictionary().key_text(group), context) => {
+                    let group = context.world.dictionary().key_text(group);
                     self.owners
                         .retain(|(of, _), (given_in, _)| of != group || *given_in < generation);
                 }
                 Fact::PartitionAssigned { partition, generation } => {
-                    self.note(event, (partition, generation), moment)?;
+                    self.note(event, (partition, generation), context)?;
                 }
                 _ => {}
             }
@@ -71,8 +71,8 @@ impl Invariant for Rule {
 }
 
 impl Rule {
-    fn has_moved(&self, group: &str, moment: &CheckContext) -> bool {
-        let log = partition_of(group, OFFSETS_TOPIC, moment.world.authoritative_image());
+    fn has_moved(&self, group: &str, context: &CheckContext) -> bool {
+        let log = partition_of(group, OFFSETS_TOPIC, context.world.authoritative_image());
         log.is_some_and(|log| self.moved.contains(&log))
     }
 
@@ -82,9 +82,9 @@ impl Rule {
     }
 
     /// Records that the event's consumer was given a partition in a generation, and checks that it is the only owner.
-    fn note(&mut self, event: &Event, given: (PartitionId, u32), moment: &CheckContext) -> Result<(), InvariantError> {
+    fn note(&mut self, event: &Event, given: (PartitionId, u32), context: &CheckContext) -> Result<(), InvariantError> {
         let (partition, generation) = given;
-        let Some(group) = moment.world.group_of(event.node) else {
+        let Some(group) = context.world.group_of(event.node) else {
             return Ok(());
         };
         self.members.insert((group.clone(), event.node));
@@ -93,13 +93,13 @@ impl Rule {
             .filter(|(given_in, owner)| *given_in == generation && *owner != event.node)
             .map(|(_, owner)| owner);
         // The check is waived if the group's log has lost committed records, because generations can then repeat.
-        if !moment.applies(moment.history.group_loss(group, moment.world)) {
+        if !context.count_unless_waived(context.history.group_loss(group, context.world)) {
             return Ok(());
         }
-        let Some(other) = earlier_owner.or_else(|| self.still_owns(moment, group, given, event.node)) else {
+        let Some(other) = earlier_owner.or_else(|| self.still_owns(context, group, given, event.node)) else {
             return Ok(());
         };
-        let name = moment.name_of(partition);
+        let name = context.name_of(partition);
         let message = format!(
             "{name} belongs to {other} and to {} in generation {generation} of {group}",
             event.node
@@ -110,13 +110,13 @@ impl Rule {
     /// Another member of this generation that still owns the partition.
     fn still_owns(
         &self,
-        moment: &CheckContext,
+        context: &CheckContext,
         group: &GroupId,
         (partition, generation): (PartitionId, u32),
         new_owner: NodeId,
     ) -> Option<NodeId> {
         // A new coordinator may reuse the number of a generation, so equal numbers prove nothing after a move.
-        if self.has_moved(group, moment) {
+        if self.has_moved(group, context) {
             return None;
         }
         let owns = |consumer: &Consumer| {
@@ -125,8 +125,8 @@ impl Rule {
                 && !consumer.is_giving_up(partition)
         };
         // A consumer that is not in `members` belongs to a deleted group with the same id.
-        let is_member = |node: NodeId| self.members.contains(&(group.clone(), node)) && moment.world.is_alive(node);
-        let others = moment.world.consumers_of(group);
+        let is_member = |node: NodeId| self.members.contains(&(group.clone(), node)) && context.world.is_alive(node);
+        let others = context.world.consumers_of(group);
         let mut others = others.map(|(number, consumer)| (NodeId::Consumer(number), consumer));
         let other = others.find(|(node, consumer)| *node != new_owner && owns(consumer) && is_member(*node));
         other.map(|(node, _)| node)

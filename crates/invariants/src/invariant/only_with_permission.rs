@@ -26,35 +26,35 @@ pub(super) struct Rule {
 type AclHistory = Vec<(Arc<[Acl]>, Micros)>;
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        if !moment.world.setup().broker.is_secured {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        if !context.world.setup().broker.is_secured {
             return Ok(());
         }
         // Keep each list of ACLs that a broker has had, with the time until which it applied. The current one has no
         // end.
-        for broker in moment.touched_brokers() {
+        for broker in context.touched_brokers() {
             let lists = self.applied.entry(broker.id()).or_default();
             let acls = &broker.image().acls;
             if lists.last().is_none_or(|(last, _)| last != acls) {
                 if let Some((_, until_us)) = lists.last_mut() {
-                    *until_us = moment.world.now();
+                    *until_us = context.world.now();
                 }
                 lists.push((acls.clone(), Micros::MAX));
             }
         }
 
-        for event in moment.events() {
-            if let Some(access) = self.access_in(event, moment)
-                && let Some(user) = user_of(access.client, moment.world)
-                && let Some(history) = moment.history.partition(access.partition)
+        for event in context.events() {
+            if let Some(access) = self.access_in(event, context)
+                && let Some(user) = user_of(access.client, context.world)
+                && let Some(history) = context.history.partition(access.partition)
             {
-                moment.count();
+                context.count_check();
                 let lists = self.applied.get(&access.broker).into_iter().flatten();
                 // Any list that has applied since the request can have been sent may have allowed it.
                 let mut lists = lists.filter(|(_, until_us)| *until_us >= access.since_us);
                 let operation = access.operation;
                 let topic = history.topic();
-                if !lists.any(|(acls, _)| allows(acls, &user, operation, topic, moment.world)) {
+                if !lists.any(|(acls, _)| allows(acls, &user, operation, topic, context.world)) {
                     let broker = access.broker;
                     let client = access.client;
                     let operation = operation.name();
@@ -79,7 +79,7 @@ struct Access {
 
 impl Rule {
     /// Returns the write or read that the event shows, if any. Also pairs each fetch response with its request.
-    fn access_in(&mut self, event: &Event, moment: &CheckContext) -> Option<Access> {
+    fn access_in(&mut self, event: &Event, context: &CheckContext) -> Option<Access> {
         let read = |(broker, since_us), client, partition| Access {
             broker,
             client,
@@ -95,7 +95,7 @@ impl Rule {
                 ..
             } => {
                 let broker = BrokerId(event.node.number());
-                let batch = &moment
+                let batch = &context
                     .replica(broker, partition)?
                     .log
                     .entries_from(base_offset)

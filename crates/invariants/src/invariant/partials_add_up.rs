@@ -11,17 +11,17 @@ use partitura_engine::trace::Fact;
 pub(super) struct Rule;
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+        for event in context.events() {
             let Fact::RecordProcessed { subject, .. } = event.fact else {
                 continue;
             };
             let processed = focus.reads().about(subject).processed;
             // The application keeps a partial count for each consumer and key. `total` is their sum.
             let (total, _partial_counts) = focus.reads().total_about(subject);
-            moment.count();
+            context.count_check();
             if total != processed {
-                let name = moment.world.dictionary().key_text(subject);
+                let name = context.world.dictionary().key_text(subject);
                 let message = format!("{processed} records about {name} are processed, and the counts make {total}");
                 return Err(InvariantError::at(event.id, message));
             }

@@ -11,16 +11,16 @@ use crate::{CheckContext, Invariant, InvariantError};
 pub(super) struct Rule(Sequences<u32>);
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         // The closure gets each newly committed batch. A batch's ordinal counts the records that its producer sent to
         // the partition before it, and `next` is the lowest ordinal that may still follow.
-        self.0.check(moment, |next, partition, entry| {
+        self.0.check(context, |next, partition, entry| {
             let first = entry.batch.ordinal;
             if first < *next {
                 return Err(format!(
                     "record {first} of {} in {} is committed at offset {} after record {}",
                     entry.batch.producer,
-                    moment.name_of(partition),
+                    context.name_of(partition),
                     entry.base_offset,
                     *next - 1
                 ));

@@ -17,10 +17,10 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        let touched = |own: &&Controller| moment.touched.contains(NodeId::Controller(own.number()));
-        for controller in moment.world.controllers().filter(touched) {
-            moment.count();
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        let touched = |own: &&Controller| context.touched.contains(NodeId::Controller(own.number()));
+        for controller in context.world.controllers().filter(touched) {
+            context.count_check();
             self.note(controller.number(), controller.epoch(), controller.role())?;
         }
         Ok(())

@@ -31,8 +31,8 @@ impl Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+        for event in context.events() {
             match event.fact {
                 Fact::Commanded(CommandFact::Redrive(_)) if !self.was_redriving => {
                     // Notes where each partition of the DLQ starts as the redrive begins.
@@ -45,10 +45,10 @@ impl GroupInvariant for Rule {
                     to: Destination::Main,
                     ..
                 } if focus.is_of_group(event) => {
-                    moment.count();
+                    context.count_check();
                     let start = self.log_starts.get(&partition).copied().unwrap_or(0);
                     if offset < start {
-                        let name = moment.name_of(partition);
+                        let name = context.name_of(partition);
                         let message = format!("offset {offset} of {name} is redriven, but the log began at {start}");
                         return Err(InvariantError::at(event.id, message));
                     }

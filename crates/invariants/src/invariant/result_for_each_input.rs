@@ -43,22 +43,22 @@ enum Written {
 
 /// Returns the index of a partition's topic in the group's retry chain, with the role that reads it: 0 for the topic of
 /// `focus`, then its retry topics, then its dead-letter topic. `None` for any other topic.
-fn stage(partition: PartitionId, moment: &CheckContext, focus: Focus) -> Option<(usize, ConsumerRole)> {
-    let topic = moment.history.partition(partition)?.topic();
+fn stage(partition: PartitionId, context: &CheckContext, focus: Focus) -> Option<(usize, ConsumerRole)> {
+    let topic = context.history.partition(partition)?.topic();
     let roles = [ConsumerRole::Main].into_iter().chain(focus.group().side_roles());
     roles.enumerate().find(|(_, role)| focus.topic_for(*role) == topic)
 }
 
 /// Returns the group's results, retry records and dead letters among the batches that a transaction wrote to one
 /// partition.
-fn written_in(part: &TransactionPart, moment: &CheckContext, focus: Focus) -> Vec<(Written, RecordId)> {
-    if let Some((stage @ 1.., _)) = stage(part.partition, moment, focus) {
+fn written_in(part: &TransactionPart, context: &CheckContext, focus: Focus) -> Vec<(Written, RecordId)> {
+    if let Some((stage @ 1.., _)) = stage(part.partition, context, focus) {
         let records = part.batches.iter().flat_map(|entry| entry.batch.records());
         return records
             .map(|written| (Written::Forwarded(stage), (written.subject, written.sequence)))
             .collect();
     }
-    let results = results_in(part, moment, focus).into_iter();
+    let results = results_in(part, context, focus).into_iter();
     results
         .map(|(output, record)| (Written::Result(output), record))
         .collect()
@@ -73,16 +73,16 @@ fn is_finished(stage: usize, focus: Focus, has: impl Fn(Written) -> bool) -> boo
 
 impl Rule {
     /// Records which inputs need no result: those that the policy, a reset or a `seek()` has skipped.
-    fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
+    fn note_events(&mut self, context: &CheckContext, focus: Focus) {
         let group = focus.group();
         let policy_skips = group.application.policy != FailurePolicy::Stop && !group.application.has_dead_letters();
-        for event in moment.events() {
+        for event in context.events() {
             match event.fact {
                 Fact::RecordSkipped { subject, sequence, .. } if policy_skips && focus.is_of_group(event) => {
                     self.skipped.insert((subject, sequence));
                 }
                 Fact::PositionSet { partition, offset, why } if focus.is_of_group(event) => {
-                    let consumer = moment
+                    let consumer = context
                         .world
                         .consumer_app(event.node.number())
                         .map(ConsumerApp::consumer);
@@ -91,7 +91,7 @@ impl Rule {
                     let may_skip = starts_at_latest && matches!(why, PositionWhy::Reset | PositionWhy::Seek);
                     // The records before the new position are never checked if the consumer starts at the end of the
                     // log, or if an action has moved the group.
-                    if may_skip || moment.history.script().has_moved(group.name()) {
+                    if may_skip || context.history.script().has_moved(group.name()) {
                         let next = self.next.entry(partition).or_default();
                         *next = offset.max(*next);
                     }
@@ -102,10 +102,10 @@ impl Rule {
     }
 
     /// Adds the input records that a commit of `offset` has passed to those that are owed a result.
-    fn note_commit(&mut self, partition: PartitionId, offset: Offset, moment: &CheckContext, focus: Focus) {
+    fn note_commit(&mut self, partition: PartitionId, offset: Offset, context: &CheckContext, focus: Focus) {
         let next = self.next.entry(partition).or_default();
         let from = std::mem::replace(next, offset.max(*next));
-        let Some(history) = moment.history.partition(partition) else {
+        let Some(history) = context.history.partition(partition) else {
             return;
         };
         let batches = history.committed_between(from, offset);
@@ -118,47 +118,46 @@ impl Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
-        self.note_events(moment, focus);
-        let transactions = moment.history.transactions();
-        let commits = &moment.history.offsets().committed;
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+        self.note_events(context, focus);
+        let transactions = context.history.transactions();
+        let commits = &context.history.offsets().committed;
         if transactions.ended.is_empty() && commits.is_empty() {
             return Ok(());
         }
 
         // Collect the committed results, and then the inputs that are owed one because a commit has passed them.
         for (part, _) in transactions.ended.iter().filter(|(_, marker)| marker.commit) {
-            self.committed.extend(written_in(part, moment, focus));
+            self.committed.extend(written_in(part, context, focus));
         }
         let name = focus.group().name();
         for (group, partition, offset) in commits {
             // A dead letter is redriven without a transaction.
-            let role = stage(*partition, moment, focus).filter(|(_, role)| *role != ConsumerRole::DeadLetter);
+            let role = stage(*partition, context, focus).filter(|(_, role)| *role != ConsumerRole::DeadLetter);
             if role.is_some_and(|(_, role)| **group == *focus.group().name_for(role)) {
-                self.note_commit(*partition, *offset, moment, focus);
+                self.note_commit(*partition, *offset, context, focus);
             }
         }
 
         for (partition, offset, record) in std::mem::take(&mut self.owed) {
             // The stage is the index in the retry chain. A record is finished once it has a result in each output, or
             // was forwarded to a later stage.
-            let stage = stage(partition, moment, focus).map_or(0, |(stage, _)| stage);
+            let stage = stage(partition, context, focus).map_or(0, |(stage, _)| stage);
             let is_committed = |written| self.committed.contains(&(written, record));
             let is_open = |written| {
                 let mut open = transactions.open();
-                open.any(|part| written_in(part, moment, focus).contains(&(written, record)))
+                open.any(|part| written_in(part, context, focus).contains(&(written, record)))
             };
             let has_result = self.skipped.contains(&record) || is_finished(stage, focus, is_committed);
-            let waiver = waiver(partition, moment.history, focus);
+            let waiver = waiver(partition, context.history, focus);
             // The result is in an open transaction, so the record is checked again later.
             if !has_result && waiver.is_none() && is_finished(stage, focus, |own| is_committed(own) || is_open(own)) {
                 self.owed.push((partition, offset, record));
                 continue;
             }
-            let is_removed = !has_result && moment.may_have_removed(partition, offset);
-            // `applies` counts the check, and is false if there is a waiver.
-            if moment.applies(waiver.or(is_removed.then_some(Waiver::Removed))) && !has_result {
-                let partition = moment.name_of(partition);
+            let is_removed = !has_result && context.may_have_removed(partition, offset);
+            if context.count_unless_waived(waiver.or(is_removed.then_some(Waiver::Removed))) && !has_result {
+                let partition = context.name_of(partition);
                 let message = format!("{name} has committed {partition}@{offset}, and no result for it");
                 return Err(InvariantError::new(message));
             }

@@ -34,13 +34,13 @@ pub(super) struct Rule {
 
 impl Rule {
     /// Records the events after which a record may have another result: a reset that goes back, and a repeated redrive.
-    fn note_events(&mut self, moment: &CheckContext, focus: Focus) {
-        for event in moment.events() {
+    fn note_events(&mut self, context: &CheckContext, focus: Focus) {
+        for event in context.events() {
             match event.fact {
                 // Retention has deleted a consumer's position. The reset that follows can go back, because a new
                 // leader's log can start earlier than the old one's.
                 Fact::PositionDeleted { partition, offset, .. }
-                    if focus.is_of_group(event) && moment.may_have_removed(partition, offset) =>
+                    if focus.is_of_group(event) && context.may_have_removed(partition, offset) =>
                 {
                     self.deleted.insert(partition, offset);
                 }
@@ -70,8 +70,8 @@ impl Rule {
         }
     }
 
-    fn read_input(&mut self, moment: &CheckContext, focus: Focus) {
-        for (id, history) in moment.history.topic(&focus.topic().name) {
+    fn read_input(&mut self, context: &CheckContext, focus: Focus) {
+        for (id, history) in context.history.topic(&focus.topic().name) {
             let from = self.read.insert(id, history.committed_end()).unwrap_or(0);
             let batches = history.committed_between(from, Offset::MAX);
             for (offset, record) in batches.flat_map(LogEntry::records) {
@@ -85,13 +85,13 @@ impl Rule {
     fn count_result(
         &mut self,
         (output, record): (TopicIndex, RecordId),
-        moment: &CheckContext,
+        context: &CheckContext,
         focus: Focus,
     ) -> Result<(), InvariantError> {
         let occurrences = self.inputs.get(&record).map_or(&[][..], Vec::as_slice);
         // An occurrence in the input counts if it is committed, unless it is aborted and the group skips it.
         let is_read = |(id, offset): &&(PartitionId, Offset)| {
-            let history = moment.history.partition(*id);
+            let history = context.history.partition(*id);
             history.is_some_and(|own| {
                 own.committed_at(*offset)
                     .is_some_and(|entry| is_input(entry, own, focus))
@@ -101,20 +101,20 @@ impl Rule {
 
         // The check is waived if a log that it depends on has lost records, or if a reset has moved the consumer back.
         let waiver_of_occurrence = |(id, _): &(PartitionId, Offset)| {
-            waiver(*id, moment.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
+            waiver(*id, context.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
         };
         let waiver = match occurrences {
-            [] => moment.history.topic_loss(&focus.topic().name),
+            [] => context.history.topic_loss(&focus.topic().name),
             _ => occurrences.iter().find_map(waiver_of_occurrence),
         };
 
         let results = self.results.entry((output, record)).or_default();
         *results += 1;
-        if moment.applies(waiver) && *results > inputs {
+        if context.count_unless_waived(waiver) && *results > inputs {
             return Err(InvariantError::new(format!(
                 "{} has committed {results} results of {}#{}, which it can read {inputs} times",
                 focus.group().name(),
-                moment.world.dictionary().key_text(record.0),
+                context.world.dictionary().key_text(record.0),
                 record.1
             )));
         }
@@ -123,13 +123,13 @@ impl Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
-        self.note_events(moment, focus);
-        let ended = moment.history.transactions().ended.iter();
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+        self.note_events(context, focus);
+        let ended = context.history.transactions().ended.iter();
         for (part, _) in ended.filter(|(_, marker)| marker.commit) {
-            self.read_input(moment, focus);
-            for result in results_in(part, moment, focus) {
-                self.count_result(result, moment, focus)?;
+            self.read_input(context, focus);
+            for result in results_in(part, context, focus) {
+                self.count_result(result, context, focus)?;
             }
         }
         Ok(())

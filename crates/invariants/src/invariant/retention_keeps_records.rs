@@ -5,12 +5,12 @@ use crate::{CheckContext, InvariantError, Waiver};
 /// **A replica's log start offset passes only committed records that may be deleted**: they are older than
 /// `retention.ms` by their timestamps, at least `retention.bytes` of later records remain, or an administrator has
 /// deleted them (KIP-107) or their topic. Holds as long as the replicas have the same committed records and markers.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for change in moment.changes() {
-        let Some(history) = moment.history.partition(change.partition) else {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for change in context.changes() {
+        let Some(history) = context.history.partition(change.partition) else {
             continue;
         };
-        let name = || moment.name_of(change.partition);
+        let name = || context.name_of(change.partition);
         // The checker sees each record when it is committed, so one that it has never seen was removed before that.
         if let Some(offset) = history.unseen()
             && history.loss().is_none()
@@ -22,11 +22,13 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         let has_moved = change.now.start > change.before.map_or(0, |before| before.start);
         let deletable_before = history.deleted_before();
         // A broker that has not learnt of the deletion finds the topic's segments gone from the remote store.
-        let deleted = moment
+        let deleted = context
             .history
             .is_deleted(change.partition)
             .then_some(Waiver::DeletedTopic);
-        if has_moved && moment.applies(history.transaction_waiver().or(deleted)) && change.now.start > deletable_before
+        if has_moved
+            && context.count_unless_waived(history.transaction_waiver().or(deleted))
+            && change.now.start > deletable_before
         {
             return Err(InvariantError::new(format!(
                 "{} starts at {} at {}, and no setting or action allows it to delete offset {deletable_before}",

@@ -27,8 +27,8 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
-    fn check(&mut self, moment: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
+        for event in context.events() {
             let (partition, offset, record) = match event.fact {
                 Fact::RecordSent {
                     partition,
@@ -64,7 +64,7 @@ impl GroupInvariant for Rule {
                 _ => continue,
             };
             // A redriven dead letter is a duplicate of its original, and comes after later records.
-            let entry = moment
+            let entry = context
                 .history
                 .partition(partition)
                 .and_then(|own| own.committed_at(offset));
@@ -85,21 +85,22 @@ impl GroupInvariant for Rule {
             // A consumer that has lost its partition still processes the records that it has polled. The next owner may
             // have found those records removed. And the group sees a record late if only its duplicate is left.
             let is_removed = || {
-                let offsets = moment
+                let offsets = context
                     .history
                     .partition(partition)
                     .into_iter()
                     .flat_map(|own| own.offsets_of(record));
                 offsets
                     .chain([offset])
-                    .any(|stored_offset| moment.may_have_removed(partition, stored_offset))
+                    .any(|stored_offset| context.may_have_removed(partition, stored_offset))
             };
-            let waiver = waiver(moment, focus, partition, producer);
-            // `applies` counts the check for the coverage report, and returns whether no waiver excuses it.
-            if moment.applies(waiver.or_else(|| (is_late && is_removed()).then_some(Waiver::Removed))) && is_late {
+            let waiver = waiver(context, focus, partition, producer);
+            if context.count_unless_waived(waiver.or_else(|| (is_late && is_removed()).then_some(Waiver::Removed)))
+                && is_late
+            {
                 let group = focus.group().name();
-                let name = moment.name_of(partition);
-                let key = moment.world.dictionary().key_text(key);
+                let name = context.name_of(partition);
+                let key = context.world.dictionary().key_text(key);
                 let message = format!(
                     "{group} handles the record of {key} at {name}@{offset} after the one at {last_offset}, which \
                      {producer} sent later"
@@ -113,9 +114,9 @@ impl GroupInvariant for Rule {
 }
 
 /// Returns why the order of this producer's records in the partition is not guaranteed, or `None` if it is.
-fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
+fn waiver(context: &CheckContext, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
     let group = focus.group();
-    let history = moment.history;
+    let history = context.history;
     let keeps_order = |group: &GroupSetup| {
         !group.consumer.commits_unfinished()
             && (group.application.workers == 1 || group.application.worker_order != WorkerOrder::None)
@@ -123,7 +124,7 @@ fn waiver(moment: &CheckContext, focus: Focus, partition: PartitionId, producer:
             && group.consumer.auto_offset_reset == Some(OffsetSpec::Earliest)
     };
     let is_promised =
-        moment.has_always(producer, ProducerConfig::is_idempotent) && focus.group_so_far().all(keeps_order);
+        context.has_always(producer, ProducerConfig::is_idempotent) && focus.group_so_far().all(keeps_order);
     let is_unordered = history.numbering().may_be_unordered(partition, producer);
     (!is_promised)
         .then_some(Waiver::Settings)

@@ -17,20 +17,19 @@ impl<T: Default> Sequences<T> {
     /// ([`crate::history::numbering::SequenceTracker`]).
     pub(super) fn check(
         &mut self,
-        moment: &CheckContext,
+        context: &CheckContext,
         check: impl Fn(&mut T, PartitionId, &LogEntry) -> Result<(), String>,
     ) -> Result<(), InvariantError> {
-        for (id, entry, follows) in &moment.history.numbering().committed {
+        for (id, entry, follows) in &context.history.numbering().committed {
             let producer = entry.batch.producer;
             let remembered = self.0.entry((*id, producer)).or_default();
             // The first known exception that applies: idempotence was off at some time, the partition has lost records,
             // or the batch need not continue the earlier ones, as in a new epoch.
-            let waiver = (!moment.has_always(producer, ProducerConfig::is_idempotent))
+            let waiver = (!context.has_always(producer, ProducerConfig::is_idempotent))
                 .then_some(Waiver::Settings)
-                .or(moment.history.loss(*id))
+                .or(context.history.loss(*id))
                 .or((*follows != Follows::Directly).then_some(Waiver::ForgottenBatch));
-            // This is true without a waiver, and counts the check as applied or waived.
-            if moment.applies(waiver) {
+            if context.count_unless_waived(waiver) {
                 check(remembered, *id, entry).map_err(InvariantError::new)?;
             } else {
                 *remembered = T::default();

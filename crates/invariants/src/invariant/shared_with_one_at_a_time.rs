@@ -38,7 +38,7 @@ impl Rule {
     }
 
     /// Applies a step of a share partition to each of its records, and checks those that are acquired.
-    fn note(&mut self, event: &Event, fact: ShareFact, moment: &CheckContext) -> Result<(), String> {
+    fn note(&mut self, event: &Event, fact: ShareFact, context: &CheckContext) -> Result<(), String> {
         let NodeId::ShareConsumer(number) = fact.member else {
             return Ok(()); // The record was acquired under an earlier leader.
         };
@@ -57,9 +57,8 @@ impl Rule {
                         return Err(format!("offset {offset} goes to {}, and {other} has it", fact.member));
                     }
                     let done = self.done.get(&(group, fact.partition));
-                    // `applies` is false if the partition has a waiver for the loss of committed records.
-                    let has_lost = !moment.applies(moment.history.loss(fact.partition));
-                    let may_come_again = has_lost || !leads(moment, event.node, fact.partition);
+                    let has_lost = !context.count_unless_waived(context.history.loss(fact.partition));
+                    let may_come_again = has_lost || !leads(context, event.node, fact.partition);
                     if done.is_some_and(|done| done.contains(narrow(offset))) && !may_come_again {
                         return Err(format!("offset {offset} goes to {}, and is done", fact.member));
                     }
@@ -67,7 +66,7 @@ impl Rule {
                 ShareStep::Accepted | ShareStep::Rejected | ShareStep::Archived => {
                     // The next leader need not know what a stale leader marks as done. The same holds for a lock from
                     // an earlier epoch of this broker, because the write of its state is fenced.
-                    if self.held.remove(&key).is_some() && leads(moment, event.node, fact.partition) {
+                    if self.held.remove(&key).is_some() && leads(context, event.node, fact.partition) {
                         let done = self.done.entry((group, fact.partition)).or_default();
                         done.add(narrow(offset)..narrow(offset) + 1);
                     }
@@ -92,21 +91,21 @@ impl Rule {
 }
 
 /// Whether the broker leads according to the controller, and not only by its own metadata.
-fn leads(moment: &CheckContext, node: NodeId, partition: PartitionId) -> bool {
-    let Some(state) = moment.world.authoritative_image().partitions.get(&partition) else {
+fn leads(context: &CheckContext, node: NodeId, partition: PartitionId) -> bool {
+    let Some(state) = context.world.authoritative_image().partitions.get(&partition) else {
         return false;
     };
     let broker = state.leader.filter(|leader| NodeId::from(*leader) == node);
-    let replica = broker.and_then(|broker| moment.replica(broker, partition));
+    let replica = broker.and_then(|broker| context.replica(broker, partition));
     replica.is_some_and(|replica| replica.leader_epoch == state.leader_epoch)
 }
 
 impl Invariant for Rule {
-    fn check(&mut self, moment: &CheckContext) -> Result<(), InvariantError> {
-        for event in moment.events() {
+    fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
+        for event in context.events() {
             match event.fact {
-                Fact::Share(fact) => self.note(event, fact, moment).map_err(|message| {
-                    let name = moment.name_of(fact.partition);
+                Fact::Share(fact) => self.note(event, fact, context).map_err(|message| {
+                    let name = context.name_of(fact.partition);
                     InvariantError::at(event.id, format!("{name}: {message}"))
                 })?,
                 // A new leader starts with a new state.

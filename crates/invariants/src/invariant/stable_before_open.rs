@@ -6,28 +6,28 @@ use partitura_engine::trace::Fact;
 /// **The last stable offset never passes an open transaction** (KIP-98), and so no `read_committed` consumer does.
 /// Holds as long as the partition has lost no committed record and no replica has missed a marker, and until retention
 /// deletes the transaction's first record.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for part in moment.history.transactions().open() {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for part in context.history.transactions().open() {
         let id = part.partition;
         let first = part.first_offset();
-        // Counts the check, and returns `false` if it is waived.
         let applies = || {
-            let history = moment.history.partition(id);
+            let history = context.history.partition(id);
             let is_deleted = history.is_some_and(|history| history.deleted_before() > first);
-            moment.applies((moment.history.transaction_waiver(id)).or(is_deleted.then_some(Waiver::Removed)))
+            context
+                .count_unless_waived((context.history.transaction_waiver(id)).or(is_deleted.then_some(Waiver::Removed)))
         };
         let describe_open = || {
             format!(
                 "the transaction of pid {} is open from {}@{first}",
                 part.producer_id,
-                moment.name_of(id)
+                context.name_of(id)
             )
         };
-        for change in moment
+        for change in context
             .changes()
             .filter(|change| change.partition == id && change.now.leads)
         {
-            let stable = moment
+            let stable = context
                 .replica(change.broker, id)
                 .map_or(0, |leader| leader.log.last_stable(leader.high_watermark));
             if applies() && stable > first {
@@ -38,10 +38,10 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
                 )));
             }
         }
-        for event in moment.events() {
+        for event in context.events() {
             if let Fact::RecordProcessed { partition, offset, .. } = event.fact
                 && partition == id
-                && moment.reads_committed(event.node)
+                && context.reads_committed(event.node)
                 && applies()
                 && offset >= first
             {

@@ -4,10 +4,10 @@ use crate::{CheckContext, InvariantError};
 
 /// **A broker does not read from the connection of a throttled client**: the connection stays muted until the throttle
 /// time is over, or is closed (KIP-219, `ClientQuotaManager.throttle`, `ThrottledChannel`).
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    for broker in moment.touched_brokers() {
-        moment.count();
-        if let Some((client, until)) = broker.throttled_but_read(moment.world.now()) {
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    for broker in context.touched_brokers() {
+        context.count_check();
+        if let Some((client, until)) = broker.throttled_but_read(context.world.now()) {
             let message = format!(
                 "{} reads from {client}, which it holds back until {until} µs",
                 broker.id()

@@ -11,13 +11,13 @@ use partitura_engine::log::TransactionState::{CompleteAbort, CompleteCommit};
 /// Holds as long as neither the partition nor the coordinator's log has lost a committed record, and the topic exists.
 /// With `transaction.version` 1 many transactions have one epoch, and a repeated marker can end the next one (KIP-890).
 /// So a marker need only be one that the coordinator has decided on in its epoch.
-pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
-    let transactions = moment.history.transactions();
-    let waiver = |part: &TransactionPart| moment.history.marker_waiver(part);
-    // A part is a transaction's records in one partition. `applies` counts a check, and is false if it is waived.
+pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    let transactions = context.history.transactions();
+    let waiver = |part: &TransactionPart| context.history.marker_waiver(part);
+    // A part is a transaction's records in one partition.
     for (part, marker) in &transactions.ended {
-        if moment.applies(waiver(part)) && !transactions.is_decided(part.partition, *marker) {
-            let name = moment.name_of(part.partition);
+        if context.count_unless_waived(waiver(part)) && !transactions.is_decided(part.partition, *marker) {
+            let name = context.name_of(part.partition);
             return Err(InvariantError::new(format!(
                 "{name} has {marker:?}, which no coordinator has decided"
             )));
@@ -34,14 +34,14 @@ pub(super) fn check(moment: &CheckContext) -> Result<(), InvariantError> {
         // Look for records of the completed transaction, or of an earlier one, that still have no marker.
         let mut open = transactions.open();
         let open = open.find(|part| part.producer_id == state.producer_id && part.epoch() <= last_epoch);
-        if moment.applies(open.map_or(transactions.coordinator_loss(state.producer_id), waiver))
+        if context.count_unless_waived(open.map_or(transactions.coordinator_loss(state.producer_id), waiver))
             && let Some(part) = open
         {
             return Err(InvariantError::new(format!(
                 "the transaction of pid {} is {}, and its records from {}@{} on have no marker",
                 state.producer_id,
                 state.state.name(),
-                moment.name_of(part.partition),
+                context.name_of(part.partition),
                 part.first_offset()
             )));
         }

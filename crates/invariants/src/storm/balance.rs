@@ -10,14 +10,14 @@ use partitura_engine::wire::Acks;
 pub(super) fn unbalanced(focus: Focus, checker: &Checker) -> Option<String> {
     let balance = focus.balance()?;
     let group = focus.group().name();
-    if checker.applies("each-record-is-counted", None) && balance.uncounted > 0 {
+    if checker.count_unless_waived("each-record-is-counted", None) && balance.uncounted > 0 {
         return Some(format!(
             "{} records of {group} are in no metric: {balance:?}",
             balance.uncounted
         ));
     }
     let lost = focus.lost_in_retry();
-    let is_wrong = checker.applies("retries-are-kept", may_lose_retries(focus, checker)) && lost > 0;
+    let is_wrong = checker.count_unless_waived("retries-are-kept", may_lose_retries(focus, checker)) && lost > 0;
     is_wrong.then(|| format!("{group} has lost {lost} records after their processing had failed"))
 }
 
@@ -30,7 +30,7 @@ pub(super) fn unbalanced_share_group(focus: Focus, checker: &Checker) -> Option<
     let loss = checker.history().topic_loss(&topic.name);
     topic.share_groups.iter().enumerate().find_map(|(index, group)| {
         let balance = focus.share_outcome(index).balance;
-        let is_wrong = checker.applies("each-record-is-counted", loss) && balance.uncounted > 0;
+        let is_wrong = checker.count_unless_waived("each-record-is-counted", loss) && balance.uncounted > 0;
         is_wrong.then(|| format!("the share group {} has passed records unread: {balance:?}", group.name))
     })
 }

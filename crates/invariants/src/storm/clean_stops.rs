@@ -24,8 +24,7 @@ pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String>
     let balance = focus.balance()?;
     // A commit before processing can skip records without any fault of the stop, so that many are tolerated.
     let max_unread = max_skipped_by_failed_commits(focus) + checker.history().max_dropped_at_heartbeats(group);
-    // `applies` is false if there is a waiver, and counts the check either way.
-    let is_wrong = checker.applies("clean-stops-lose-nothing", waiver(focus, checker))
+    let is_wrong = checker.count_unless_waived("clean-stops-lose-nothing", waiver(focus, checker))
         && (balance.lost > 0 || balance.never_read > max_unread);
     is_wrong.then(|| format!("{group} has lost records, or left them unread: {balance:?}"))
 }

@@ -26,8 +26,7 @@ use std::collections::BTreeMap;
 /// readable as far as Kafka guarantees it, and every group stable and caught up.
 pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     checker.begin_recovery();
-    // `applies` counts a check for the coverage report, and returns whether it must be made: without a waiver it must.
-    checker.applies("all-is-well-again", None);
+    checker.count_unless_waived("all-is-well-again", None);
     let image = world.authoritative_image();
     if let Some(broker) = world
         .topics()
@@ -45,7 +44,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
         .iter()
         .filter(|(id, _)| {
             let waiver = ends_inside_a_batch(**id, world, checker).or_else(|| follower_in_a_gap(**id, world, checker));
-            checker.applies("replicas-catch-up", waiver)
+            checker.count_unless_waived("replicas-catch-up", waiver)
         })
         .find_map(|(id, state)| unreplicated(*id, state, world));
 
@@ -57,7 +56,8 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             return undeleted(topic, checker);
         }
         let view = topic.view();
-        let catches_up = |focus: &Focus| checker.applies("groups-catch-up", catch_up_waiver(*focus, checker));
+        let catches_up =
+            |focus: &Focus| checker.count_unless_waived("groups-catch-up", catch_up_waiver(*focus, checker));
         unsent(&view)
             .or_else(|| {
                 topic.groups().filter(catches_up).find_map(|focus| {
@@ -98,8 +98,7 @@ fn is_deleted(topic: Focus, checker: &Checker) -> bool {
 /// Describes the problem if a broker still has a replica of the deleted topic.
 fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
     let name = &topic.topic().name;
-    // This only counts the check for the coverage report. It has no waiver.
-    checker.applies("deleted-topics-go", None);
+    checker.count_unless_waived("deleted-topics-go", None);
     let has = |broker: &&Broker| {
         checker
             .history()
@@ -226,12 +225,12 @@ fn open_transaction(world: &World, checker: &Checker) -> Option<String> {
     }
     // Each transaction that has ended counts as a check.
     for _ in world.transactions() {
-        checker.applies("transactions-end", None);
+        checker.count_unless_waived("transactions-end", None);
     }
     let history = checker.history();
     let mut open = history.transactions().open();
     // The coordinators have ended all transactions. Each partition must have the marker too, unless a waiver applies.
-    let part = open.find(|part| checker.applies("transactions-end", history.marker_waiver(part)))?;
+    let part = open.find(|part| checker.count_unless_waived("transactions-end", history.marker_waiver(part)))?;
     let name = world.names().partition(part.partition);
     Some(format!(
         "the transaction from {name}@{} on has no marker",
@@ -513,7 +512,8 @@ fn lost_acknowledged(focus: Focus, checker: &Checker) -> Option<String> {
     (0..).zip(focus.ledger_by_partition()).find_map(|(index, metrics)| {
         let id = topic.partition_at(index);
         let lost = metrics.lost_of_producers();
-        let is_wrong = checker.applies("acknowledged-are-kept", producer_waiver.or(history.loss(id))) && lost > 0;
+        let is_wrong =
+            checker.count_unless_waived("acknowledged-are-kept", producer_waiver.or(history.loss(id))) && lost > 0;
         is_wrong.then(|| {
             format!(
                 "{} acknowledged records of {} are lost",

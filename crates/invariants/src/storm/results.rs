@@ -48,7 +48,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
         .or((has_skipped_retries || may_reset_after_abort(focus, checker)).then_some(Waiver::Settings))
         .or_else(|| catch_up_waiver(focus, checker))
         .or_else(|| removal(focus, history));
-    if !checker.applies("results-are-complete", first_waiver) {
+    if !checker.count_unless_waived("results-are-complete", first_waiver) {
         return None;
     }
 
@@ -161,7 +161,7 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     let is_promised =
         merge.group().reads_committed() && counting_apps().all(|own| own.group().application.has_transactions());
     let why = (!is_promised).then_some(Waiver::Settings);
-    if !checker.applies(
+    if !checker.count_unless_waived(
         "totals-are-exact",
         why.or_else(|| counting_apps().chain([merge]).find_map(waiver_of_step)),
     ) {

@@ -46,7 +46,7 @@ fn disagreement(world: &World, checker: &Checker) -> Option<String> {
     let is_wrong = both.only_in_database > skipped.into() && writes != ServiceWrites::DatabaseFirst
         || both.only_in_kafka > 0 && writes != ServiceWrites::KafkaFirst;
     let topics = [&world.setup().systems.service_topic, CONNECT_OFFSETS_TOPIC];
-    (checker.applies("database-agrees", loss(&topics, checker)) && is_wrong)
+    (checker.count_unless_waived("database-agrees", loss(&topics, checker)) && is_wrong)
         .then(|| format!("the database and the topic disagree: {both:?}"))
 }
 
@@ -67,7 +67,7 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
             let target = world.region(region.other())?;
             (refuses_old_records(target) || refuses_future_records(source, target)).then_some(Waiver::Settings)
         });
-        if !checker.applies("mirror-copies-all", waiver) {
+        if !checker.count_unless_waived("mirror-copies-all", waiver) {
             return None;
         }
         // A group that commits records before it has finished them may skip some in a failover.
@@ -114,7 +114,7 @@ fn refuses_future_records(source: &World, target: &World) -> bool {
     let limit_us = target
         .remote_topic()
         .and_then(|topic| topic.topic().log.timestamp_after_max.0);
-    let logs = source.mirrored().into_iter().flat_map(Focus::longest_logs);
+    let logs = source.mirrored().into_iter().flat_map(Focus::leaders_or_longest);
     let latest = logs
         .filter_map(|replica| Some(replica.log.offset_of_max_timestamp()?.1))
         .max();
@@ -140,8 +140,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
         let dropped = log.entries_from(0).flat_map(LogEntry::records).filter(is_dropped);
         log.end() - dropped.count() as u64
     };
-    // One log stands for each partition: the leader's, or else the longest.
-    let records: u64 = focus.longest_logs().map(|replica| to_count(replica.log())).sum();
+    let records: u64 = focus.leaders_or_longest().map(|replica| to_count(replica.log())).sum();
 
     let changelog = focus.world().setup().changelog_of(focus.group);
     let is_promised = changelog.is_none() || application.guarantee == Guarantee::ExactlyOnce;
@@ -154,7 +153,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
         .or_else(|| changelog.find_map(|(_, partition)| partition.transaction_waiver()))
         .or_else(|| history.commit_waiver(focus.group().name(), focus.world()))
         .or_else(|| history.restore_waiver(focus.group().name()));
-    let is_wrong = checker.applies("each-record-counts-once", waiver) && counted != records;
+    let is_wrong = checker.count_unless_waived("each-record-counts-once", waiver) && counted != records;
     is_wrong.then(|| format!("{} has counted {counted} of {records} records", focus.group().name()))
 }
 

@@ -150,7 +150,7 @@ pub(crate) fn read_setup<'a>(
         qualified.extend(lists::read(root, scope, &settings, setup, (doubts, errors)));
     }
     // Consumers take their timeouts and backoffs from the producers of their group's first topic.
-    setup.share_client_settings();
+    setup.copy_common_client_settings();
     settings::apply(&qualified, setup, doubts, errors);
     settings.extend(qualified);
     settings

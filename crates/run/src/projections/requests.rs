@@ -68,7 +68,7 @@ impl ServiceRequests {
     /// Returns the most recent records of each partition of `topic`. They include the events of the most recent
     /// requests, unless Kafka Connect has since written hundreds of duplicates.
     pub fn last_events(topic: Focus<'_>) -> impl Iterator<Item = &Record> {
-        topic.longest_logs().flat_map(|replica| {
+        topic.leaders_or_longest().flat_map(|replica| {
             let from = replica.log().end().saturating_sub(2 * Self::KEPT as u64);
             let records = replica.log().entries_from(from).flat_map(LogEntry::records);
             records.map(|(_, record)| record)

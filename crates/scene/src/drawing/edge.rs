@@ -60,14 +60,14 @@ impl Sheet<'_> {
                 let aside = (unit_hash(sequence.into()) - 0.5) * (stream.width - 6.0).max(0.0);
                 let across = stream.route.across(distance);
                 let colour = self.shown.palette.colour(subject);
-                let is_quiet = self.is_quiet(subject);
+                let is_dimmed = self.is_dimmed(subject);
                 shapes.push(Route::traveller(
                     &stream.route,
                     id_of((stream.id, at_us, record)),
                     distance,
                     &|at| {
                         let centre = Point::new(at.x + aside * across.x, at.y + aside * across.y);
-                        vec![symbols::dot(centre, colour, is_quiet)]
+                        vec![symbols::dot(centre, colour, is_dimmed)]
                     },
                 ));
             }

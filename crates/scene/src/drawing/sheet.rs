@@ -199,7 +199,7 @@ impl<'r> Sheet<'r> {
     }
 
     /// Sets up a view whose subject is the logs: its text is large, and each record travels if the eye can follow it.
-    pub(crate) fn focus_on_logs(&mut self) {
+    pub(crate) fn emphasise_logs(&mut self) {
         self.use_large_text();
         // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
         // the topic, or if it has just fallen. A few records in a row raise the measured one, so only half of it counts.
@@ -273,7 +273,7 @@ impl<'r> Sheet<'r> {
     }
 
     /// Whether `subject` is dimmed because other keys are highlighted.
-    pub(crate) fn is_quiet(&self, subject: KeyId) -> bool {
+    pub(crate) fn is_dimmed(&self, subject: KeyId) -> bool {
         !self.highlighted_keys.is_empty() && !self.highlighted_keys.contains(&subject)
     }
 
@@ -343,7 +343,7 @@ impl<'r> Sheet<'r> {
         tile.min_font = self.min_font;
         match self.named.iter().find(|(id, _)| *id == record) {
             Some((_, label)) => tile.named(label.clone().unwrap_or_default()),
-            None => tile.quiet_if(self.is_quiet(record.0)),
+            None => tile.quiet_if(self.is_dimmed(record.0)),
         }
     }
 

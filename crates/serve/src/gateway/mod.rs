@@ -292,7 +292,7 @@ impl Gateway {
         self.world.run_until(self.world.now());
         let before = not_done(&self.world);
         // This writes the action to the journal, and performs it.
-        self.record(JournalInput::Action(action.to_owned()));
+        self.apply_and_journal(JournalInput::Action(action.to_owned()));
         // `last_not_done` may be left over from an earlier action, so it counts only if the number has grown. With
         // `is_stored` the action has still changed something, such as a config that is stored but not simulated.
         if not_done(&self.world) > before
@@ -337,7 +337,7 @@ impl Gateway {
         while let Some((&socket, _)) = self.connections.first_key_value() {
             self.close(socket, None);
         }
-        self.record(JournalInput::End);
+        self.apply_and_journal(JournalInput::End);
         let session_us = self.world.setup().controller.broker_session_timeout_us;
         self.world.run_until(self.world.now() + 2 * session_us + 10_000_000);
         self.record_digest();
@@ -346,15 +346,15 @@ impl Gateway {
     }
 
     fn inject(&mut self, input: ExternalInput) {
-        self.record(JournalInput::Client(input));
+        self.apply_and_journal(JournalInput::Client(input));
     }
 
     fn record_digest(&mut self) {
-        self.record(JournalInput::Digest(self.world.trace().digest()));
+        self.apply_and_journal(JournalInput::Digest(self.world.trace().digest()));
     }
 
     /// Applies an input to the world in the same way as a replay does, and appends it to the journal.
-    fn record(&mut self, input: JournalInput) {
+    fn apply_and_journal(&mut self, input: JournalInput) {
         let at_us = self.world.now();
         let entry = JournalEntry { at_us, input };
         let journal = &mut self.storage.journal;

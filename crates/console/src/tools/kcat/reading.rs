@@ -32,7 +32,7 @@ struct KcatReader {
     left: Option<u64>,
     /// Whether to exit at the end of all partitions (`-e`).
     ends: bool,
-    is_quiet: bool,
+    is_dimmed: bool,
     has_explained: bool,
 }
 
@@ -71,7 +71,7 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
         null: if flags.has('Z') { "NULL" } else { "" },
         left: flags.number('c')?.filter(|count| *count > 0),
         ends: flags.has('e'),
-        is_quiet: flags.has('q'),
+        is_dimmed: flags.has('q'),
         has_explained: false,
     })))
 }
@@ -228,7 +228,7 @@ impl Job for KcatReader {
                 let topic = &partition.topic;
                 let index = partition.index;
                 let end = if exits { ": exiting" } else { "" };
-                if !self.is_quiet {
+                if !self.is_dimmed {
                     call.err(&format!(
                         "% Reached end of topic {topic} [{index}] at offset {next}{end}"
                     ));

@@ -85,7 +85,7 @@ pub(crate) fn lead_share_consumers(setup: &mut Setup) {
             },
             acknowledgement_mode: AcknowledgementMode::Explicit,
             acquire_mode: AcquireMode::BatchOptimized,
-            is_led: true,
+            is_driven_manually: true,
         };
         own.extend(std::iter::repeat_n(config, group.consumers.into()));
     }

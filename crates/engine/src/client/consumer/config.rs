@@ -42,7 +42,7 @@ config! {
         /// them together, so one rebalance concerns them all.
         #[setting(
             145, group.topics, Group, form::<Vec<Arc<str>>>(),
-            then(Setup::share_client_settings), inherited(false), label("topics of the group"), section(Membership, 11)
+            then(Setup::copy_common_client_settings), inherited(false), label("topics of the group"), section(Membership, 11)
         )]
         pub topics: Vec<Arc<str>> = Vec::new(),
         /// Gives the consumers the defaults and the quirks of a client library: where they begin, what they commit and

@@ -87,13 +87,13 @@ config! {
         pub counts_unreachable: bool = false,
         /// How long producers and consumers wait before they try again; doubled each time.
         // A random fifth more or less (KIP-580).
-        #[setting(690, retry.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(690, retry.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub retry_backoff_us: Micros = 100_000,
         /// Longest time that producers and consumers wait before they try again.
-        #[setting(700, retry.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(700, retry.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub retry_backoff_max_us: Micros = 1_000_000,
         /// How long producers and consumers wait for an answer, and a leader for its followers.
-        #[setting(710, request.timeout.ms, Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(710, request.timeout.ms, Producers, millis(1, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub request_timeout_us: Micros = 30_000_000,
         /// How long a record may take before it fails, from the first record of its batch on. At least linger.ms plus
         /// request.timeout.ms. If not set: 120000, or that sum if it is higher.
@@ -107,14 +107,14 @@ config! {
         /// How long a client waits before it reconnects to a broker that refused it; doubled each time. Longer spares
         /// the broker, but the client is back later.
         // A random fifth more or less.
-        #[setting(360, reconnect.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(360, reconnect.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub reconnect_backoff_us: Micros = 50_000,
         /// Longest time that a client waits before it reconnects.
-        #[setting(370, reconnect.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(370, reconnect.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub reconnect_backoff_max_us: Micros = 1_000_000,
         /// How often producers and consumers refresh their metadata when nothing goes wrong. A group can take this long
         /// to notice new partitions.
-        #[setting(730, metadata.max.age.ms, Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(730, metadata.max.age.ms, Producers, millis(1, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub metadata_max_age_us: Micros = 300_000_000,
         /// Whether a producer asks for the leaders after a request has timed out. kafkajs does not: it writes to a
         /// silent broker until metadata.max.age.ms is over.

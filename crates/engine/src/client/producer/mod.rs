@@ -119,10 +119,10 @@ impl Producer {
     /// Handles one input, and notifies `caller` of each `send()` that returns.
     pub(crate) fn on_for(&mut self, input: Input, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match input {
-            // A standalone transactional producer calls `initTransactions()` by itself. `call_for_source` makes a call
+            // A standalone transactional producer calls `initTransactions()` by itself. `call_on_application_thread` makes a call
             // on the application's only thread, or queues it while that is blocked.
             Input::Start if self.transactions.is_some() && matches!(ctx.me(), NodeId::Producer(_)) => {
-                self.call_for_source(ProducerCall::Init, ctx);
+                self.call_on_application_thread(ProducerCall::Init, ctx);
             }
             Input::Start => self.run_sender(ctx),
             Input::Message {
@@ -137,7 +137,7 @@ impl Producer {
             Input::Command(NodeCommand::ShutDown) => ctx.exit(),
             // Local calls come from the application in the same process, such as a consumer that forwards a record.
             Input::LocalCall(LocalCall::Send(relayed)) => self.send_on(*relayed, ctx),
-            Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
+            Input::Command(NodeCommand::Transaction(call)) => self.call_on_application_thread(call, ctx),
             Input::Command(NodeCommand::SetTransactionalId(id)) => self.change_transactional_id(id, ctx),
             Input::Command(NodeCommand::SetLogin(login)) => self.set_login(login),
             Input::LocalCall(LocalCall::Call(call)) => self.call(call, ctx),

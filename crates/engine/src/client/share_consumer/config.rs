@@ -15,5 +15,5 @@ pub struct ShareConsumerConfig {
     pub acquire_mode: AcquireMode,
     /// Whether the application is driven from outside, call by call: see
     /// [`ShareCall`](crate::server::share::ShareCall).
-    pub is_led: bool,
+    pub is_driven_manually: bool,
 }

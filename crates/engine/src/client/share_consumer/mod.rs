@@ -85,7 +85,7 @@ impl ShareConsumer {
             fetch_target: None,
             fetch_order: Vec::new(),
             // Only an application that is driven from outside, call by call, has a driver.
-            driver: config.is_led.then(Box::default),
+            driver: config.is_driven_manually.then(Box::default),
             config,
         }
     }
@@ -103,7 +103,7 @@ impl ShareConsumer {
     }
 
     /// Handles one input of the simulation: the start, a message, a timer or a command. Returns whether the input
-    /// was of a kind that concerns the consumer. [`ShareConsumer::go_on`] must follow then.
+    /// was of a kind that concerns the consumer. [`ShareConsumer::advance`] must follow then.
     #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, ctx: &mut Ctx) -> bool {
         match input {
@@ -209,7 +209,7 @@ impl ShareConsumer {
 
     /// Advances the consumer after an input: refreshes metadata, finds the coordinator, sends a heartbeat, or
     /// closes, each as needed. Returns whether an application that polls by itself may do so now.
-    pub(crate) fn go_on(&mut self, ctx: &mut Ctx) -> bool {
+    pub(crate) fn advance(&mut self, ctx: &mut Ctx) -> bool {
         if self.is_closing {
             self.finish_close(ctx);
             return false;

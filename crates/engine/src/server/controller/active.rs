@@ -39,8 +39,8 @@ impl Controller {
             self.extend_session(broker, epoch, ctx);
         }
         // Start the timers of the periodic preferred and unclean elections.
-        self.await_rebalance(ctx);
-        self.await_unclean_election(ctx);
+        self.schedule_leader_rebalance(ctx);
+        self.schedule_unclean_election(ctx);
         // A new cluster still needs its initial users, ACLs and topics.
         self.write_first_access(ctx);
         self.create_wanted(ctx);
@@ -89,7 +89,7 @@ impl Controller {
         }
         let imbalanced = |_, state: &PartitionState| state.leader.as_ref() != state.replicas.first();
         self.change_partitions(imbalanced, PartitionChangeReason::Preferred, ctx);
-        self.await_rebalance(ctx);
+        self.schedule_leader_rebalance(ctx);
     }
 
     /// Elects any live replica for leaderless partitions that allow unclean elections (`maybeElectUncleanLeaders`).
@@ -103,7 +103,7 @@ impl Controller {
             leaderless.map(|(id, _)| *id).filter(allows).collect()
         };
         self.change_partitions(|id, _| allowed.contains(&id), PartitionChangeReason::Unclean, ctx);
-        self.await_unclean_election(ctx);
+        self.schedule_unclean_election(ctx);
     }
 
     /// Allocates a new block of producer ids (KIP-730, `ProducerIdControlManager`).
@@ -146,7 +146,7 @@ impl Controller {
         }
     }
 
-    fn await_rebalance(&mut self, ctx: &mut Ctx) {
+    fn schedule_leader_rebalance(&mut self, ctx: &mut Ctx) {
         if self.config.auto_leader_rebalance {
             let next = ctx.now() + self.config.leader_imbalance_check_interval_us;
             self.active_state
@@ -155,7 +155,7 @@ impl Controller {
         }
     }
 
-    fn await_unclean_election(&mut self, ctx: &mut Ctx) {
+    fn schedule_unclean_election(&mut self, ctx: &mut Ctx) {
         let next = ctx.now() + self.config.unclean_election_interval_us;
         self.active_state
             .unclean_alarm

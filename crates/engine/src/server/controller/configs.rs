@@ -7,7 +7,7 @@ use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{ALL_BROKERS, ConfigEntry, KafkaVersion, MetadataRecord, REMOVED_TIMESTAMP_LIMIT, check_configs};
 
-pub(super) const MINIMUM: &str = "min.insync.replicas";
+pub(super) const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";
 
 impl Controller {
     /// Sets and deletes configs of one resource atomically (`incrementalAlterConfigs`).
@@ -43,7 +43,7 @@ impl Controller {
 
         // A change of `min.insync.replicas` empties the ELR: replicas that left the ISR under the old minimum may lack
         // committed records (KIP-966).
-        if entries.iter().any(|entry| *entry.name == *MINIMUM) {
+        if entries.iter().any(|entry| *entry.name == *MIN_INSYNC_REPLICAS) {
             for topic in affected_topics {
                 self.clear_eligible(topic, ctx);
             }
@@ -65,7 +65,7 @@ impl Controller {
         let was_tiered = log.is_tiered;
         for entry in entries {
             match &*entry.name {
-                MINIMUM => min_insync_replicas = replica_count(entry),
+                MIN_INSYNC_REPLICAS => min_insync_replicas = replica_count(entry),
                 "unclean.leader.election.enable" => unclean = entry.value.as_deref().map(|value| value == "true"),
                 name => log.set_text(name, entry.value.as_deref()),
             }

@@ -1,7 +1,7 @@
 //! Upgrades and downgrades feature levels (`FeatureControlManager`).
 
 use super::Controller;
-use super::configs::MINIMUM;
+use super::configs::MIN_INSYNC_REPLICAS;
 use crate::base::{ErrorCode, NodeId};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -146,7 +146,9 @@ impl Controller {
     /// overrides the brokers' files (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
     fn take_over_minimum(&mut self, ctx: &mut Ctx) {
         let of_brokers = self.image.configs.all().iter().filter(|entry| {
-            *entry.name == *MINIMUM && entry.resource.starts_with(ALL_BROKERS) && *entry.resource != *ALL_BROKERS
+            *entry.name == *MIN_INSYNC_REPLICAS
+                && entry.resource.starts_with(ALL_BROKERS)
+                && *entry.resource != *ALL_BROKERS
         });
         // Each change is a resource and its new value. `None` deletes the config.
         let mut changes: Vec<_> = of_brokers.map(|entry| (entry.resource.clone(), None)).collect();
@@ -156,7 +158,7 @@ impl Controller {
             changes.push((ALL_BROKERS.into(), Some(minimum.to_string().into())));
         }
         for (resource, value) in changes {
-            let name = MINIMUM.into();
+            let name = MIN_INSYNC_REPLICAS.into();
             self.write(
                 MetadataRecord::Config(ConfigEntry { resource, name, value }),
                 ctx.cause(),

@@ -1,7 +1,7 @@
 //! The requests of administrators that brokers have forwarded (KIP-590, `ControllerApis`).
 
 use super::Controller;
-use super::configs::MINIMUM;
+use super::configs::MIN_INSYNC_REPLICAS;
 use crate::base::{BrokerId, ErrorCode, Limits};
 use crate::node::{Ctx, NewTopic, ReplyTo};
 use crate::server::coordinator::is_internal_topic;
@@ -174,7 +174,7 @@ impl Controller {
         if let Some(broker) = resource.strip_prefix("brokers/")
             && self.keeps_eligible_leaders()
         {
-            match entries.iter().find(|entry| *entry.name == *MINIMUM) {
+            match entries.iter().find(|entry| *entry.name == *MIN_INSYNC_REPLICAS) {
                 Some(entry) => check_min_isr_with_elr(broker, entry.value.is_none())?,
                 // The cluster always has a `min.insync.replicas`, even without an entry, so replacing all configs would
                 // delete it.

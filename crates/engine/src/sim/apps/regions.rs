@@ -288,8 +288,7 @@ impl World {
         let deleted = &source.writes().identities.deleted;
         // The records that count as deleted and are not mirrored, but that MirrorMaker can still get.
         let mut still_there = RecordSet::default();
-        // One log for each partition: the leader's, or without a leader the longest.
-        for log in source.longest_logs().map(Replica::log) {
+        for log in source.leaders_or_longest().map(Replica::log) {
             for entry in log.entries_from(log.start()) {
                 let records = &entry.batch.records()[entry.index_of(log.start())..];
                 // MirrorMaker mirrors in order, so if the first and last record of a batch are mirrored, all between
@@ -313,7 +312,7 @@ impl World {
             }
         }
 
-        let written = source.longest_logs().map(|replica| replica.log().end()).sum();
+        let written = source.leaders_or_longest().map(|replica| replica.log().end()).sum();
         let sinks = [source.applied(), target.remote_topic()?.applied()];
         // A sink has the records that the group has processed in its region.
         let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
@@ -341,7 +340,9 @@ impl World {
     pub fn unprocessed_from(&self, region: Region) -> Option<u64> {
         let source = self.region(region)?.mirrored()?;
         let sinks = [source.applied(), self.region(region.other())?.remote_topic()?.applied()];
-        let entries = source.longest_logs().flat_map(|replica| replica.log().entries_from(0));
+        let entries = source
+            .leaders_or_longest()
+            .flat_map(|replica| replica.log().entries_from(0));
         let records = entries.flat_map(LogEntry::records);
         let is_new = |subject, sequence| !sinks.iter().flatten().any(|sink| sink.has(subject, sequence));
         Some(

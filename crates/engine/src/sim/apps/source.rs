@@ -277,7 +277,7 @@ impl World {
 
     /// Sets the subjects (the entities that records are about) for which a topic's workload generates records.
     pub(crate) fn set_keys(&mut self, topic: TopicIndex, keys: &[String], cause: EventId) {
-        self.sources[topic].keys = keys.iter().filter_map(|key| self.key(key)).collect();
+        self.sources[topic].keys = keys.iter().filter_map(|key| self.intern_key(key)).collect();
         let source = &mut self.sources[topic];
         add_new(&mut source.known, &source.keys);
         let rule = source.keying.rule().clone();
@@ -331,7 +331,7 @@ impl World {
 
     /// Replaces the subjects of limits by their ids. Adds unknown subjects to the dictionary.
     fn resolve_limits(&mut self, limits: &[SendLimit]) -> Arc<[(KeyId, u32)]> {
-        let resolve = |limit: &SendLimit| Some((self.key(&limit.subject)?, limit.per_second));
+        let resolve = |limit: &SendLimit| Some((self.intern_key(&limit.subject)?, limit.per_second));
         limits.iter().take(SendLimit::MAX).filter_map(resolve).collect()
     }
 
@@ -359,7 +359,9 @@ impl World {
         partition: Option<u16>,
         cause: EventId,
     ) -> Result<(), &'static str> {
-        let subject = self.key(key.unwrap_or("(no key)")).ok_or("the run has too many keys")?;
+        let subject = self
+            .intern_key(key.unwrap_or("(no key)"))
+            .ok_or("the run has too many keys")?;
         let key = key.map(|_| subject);
         let value = Arc::make_mut(&mut self.dictionary).value(value);
         add_new(&mut self.sources[topic].known, key.as_slice());

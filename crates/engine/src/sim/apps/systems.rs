@@ -120,15 +120,15 @@ impl World {
                     schema_values,
                 )))
             }
-            // `key` adds a text to the dictionary, and fails only if that is full.
-            System::Connect if let Some(name) = self.key("outbox-connector") => {
+            // Interning fails only if the dictionary is full.
+            System::Connect if let Some(name) = self.intern_key("outbox-connector") => {
                 let connect = Connect::new(client(&service_topic.name, &connect_producer), name, config);
                 SystemNode::Connect(Box::new(connect))
             }
             System::Registry => {
                 let keys: Vec<KeyId> = Schema::ALL
                     .iter()
-                    .filter_map(|schema| self.key(schema.name()))
+                    .filter_map(|schema| self.intern_key(schema.name()))
                     .collect();
                 let client = client(SCHEMAS_TOPIC, &ProducerConfig::default());
                 SystemNode::Registry(Box::new(Registry::new(client, config.compatibility, keys)))
@@ -303,7 +303,7 @@ impl World {
 
     /// Applies the fault of a Kafka consumer to its counterparts at the other message brokers, if its group is the one
     /// compared with them.
-    pub(crate) fn share_fault(&mut self, consumer: u8, fault: ConsumerFault, cause: EventId) {
+    pub(crate) fn fault_counterparts(&mut self, consumer: u8, fault: ConsumerFault, cause: EventId) {
         if self.nodes.systems.is_empty() {
             return;
         }
@@ -321,15 +321,15 @@ impl World {
     }
 
     /// Freezes or resumes the counterparts of the consumer `node` at the other message brokers.
-    pub(crate) fn share_freeze(&mut self, node: NodeId, is_frozen: bool, cause: EventId) {
+    pub(crate) fn freeze_counterparts(&mut self, node: NodeId, is_frozen: bool, cause: EventId) {
         if let NodeId::Consumer(consumer) = node {
-            self.share_fault(consumer, ConsumerFault::Freeze(is_frozen), cause);
+            self.fault_counterparts(consumer, ConsumerFault::Freeze(is_frozen), cause);
         }
     }
 
     /// Repeats a command for a Kafka consumer on its counterparts at the other message brokers. Starts and freezes of
     /// processes are passed on where they happen.
-    pub(crate) fn share_command(&mut self, command: &Command, cause: EventId) {
+    pub(crate) fn command_counterparts(&mut self, command: &Command, cause: EventId) {
         let (consumer, fault) = match *command {
             Command::Slow {
                 consumer,
@@ -346,7 +346,7 @@ impl World {
             } => (consumer, ConsumerFault::Crash),
             _ => return,
         };
-        self.share_fault(consumer, fault, cause);
+        self.fault_counterparts(consumer, fault, cause);
     }
 
     /// Takes the next step of the migration from RabbitMQ to Kafka.

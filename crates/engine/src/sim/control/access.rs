@@ -76,8 +76,8 @@ impl World {
 
     fn alter_acl(&mut self, acl: Acl, is_added: bool) -> AdminRequest {
         // The trace names the user and the resource by their ids, and a node cannot add to the dictionary.
-        self.key(acl.user());
-        self.key(&acl.name);
+        self.intern_key(acl.user());
+        self.intern_key(&acl.name);
         let acl = Box::new(acl);
         AdminRequest::AlterAcl { acl, is_added }
     }

@@ -53,7 +53,7 @@ impl World {
                         }
                     };
                     // Add the group's name to the dictionary, because the coordinator's events refer to it.
-                    self.key(name);
+                    self.intern_key(name);
                     self.ask_coordinator(name, work, command, cause);
                     Ok(None)
                 })

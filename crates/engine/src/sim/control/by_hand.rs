@@ -25,7 +25,7 @@ impl World {
         topics: Vec<Arc<str>>,
     ) -> Option<u8> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
-        let group_key = self.key(&consumer.group)?;
+        let group_key = self.intern_key(&consumer.group)?;
         self.trace.groups.add_consumer(group_key);
         self.trace.statistics.add_consumer(GroupIndex::FIRST);
 

@@ -32,7 +32,7 @@ impl World {
         let fact = self.fact_of(action);
         let cause = self.note(fact, address_event);
         // A fault of a consumer also hits its counterparts at the message brokers that are compared with Kafka.
-        self.share_command(action, cause);
+        self.command_counterparts(action, cause);
         if let Some(request) = self.controller_request(action, topic) {
             // Its value takes effect when a controller accepts it.
             return self.ask_controller(request, command, cause);
@@ -137,12 +137,12 @@ impl World {
 
     /// Records which topic or group the next command is for.
     pub(crate) fn note_address(&mut self, name: &str) -> EventId {
-        let name = self.key(name);
+        let name = self.intern_key(name);
         self.note(CommandFact::For { name, command: () }, 0)
     }
 
     /// Returns the id of a text in the dictionary, and adds the text if it is new. `None` if the dictionary is full.
-    pub(crate) fn key(&mut self, text: &str) -> Option<KeyId> {
+    pub(crate) fn intern_key(&mut self, text: &str) -> Option<KeyId> {
         Arc::make_mut(&mut self.dictionary).key(text)
     }
 
@@ -158,19 +158,21 @@ impl World {
             | (Command::ResetOffsets { group: text, .. }, CommandFact::ResetOffsets { group: id, .. })
             | (Command::DeleteGroup { group: text }, CommandFact::DeleteGroup { group: id })
             | (Command::Rack { rack: text, .. }, CommandFact::Rack { rack: id, .. })
-            | (Command::Send { key: Some(text), .. }, CommandFact::Send { key: id, .. }) => *id = self.key(text),
+            | (Command::Send { key: Some(text), .. }, CommandFact::Send { key: id, .. }) => *id = self.intern_key(text),
             (Command::TransactionalId { id: text, .. }, CommandFact::TransactionalId { id, .. }) => {
-                *id = self.key(text);
+                *id = self.intern_key(text);
             }
             (Command::RedeployProducers(fields), CommandFact::RedeployProducers(id))
             | (Command::RedeployConsumers(fields), CommandFact::RedeployConsumers(id)) => {
                 let redeployment = Redeployment::from_fields(command.fact().scope(), fields);
                 *id = redeployment
                     .ok()
-                    .and_then(|redeployment| self.key(&redeployment.label()));
+                    .and_then(|redeployment| self.intern_key(&redeployment.label()));
             }
-            (Command::ClientRack(text), CommandFact::ClientRack(id)) if !text.is_empty() => *id = self.key(text),
-            (Command::Admin { resource, .. }, CommandFact::Admin { resource: id, .. }) => *id = self.key(&resource.0),
+            (Command::ClientRack(text), CommandFact::ClientRack(id)) if !text.is_empty() => *id = self.intern_key(text),
+            (Command::Admin { resource, .. }, CommandFact::Admin { resource: id, .. }) => {
+                *id = self.intern_key(&resource.0)
+            }
             _ => {}
         }
         fact

@@ -189,7 +189,9 @@ impl World {
         let value = fields.get("value");
         let headers = fields.get("headers");
         // Every record needs a subject, even without a key. This fails if the dictionary of texts is full.
-        let subject = self.key(key.unwrap_or("(no key)")).ok_or(ErrorCode::PolicyViolation)?;
+        let subject = self
+            .intern_key(key.unwrap_or("(no key)"))
+            .ok_or(ErrorCode::PolicyViolation)?;
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let value_id = value.map_or(Some(ValueId::NULL), |value| {
             dictionary.value_with_headers(value, headers)
@@ -242,7 +244,7 @@ impl World {
             is_counted: shown.is_some(),
         });
 
-        let group_key = self.key(group).ok_or(ErrorCode::PolicyViolation)?;
+        let group_key = self.intern_key(group).ok_or(ErrorCode::PolicyViolation)?;
         self.trace.groups.add_consumer(group_key);
         // No group has the index `MAX_GROUPS`, so a consumer that is not shown counts for none.
         self.trace

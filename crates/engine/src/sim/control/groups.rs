@@ -46,7 +46,7 @@ impl World {
     pub(crate) fn start_group(&mut self, group: GroupIndex) {
         let setup = self.setup.clone();
         let own = &setup.groups[group];
-        if let Some(key) = self.key(own.name()) {
+        if let Some(key) = self.intern_key(own.name()) {
             self.trace.groups.add_group(key);
         }
         for role in [ConsumerRole::Main].into_iter().chain(own.side_roles()) {
@@ -81,7 +81,7 @@ impl World {
     pub(super) fn add_consumer(&mut self, group: GroupIndex, role: ConsumerRole, cause: EventId) -> Option<()> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
-        let key = self.key(app.consumer().group())?;
+        let key = self.intern_key(app.consumer().group())?;
         // A group that existed only because each topic needs one becomes a normal group with its first consumer.
         self.promote_placeholder_group(group);
         self.trace.groups.add_consumer(key);
@@ -132,7 +132,7 @@ impl World {
             && let Some(&number) = self.members[group].last()
         {
             // If the group is compared with other message brokers, the consumer's counterparts there end, too.
-            self.share_fault(number, crate::apps::command::ConsumerFault::Retire, cause);
+            self.fault_counterparts(number, crate::apps::command::ConsumerFault::Retire, cause);
             self.members[group].pop();
             self.retired.push(number);
             self.fault(NodeId::Consumer(number), ProcessFault::Stop, cause);

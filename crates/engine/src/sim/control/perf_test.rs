@@ -31,12 +31,12 @@ impl World {
             &mut config.transaction_interval_us,
             1,
         );
-        let keys = (0..count("key.range", PerfTest::MAX_TEXTS)).map(|key| self.key(&key.to_string()));
+        let keys = (0..count("key.range", PerfTest::MAX_TEXTS)).map(|key| self.intern_key(&key.to_string()));
         let keys: Option<Arc<[KeyId]>> = keys.collect();
         let (keys, values) = keys
             .zip(self.payloads(fields, records))
             .ok_or(ErrorCode::PolicyViolation)?;
-        let subject = self.key("perf-test").ok_or(ErrorCode::PolicyViolation)?;
+        let subject = self.intern_key("perf-test").ok_or(ErrorCode::PolicyViolation)?;
         let first_sequence = self.next_sequence(topic, subject, false);
         if let Some(topic) = self.setup.find_topic(topic) {
             *self.sources[topic].subjects.last(subject) += records.saturating_sub(1);

@@ -24,7 +24,7 @@ pub struct ShareGroupDescription {
 
 impl World {
     /// Calls a method of a share consumer whose application [is driven from
-    /// outside](crate::client::share_consumer::ShareConsumerConfig::is_led).
+    /// outside](crate::client::share_consumer::ShareConsumerConfig::is_driven_manually).
     pub fn lead_share_consumer(&mut self, consumer: u8, call: ShareCall) {
         self.send_command(NodeId::ShareConsumer(consumer), NodeCommand::ShareConsumerCall(call), 0);
     }

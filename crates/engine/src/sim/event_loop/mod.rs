@@ -174,7 +174,7 @@ impl World {
     pub(in crate::sim) fn tell(&mut self, to: NodeId, input: Input, cause: EventId) {
         if let (NodeId::Consumer(consumer), Input::Start) = (to, &input) {
             // If the group is compared with other message brokers, the consumer's counterparts there start, too.
-            self.share_fault(consumer, ConsumerFault::Start, cause);
+            self.fault_counterparts(consumer, ConsumerFault::Start, cause);
         }
         self.visit(to, cause, |node, outside, ctx| match node {
             Node::Admin(node) => node.on(input, ctx),

@@ -93,7 +93,7 @@ impl<'w> Focus<'w> {
     /// Whether real clients have connected and the group has no simulated consumer. No broker knows what the members of
     /// such a group have processed.
     #[must_use]
-    pub fn is_real_group(self) -> bool {
+    pub fn is_group_of_real_clients(self) -> bool {
         self.has_external_clients() && self.consumers_of(self.group().name()).next().is_none()
     }
 

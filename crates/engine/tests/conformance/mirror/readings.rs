@@ -18,7 +18,7 @@ impl Player<'_> {
     pub(super) fn logs(&self, region: Region, topic: &str) -> Vec<&Log> {
         let mut topics = self.region(region).topics();
         let focus = topics.find(|focus| focus.topic().name == topic);
-        let replicas = focus.into_iter().flat_map(Focus::longest_logs);
+        let replicas = focus.into_iter().flat_map(Focus::leaders_or_longest);
         replicas.map(Replica::log).collect()
     }
 

@@ -51,7 +51,7 @@ pub(super) fn add_versions(recording: &Value, setup: &mut Setup) -> Result<(), N
             consumer: setup.groups[0].consumer.clone(),
             acknowledgement_mode: setup.topics[0].acknowledgement_mode,
             acquire_mode: setup.topics[0].acquire_mode,
-            is_led: true,
+            is_driven_manually: true,
         };
         config.consumer.group = name.as_str().into();
         setup.own_share_consumers = vec![(1, config)];

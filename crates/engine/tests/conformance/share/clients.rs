@@ -385,7 +385,7 @@ fn config(step: &Value, setup: &Setup) -> Result<ShareConsumerConfig, String> {
         consumer: setup.groups[0].consumer.clone(),
         acknowledgement_mode: AcknowledgementMode::Implicit,
         acquire_mode: AcquireMode::default(),
-        is_led: true,
+        is_driven_manually: true,
     };
     for (name, value) in settings_of(step) {
         match name.as_str() {

@@ -99,7 +99,7 @@ impl DisksScene {
             .map(|frame| MachineLayout::new(*frame, has_memory).with_disk_of(focus))
             .collect();
         // A lesson step that shows the page cache leaves out the lane for the data of other topics.
-        let has_other_topics_lane = details.is_free() || !has_memory;
+        let has_other_topics_lane = details.is_unrestricted() || !has_memory;
         let lanes = (partitions.len() + usize::from(has_other_topics_lane)).max(1);
         let scale = scale(focus, &brokers, partitions, &layouts[0], lanes);
         let machines = brokers.iter().zip(layouts);

@@ -87,10 +87,10 @@ impl<'r> Flow<'r> {
         // The other groups that read the topic get cursors too, if the picture is small enough.
         // A lesson step that restricts the details leaves them out, unless it is a close-up.
         let has_space = view.partitions.len() <= MAX_PARTITIONS_FOR_GROUPS && focus.groups().count() <= MAX_GROUPS;
-        if has_space && share_group.is_none() && (is_close_up || sheet.style.details.is_free()) {
+        if has_space && share_group.is_none() && (is_close_up || sheet.style.details.is_unrestricted()) {
             let others = focus.groups().filter(|other| other.group != focus.group);
             // A group needs consumers: simulated ones, or real clients that have connected.
-            let running = others.filter(|other| other.own_apps().next().is_some() || other.is_real_group());
+            let running = others.filter(|other| other.own_apps().next().is_some() || other.is_group_of_real_clients());
             groups.extend(running.map(|other| Group {
                 focus: other,
                 view: Rc::new(other.view()),
@@ -136,7 +136,7 @@ fn chosen_share_group(sheet: &Sheet) -> Option<(Party, ShareGroupView)> {
 /// Draws the view *Flow*.
 pub(super) fn draw(sheet: &mut Sheet) {
     // Use large text, and let each record travel if the rate is low enough.
-    sheet.focus_on_logs();
+    sheet.emphasise_logs();
     let topic = match sheet.focus.topic_id() {
         Some(topic) if !sheet.shown.view.partitions.is_empty() => topic,
         _ => return sheet.nothing_to_show("The topic does not exist."),

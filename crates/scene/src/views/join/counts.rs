@@ -78,7 +78,7 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
     };
     let keys = counts(tasks)
         .map(|placed| placed.key)
-        .filter(|key| !sheet.is_quiet(*key));
+        .filter(|key| !sheet.is_dimmed(*key));
     let split = keys.map(parts).find(|parts| parts.len() > 1);
     let shapes = split.map(|parts| bracket(&parts, sheet.size.0)).into_iter().collect();
     sheet.layer("split", shapes);
@@ -90,7 +90,7 @@ fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<
     let count = placed.line.count;
     let palette = &sheet.shown.palette;
     // A key is dimmed while other keys are highlighted.
-    let is_dimmed = sheet.is_quiet(placed.key);
+    let is_dimmed = sheet.is_dimmed(placed.key);
     let is_partial = count < total;
 
     let mut path = PathData::default();

@@ -29,8 +29,7 @@ pub(super) fn lay_out<'w>(
 ) -> Vec<Lane<'w>> {
     let mut lanes = Vec::new();
     for (role, topic) in topology.topics() {
-        // Each partition is drawn from its leader's log, or without a leader from the longest one.
-        for (index, replica) in (0..).zip(topic.longest_logs()) {
+        for (index, replica) in (0..).zip(topic.leaders_or_longest()) {
             let Some(bounds) = layout.strip(role, index) else { break };
             let log = replica.log();
             let stop = Stop::Lane(role, index);

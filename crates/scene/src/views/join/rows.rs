@@ -56,11 +56,11 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
         sheet.layer(format!("rows-{}", task.index), shapes);
     }
 
-    // Connect at most two records that have found no row to that row in another task. Skip the keys that are dimmed
-    // (quiet), and rows that are still on their way (count 0).
+    // Connect at most two records that have found no row to that row in another task. Skip the keys that are dimmed,
+    // and rows that are still on their way (count 0).
     let misses = tasks.iter().flat_map(|task| &task.lines);
     let misses = misses.filter(|miss| miss.kind == LineKind::Miss && miss.line.record.is_some());
-    let pairs = misses.filter(|miss| !sheet.is_quiet(miss.key)).filter_map(|miss| {
+    let pairs = misses.filter(|miss| !sheet.is_dimmed(miss.key)).filter_map(|miss| {
         let row = tasks.iter().find_map(|task| task.line(LineKind::Row, miss.key))?;
         (row.line.count > 0).then_some((miss, row))
     });

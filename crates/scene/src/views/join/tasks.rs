@@ -71,7 +71,7 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
         // Keep the most interesting lines that fit, and then restore their order, so that they do not jump. Highlighted
         // keys come first, then lines with a stream record, and among those the ones that found no row.
         sort_by_key(&mut task_lines, |((kind, key), line)| {
-            (sheet.is_quiet(*key), line.record.is_none(), *kind != LineKind::Miss)
+            (sheet.is_dimmed(*key), line.record.is_none(), *kind != LineKind::Miss)
         });
         task_lines.truncate(((bounds.h / MIN_LINE_HEIGHT) as usize).clamp(1, 8));
         sort_by_key(&mut task_lines, |(id, _)| *id);

@@ -106,7 +106,7 @@ pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
     let is_highlighted = |journey: &&Journey| {
         let key = journey.id.0;
         // A simplified picture has trails for its highlighted keys, unless others are pointed at, which dims them.
-        let is_featured = !sheet.is_quiet(key) && sheet.style.is_simplified && featured_keys.contains(&key);
+        let is_featured = !sheet.is_dimmed(key) && sheet.style.is_simplified && featured_keys.contains(&key);
         is_featured || is_named(sheet, journey)
     };
     for journey in scene.journeys.all.iter().filter(is_highlighted) {

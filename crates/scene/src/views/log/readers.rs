@@ -108,7 +108,7 @@ impl GroupReadProgress {
             // The isolation level matters only with transactions, and is unknown for a group of real clients.
             level: match focus.transactions().next() {
                 None => "",
-                Some(_) if focus.is_real_group() => "",
+                Some(_) if focus.is_group_of_real_clients() => "",
                 Some(_) if is_read_committed => "read_committed",
                 Some(_) => "read_uncommitted",
             },

@@ -53,7 +53,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     if compared.topic != sheet.focus.topic {
         return sheet.nothing_to_show(&format!("Choose the topic “{}”.", compared.topic().name));
     }
-    sheet.focus_on_logs();
+    sheet.emphasise_logs();
     sheet.lists_keys = true;
 
     let mut brokers = chosen_brokers(sheet);

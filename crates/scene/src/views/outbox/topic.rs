@@ -25,8 +25,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Inl
     let Some(topic) = model.topic.topic_id() else {
         return Vec::new();
     };
-    // One replica of each partition: the leader, or without a leader the one with the longest log.
-    let replicas = Vec::from_iter(model.topic.longest_logs().take(MAX_STRIPS));
+    let replicas = Vec::from_iter(model.topic.leaders_or_longest().take(MAX_STRIPS));
     let bounds = layout.topic;
     let height = bounds.h / replicas.len().max(1) as f64;
     let mut inlets = Vec::new();

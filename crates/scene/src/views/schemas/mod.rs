@@ -21,7 +21,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         Ok(model) => model,
         Err(why) => return sheet.nothing_to_show(&why),
     };
-    sheet.focus_on_logs();
+    sheet.emphasise_logs();
     let layout = SchemasLayout::new(sheet);
     topic::draw(sheet, &model, &layout);
     registry::draw(sheet, &model, &layout);

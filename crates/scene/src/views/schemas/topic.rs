@@ -16,8 +16,7 @@ const INDENT: f64 = 20.0;
 /// Draws a strip for each partition. The service's ribbon comes down to it on the left, and the consumer's line leaves
 /// it upwards on the right.
 pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    // One log per partition: the leader's, or the longest one if there is no leader.
-    let replicas = Vec::from_iter(model.topic.longest_logs().take(MAX_STRIPS));
+    let replicas = Vec::from_iter(model.topic.leaders_or_longest().take(MAX_STRIPS));
     let bounds = layout.topic;
     // The records that were not sent lie above the strips.
     let top = bounds.y + layout.line;

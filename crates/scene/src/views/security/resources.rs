@@ -101,8 +101,7 @@ fn draw_topic(
     };
 
     let name = &topic.topic().name;
-    // One replica of each partition: the leader, or else the one with the longest log.
-    let logs = Vec::from_iter((0..).zip(topic.longest_logs()));
+    let logs = Vec::from_iter((0..).zip(topic.leaders_or_longest()));
     let shown = logs
         .iter()
         .find(|(_, replica)| replica.log().records() > 0)

@@ -19,7 +19,7 @@ pub(super) fn height(sheet: &Sheet) -> f64 {
         .targets
         .iter()
         .any(|target| matches!(target, Target::Broker(_)));
-    if sheet.style.details.is_free() || is_marked {
+    if sheet.style.details.is_unrestricted() || is_marked {
         38.0
     } else {
         0.0
@@ -36,7 +36,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     let symptoms = sheet.shown.marked_symptoms();
     let focus = sheet.focus;
     // In a challenge, the number of brokers is part of the design, so no action may change it.
-    let has_button = sheet.style.details.is_free() && sheet.run.scenario().challenge.is_none();
+    let has_button = sheet.style.details.is_unrestricted() && sheet.run.scenario().challenge.is_none();
     let button_w = if has_button { BUTTON_W } else { 0.0 };
     let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
     let left = (strip.w - button_w - pitch * view.brokers.len() as f64) / 2.0;

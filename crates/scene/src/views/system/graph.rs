@@ -185,7 +185,7 @@ impl<'w> Graph<'w> {
             // Only one region is active at first. Skip the unused topics of the other, which would only be empty boxes.
             // These are east's remote topic and west's own copy of the mirrored topic.
             let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_remote_topic(name);
-            let is_empty = || topic.rate() == 0 && topic.longest_logs().all(|replica| replica.log().end() == 0);
+            let is_empty = || topic.rate() == 0 && topic.leaders_or_longest().all(|replica| replica.log().end() == 0);
             let is_east_only = region == Region::West && !regions.concerns(name);
             if is_east_only || (is_spare && is_empty()) {
                 continue;

@@ -3,7 +3,7 @@
 use super::card::{Card, CardRow, Heading, RowKind};
 use super::graph::{Part, real_outputs};
 use super::layout::STORE;
-use super::topics::{click, longest_log, positions};
+use super::topics::{click, positions};
 use crate::destination::Destination;
 use crate::drawing::{Click, ConsumerLook};
 use crate::process::ProcessStatus;
@@ -45,7 +45,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         let owned = positions.iter().filter(|(.., owner)| *owner == number);
         let lags = owned.filter_map(|(id, position, _)| {
             // The end is that of the leader or, if there is none, of the replica with the longest log.
-            let end = longest_log(group.world(), *id)?.high_watermark();
+            let end = group.world().leader_or_longest_replica(*id)?.high_watermark();
             Some(end.saturating_sub((*position)?))
         });
         lags.sum()
@@ -87,7 +87,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let mut facts = vec![
         counted(count as u64, "consumer"),
         // The group has only real clients, and no broker knows what those have processed.
-        if group.is_real_group() {
+        if group.is_group_of_real_clients() {
             format!("committed lag {}", grouped(committed_lag(group)))
         } else {
             format!("{} processed", grouped(group.sink().applied))
@@ -167,7 +167,7 @@ fn committed_lag(group: Focus) -> u64 {
     let lags = ids.filter_map(|id| {
         let committed = group.committed_offset(group.group().name(), id).flatten();
         // The end is that of the leader or, if there is none, of the replica with the longest log.
-        let end = longest_log(group.world(), id)?.high_watermark();
+        let end = group.world().leader_or_longest_replica(id)?.high_watermark();
         // Without a commit, the lag counts from where `auto.offset.reset` has put the group, or from the log start.
         let start = group.lag_start(group.group().name(), id, committed);
         Some(end.saturating_sub(start))

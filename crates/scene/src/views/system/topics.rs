@@ -13,7 +13,7 @@ use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::command::Region;
 use partitura_engine::observe::TierView;
 use partitura_engine::server::broker::Replica;
-use partitura_engine::sim::{Focus, World};
+use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped, time_down};
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::{Party, RecordFlow};
@@ -23,16 +23,6 @@ use tiny_sort::stable::sort_by_key;
 
 /// A backlog of up to this many records comes and goes with each batch, and is not treated as lag.
 const TRANSIENT_BACKLOG: u64 = 9;
-
-/// Returns the leader's replica of a partition, or else the replica with the highest log end offset on any broker.
-pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
-    let leader = world
-        .authoritative_image()
-        .leader(id)
-        .and_then(|leader| world.replica_at(leader, id));
-    let replicas = || world.brokers().filter_map(|broker| broker.replica(id));
-    leader.or_else(|| replicas().max_by_key(|replica| replica.log().end()))
-}
 
 /// Returns each partition that a running consumer of the group owns, with the next offset to process and the consumer's
 /// number. A real member has no known offset until it fetches or its group commits.
@@ -135,8 +125,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     let mut lanes = Vec::new();
     let mut stored_records = 0;
     for id in (0..count).filter_map(|index| Some(topic_id?.partition_at(index))) {
-        // The leader's replica, or the one with the highest end offset if there is no leader.
-        let Some(replica) = longest_log(topic.world(), id) else {
+        let Some(replica) = topic.world().leader_or_longest_replica(id) else {
             continue;
         };
         let mut lane = lane(card, id, replica, &readers, restored);
@@ -213,7 +202,7 @@ fn own_mark(symptoms: &Symptoms) -> Option<SymptomMark> {
 /// Draws all internal topics of a framework as one card with a single lane.
 pub(super) fn draw_internal(card: &mut Card) {
     let topics: Vec<Focus> = card.node.internal_topics().collect();
-    let logs = topics.iter().flat_map(|topic| topic.longest_logs());
+    let logs = topics.iter().flat_map(|topic| topic.leaders_or_longest());
     let marks = topics.iter().filter_map(|topic| own_mark(&card.symptoms(*topic)));
     // The worst severity sorts first.
     let mark = marks.min_by_key(|mark| mark.severity);

@@ -65,7 +65,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
             continue;
         };
         // The walk begins with the tile of instance 0, and collects a stop wherever a branch ends.
-        walk.go_on(&visits, &mut vec![origin], 0, vec![ports[origin].rect.centre()]);
+        walk.follow_onwards(&visits, &mut vec![origin], 0, vec![ports[origin].rect.centre()]);
 
         // Only one tile has the record's name: the first that waits, or else the first.
         let stops = walk.stops;
@@ -172,7 +172,7 @@ impl Walk<'_, '_> {
 
     /// Follows the record onwards from the last node of `path`, the nodes that it has passed so far.
     /// `visits` has its visit to each node, `instance` identifies its tile, and `route` is the tile's way so far.
-    fn go_on(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, instance: u16, route: Vec<Point>) {
+    fn follow_onwards(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, instance: u16, route: Vec<Point>) {
         let graph = self.graph;
         let Some(&node) = path.last() else { return };
         let visit = visits[node].unwrap_or_default();
@@ -198,7 +198,7 @@ impl Walk<'_, '_> {
                 let mut route = route.clone();
                 route.extend(self.points_between(node, visit, next, arrival));
                 path.push(next);
-                self.go_on(visits, path, instance, route);
+                self.follow_onwards(visits, path, instance, route);
                 path.pop();
             } else if is_topic {
                 // This reader has not got the record yet, so a tile waits for it in the topic.

@@ -21,7 +21,7 @@ pub(in crate::client::producer) struct TransactionalSource {
 
 impl Producer {
     /// Makes a producer call on the application's thread, or queues it if another call is running.
-    pub(in crate::client::producer) fn call_for_source(&mut self, call: ProducerCall, ctx: &mut Ctx) {
+    pub(in crate::client::producer) fn call_on_application_thread(&mut self, call: ProducerCall, ctx: &mut Ctx) {
         if self.source.is_calling {
             return self.source.waiting.push(call);
         }
@@ -41,7 +41,7 @@ impl Producer {
             state => state == State::Ready,
         };
         if is_idle && !self.source.is_calling {
-            self.call_for_source(ProducerCall::Reopen, ctx);
+            self.call_on_application_thread(ProducerCall::Reopen, ctx);
         }
     }
 
@@ -64,7 +64,7 @@ impl Producer {
             } else {
                 ProducerCall::Commit
             };
-            self.call_for_source(call, ctx);
+            self.call_on_application_thread(call, ctx);
         }
     }
 
@@ -105,7 +105,7 @@ impl Producer {
                 self.source.is_calling = true;
                 ctx.timer_in(self.config.retry_backoff_max_us, AppTimer::Reopen);
             }
-            Some(next) => self.call_for_source(next, ctx),
+            Some(next) => self.call_on_application_thread(next, ctx),
             None => self.send_blocked(caller, ctx),
         }
     }

@@ -175,7 +175,7 @@ impl World {
         }
         self.change(node, |process| process.before_pause = process.state);
         self.enter(node, ProcessState::Paused);
-        self.share_freeze(node, true, cause);
+        self.freeze_counterparts(node, true, cause);
         for resident in self.residents(node) {
             self.trace.record(self.now, resident, cause, Fact::ProcessPaused);
         }
@@ -191,7 +191,7 @@ impl World {
         let pending_stop = process.pending_stop.take();
         self.enter(node, state);
         // A consumer's counterparts at other message brokers, such as RabbitMQ, resume with it.
-        self.share_freeze(node, false, cause);
+        self.freeze_counterparts(node, false, cause);
         for resident in self.residents(node) {
             self.trace.record(self.now, resident, cause, Fact::ProcessResumed);
         }

@@ -57,7 +57,7 @@ impl Parts {
     pub(super) fn new(sheet: &Sheet, rolling: bool, lamps: bool) -> Self {
         let details = sheet.style.details;
         let is_close_up = details.is_close_up();
-        let is_outside_lesson = details.is_free();
+        let is_outside_lesson = details.is_unrestricted();
         // Outside a lesson, the rows get space before the optional parts.
         let row_count = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
         let (width, height) = sheet.size;

@@ -69,7 +69,7 @@ pub(super) fn draw<'v>(
 ) {
     // Only a beginner's picture gets large text, because an expert's overview of a large cluster has no space for it.
     if sheet.style.is_simplified {
-        sheet.focus_on_logs();
+        sheet.emphasise_logs();
     }
 
     let shown = sheet.shown;

@@ -51,7 +51,7 @@ impl Stack<'_> {
 
 /// Lays out the stack for the first of the `candidates`, and draws all its parts.
 pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
-    sheet.focus_on_logs();
+    sheet.emphasise_logs();
     let is_opened = candidates.is_opened;
     // Take one row, for a partition that is pinned or else worst off, and ignore the others.
     let (mut rows, _) = candidates.split(sheet, 1);

@@ -76,7 +76,7 @@ pub(super) fn lay_out(sheet: &mut Sheet, layout: &Layout, sources: &[Source], ri
     let name_of = |source: &Source| source.subject.map(|key| sheet.shown.palette.text(key));
     // A key that the user has typed gets an extra row at the top, unless a source has that key.
     let has_typed_row = typed.is_some_and(|key| sources.iter().all(|source| name_of(source) != Some(key)));
-    let stands_out = |source: &Source| source.subject.is_some_and(|key| !sheet.is_quiet(key));
+    let stands_out = |source: &Source| source.subject.is_some_and(|key| !sheet.is_dimmed(key));
     let labelled = (0..sources.len()).filter(|index| is_salted(&sources[*index]) && stands_out(&sources[*index]));
     let mut rows = KeyRows {
         ys: Vec::new(),
@@ -153,14 +153,14 @@ pub(super) fn draw(
         shapes.push(ink.fill().rect(bar, 2.0));
 
         // A name is dimmed if other keys are highlighted, or if it stands for all keys without a row of their own.
-        let is_quiet = source.subject.is_none_or(|key| sheet.is_quiet(key));
+        let is_dimmed = source.subject.is_none_or(|key| sheet.is_dimmed(key));
         let name = sheet.text(
             bar.x - BAR_GAP,
             y,
-            if is_quiet { Ink::Soft } else { Ink::Text },
+            if is_dimmed { Ink::Soft } else { Ink::Text },
             &source.name,
         );
-        let mut name = name.strong_if(!is_quiet).end();
+        let mut name = name.strong_if(!is_dimmed).end();
         if name.bounds().x < 0.0 {
             // A shortened name needs a margin, because its ellipsis is wider than the average letter.
             name = name.fit_among(bar.x - BAR_GAP - column.x, &names);

@@ -247,7 +247,7 @@ impl Ribbons {
             // Ribbons fade while a highlighted or moved key needs the attention.
             let opacity = match source.subject {
                 Some(key) if sheet.highlighted_keys.contains(&key) => HIGHLIGHTED_OPACITY,
-                Some(key) if sheet.is_quiet(key) || any_moved => QUIET_OPACITY,
+                Some(key) if sheet.is_dimmed(key) || any_moved => QUIET_OPACITY,
                 _ => PLAIN_OPACITY,
             };
 

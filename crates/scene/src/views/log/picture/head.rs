@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
 
     // The button *Files* appears only if no lesson step restricts the details.
-    if sheet.style.details.is_free() {
+    if sheet.style.details.is_unrestricted() {
         let files = Badge {
             is_filled: sheet.request.choices.replica == Some(replica.id),
             ..Badge::new("Files", Ink::Soft)

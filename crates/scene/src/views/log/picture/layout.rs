@@ -119,9 +119,9 @@ struct Scale {
 /// Lays out the logs in `bounds`, with the highest records that fit. If space is short, the text gets smaller and the
 /// optional rows are dropped. The sheet grows if that is not enough.
 pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) -> Vec<PlacedLog<'s>> {
-    let is_free = sheet.style.details.is_free();
+    let is_unrestricted = sheet.style.details.is_unrestricted();
     let height = |scale| {
-        let (_, bottom) = stack(scene, bounds, scale, is_free);
+        let (_, bottom) = stack(scene, bounds, scale, is_unrestricted);
         bottom - bounds.y
     };
     let scale_for = |font: f64| Scale {
@@ -136,9 +136,9 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
     // Switch to large text, and go back to the small one if even the lowest layout does not fit with it.
     let small_font = sheet.font;
     let small_min_font = sheet.min_font;
-    sheet.focus_on_logs();
+    sheet.emphasise_logs();
     let lowest = Scale {
-        has_notes: is_free,
+        has_notes: is_unrestricted,
         has_feet: false,
         tile: 1.5 * sheet.font,
         ..scale_for(sheet.font)
@@ -148,10 +148,10 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
         sheet.min_font = small_min_font;
     }
 
-    // Drop the optional rows that do not fit: first the notes, which the workbench (`is_free`) always keeps, and then
+    // Drop the optional rows that do not fit: first the notes, which the workbench always keeps, and then
     // the feet, which are the producers' ribbon and the labels below a lane.
     let mut scale = scale_for(sheet.font);
-    scale.has_notes = is_free
+    scale.has_notes = is_unrestricted
         || height(Scale {
             tile: 1.5 * MIN_TILE,
             ..scale
@@ -181,7 +181,7 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
     sheet.grow_to(total_height + 4.0);
     // The logs stand slightly above the middle.
     let y = bounds.y + 0.45 * (bounds.h - total_height).max(0.0);
-    let (logs, _) = stack(scene, Rect { y, ..bounds }, scale, is_free);
+    let (logs, _) = stack(scene, Rect { y, ..bounds }, scale, is_unrestricted);
     logs
 }
 
@@ -216,9 +216,9 @@ fn has_latest(scene: &LogScene) -> bool {
             .is_some_and(|newest| newest.len() <= MAX_KEYS)
 }
 
-/// Stacks the logs from the top of `bounds`. Returns them, and the y of the bottom edge. `is_free` says that no lesson
-/// step restricts the details.
-fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
+/// Stacks the logs from the top of `bounds`. Returns them, and the y of the bottom edge. `is_unrestricted` says that no
+/// lesson step restricts the details.
+fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_unrestricted: bool) -> (Vec<PlacedLog<'_>>, f64) {
     // `line` is the height of a line of text, and `tile` that of a record.
     let Scale { line, tile, .. } = scale;
     let mut y = bounds.y;
@@ -230,7 +230,7 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<Pl
     };
     let pad = (0.08 * tile).clamp(2.0, 6.0);
     for topic in &scene.topics {
-        let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_free || !topic.is_usual);
+        let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_unrestricted || !topic.is_usual);
         // The slot for the next record needs space even if the lane is full.
         let next_slot_width = bounds.w / (slots(topic) + 1) as f64;
         for (index, replica) in topic.replicas.iter().enumerate() {

@@ -219,7 +219,11 @@ impl LogScene {
             }
             // The details are free outside a lesson step. The workbench also has the records that are not processed
             // yet, and calls those the lag.
-            let lag_name = if details.is_free() { "committed lag" } else { "lag" };
+            let lag_name = if details.is_unrestricted() {
+                "committed lag"
+            } else {
+                "lag"
+            };
             for reader in &mut replica.readers {
                 if details.has(Detail::Lag) || details.has(Detail::Commits) {
                     reader.metrics += &format!(" · {lag_name} {}", grouped(reader.lag));

@@ -46,7 +46,7 @@ impl<'w> Column<'w> {
                 sheet,
                 &pair,
                 [source_lane, remote_lane],
-                is_about_offsets && !sheet.style.details.is_free(),
+                is_about_offsets && !sheet.style.details.is_unrestricted(),
             ),
             pair,
             source_lane,
@@ -117,7 +117,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("The topic or its remote topic does not exist now.");
     };
     // A step about the offsets of east needs the whole width for them.
-    let is_about_offsets = sheet.style.details.has(Detail::Offsets) && !sheet.style.details.is_free();
+    let is_about_offsets = sheet.style.details.has(Detail::Offsets) && !sheet.style.details.is_unrestricted();
     let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.metrics.written > 0 && !is_about_offsets);
     let shows_west = world
         .remote_topic()

@@ -62,7 +62,7 @@ impl<'w> LogPair<'w> {
         let source = east.region(region)?.mirrored()?;
         let remote = target.remote_topic()?;
         // Show the first partition with records. The one with the most lag would change with each fetch.
-        let logs = source.longest_logs().zip(remote.longest_logs());
+        let logs = source.leaders_or_longest().zip(remote.leaders_or_longest());
         let logs = (0..).zip(logs.map(|(source, remote)| (source.log(), remote.log())));
         // `false` sorts first, so partition 0 is the fallback if all are empty.
         let (partition, (source_log, remote_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
