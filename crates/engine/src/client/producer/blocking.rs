@@ -1,7 +1,7 @@
 //! `send()`, as its caller sees it: it blocks while there is no metadata or no memory, and later records wait behind
 //! it.
 
-use super::Producer;
+use super::{Producer, ProducerTransactionState};
 use crate::base::{ErrorCode, EventId, KeyId, Micros};
 use crate::local_call::Exception;
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
@@ -270,6 +270,11 @@ impl Producer {
         self.call_back_failed(1, ErrorCode::RequestTimedOut);
         ctx.set_cause(self.blocked.event);
         ctx.record_as_cause(Fact::SendTimedOut);
+        // The timeout is an `ApiException`, so the transaction must not commit without the record
+        // (`KafkaProducer.doSend`). A record that waits behind a commit is no part of that transaction.
+        if matches!(self.transaction(), Some((_, ProducerTransactionState::InTransaction))) {
+            self.fail_transaction(ErrorCode::RequestTimedOut, ctx);
+        }
 
         if self.is_blocked() {
             self.start_block(ctx);

@@ -446,3 +446,39 @@ impl Producer {
             .map(|transactions| (&transactions.id, transactions.state))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::{BrokerId, Random};
+    use crate::client::producer::ProducerConfig;
+    use crate::client::producer::blocking::PendingSend;
+    use crate::log::{Batch, Record};
+    use crate::node::Bench;
+
+    /// Lets a `send()` time out for lack of metadata, in a transaction in `state`. Returns the state after that.
+    fn after_a_send_timeout(state: State) -> State {
+        let mut config = ProducerConfig::new("orders");
+        config.transactional_id = "shop".into();
+        let mut producer = Producer::new(1, config.into(), [BrokerId(1)].into());
+        let mut bench = Bench::new(Random::named(1, "send timeout"));
+        let mut ctx = bench.ctx(NodeId::Producer(1), 0);
+        let record = Record {
+            key: None,
+            ..Batch::sample(0, 1).records()[0]
+        };
+        producer.send(PendingSend::new(record, 0), &mut (), &mut ctx);
+        assert!(producer.is_blocked());
+
+        producer.transactions.as_mut().unwrap().state = state;
+        producer.on_max_block(1, &mut (), &mut ctx);
+        assert!(!producer.is_blocked());
+        producer.transaction().unwrap().1
+    }
+
+    #[test]
+    fn a_send_that_times_out_fails_the_open_transaction() {
+        assert_eq!(after_a_send_timeout(State::InTransaction), State::AbortableError);
+        assert_eq!(after_a_send_timeout(State::Committing), State::Committing);
+    }
+}
