@@ -5,7 +5,7 @@ use crate::link::ControlUse;
 use crate::playback::Playback;
 use crate::{Action, ActionOrigin, Plan, Run};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{ScopedSetting, Setting, check_command};
+use partitura_engine::setup::{Scope, ScopedSetting, Setting, check_command};
 use partitura_engine::sim::Command;
 use partitura_lesson::{Control, ControlChange, ControlEffect, ControlKind, ControlValue};
 use tiny_sort::stable::sort_by_key;
@@ -117,9 +117,7 @@ impl Run {
         }
     }
 
-    /// Adds a change to `plan`: as an action at `at_us` if a running cluster can make it, and otherwise as a setting
-    /// that holds from the start.
-    fn add_change(&self, plan: &mut Plan, change: &ControlChange, at_us: Micros) -> Result<(), String> {
+    pub(super) fn add_change(&self, plan: &mut Plan, change: &ControlChange, at_us: Micros) -> Result<(), String> {
         match (self.live_command(change), change) {
             (Some(command), _) => {
                 let command = self.addressed(command);
@@ -136,11 +134,17 @@ impl Run {
                 let Command::AddPartitions(count) = command else {
                     return Ok(());
                 };
-                let adds = |action: &Action| matches!(action.command.split().1, Command::AddPartitions(_));
-                plan.actions.retain(|action| !adds(action));
+                plan.actions.retain(|action| !self.adds_to_shown_topic(&action.command));
                 self.set_in(plan, Setting::PARTITIONS, &count.to_string())
             }
         }
+    }
+
+    /// Whether a command adds partitions to the topic that is shown.
+    fn adds_to_shown_topic(&self, command: &Command) -> bool {
+        let (topic, command) = command.split();
+        let topic = topic.unwrap_or(self.setup.default_name(Scope::Topic));
+        matches!(command, Command::AddPartitions(_)) && *topic == *self.focus().topic().name
     }
 
     /// Scopes a setting that names no topic or group to the one that is shown.

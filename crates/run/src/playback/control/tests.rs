@@ -5,13 +5,13 @@ use crate::guess::GivenAnswer;
 use crate::intent::{ControlInput, Intent, UndoDirection};
 use crate::link::Link;
 use crate::playback::IntentOutcome;
-use crate::{Plan, Run};
+use crate::{Action, Plan, Run};
 use partitura_engine::base::SECOND;
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::MarkKind;
-use partitura_lesson::{BUILT_IN, ControlKind, Scenario};
+use partitura_lesson::{BUILT_IN, ControlChange, ControlKind, Scenario};
 use std::rc::Rc;
 
 const FRAME_US: u64 = 50_000;
@@ -161,6 +161,21 @@ fn more_partitions_are_added_and_fewer_replay_the_run_to_this_moment() {
     let now = page.playback.now();
     page.choose(0);
     assert_eq!((page.partitions(), page.playback.now()), (2, now));
+}
+
+#[test]
+fn fewer_partitions_leave_those_that_were_added_to_another_topic() {
+    let page = Page::new(Rc::new(Scenario::built_in("table-join").unwrap()), 0);
+    let run = page.playback.run();
+    let shown = run.focus().topic().name.to_string();
+    let other = if shown == "orders" { "customers" } else { "orders" };
+    let add = |topic: &str| Action::new(SECOND, Command::AddPartitions(8).given_to(topic));
+    let mut plan = run.plan().clone();
+    plan.actions = vec![add(&shown), add(other)];
+
+    let fewer = ControlChange::Action(Command::AddPartitions(1));
+    run.add_change(&mut plan, &fewer, 2 * SECOND).unwrap();
+    assert_eq!(plan.actions, [add(other)]);
 }
 
 #[test]
