@@ -5,32 +5,48 @@ use super::{MAX_NUMBERS, StringMap};
 /// Evaluates an expression of integers, variables and `+ - * / %`. Returns `None` for any other syntax, an overflow or
 /// a division by zero.
 pub(super) fn evaluate(text: &str, variables: &StringMap) -> Option<i64> {
-    let mut operators = text.chars().filter(|next| "+-*/%".contains(*next));
-    let mut numbers = text.split(['+', '-', '*', '/', '%']).map(|word| {
-        let word = word.trim().trim_start_matches('$');
-        match variables.get(word) {
-            Some(value) => value.parse::<i64>().ok(),
-            // An unset variable counts as 0. So does the empty word before a leading sign.
-            None if word.chars().all(|next| next.is_ascii_alphabetic() || next == '_') => Some(0),
-            None => word.parse().ok(),
-        }
-    });
+    if text.trim().is_empty() {
+        return Some(0);
+    }
 
     // `product` is the current term. It joins the sum at the next `+` or `-`, which gives `* / %` their precedence.
     let mut sum = 0i64;
-    let mut product = numbers.next()??;
-    for number in numbers {
-        match (operators.next()?, number?) {
-            ('*', number) => product = product.checked_mul(number)?,
-            ('/', number) => product = product.checked_div(number)?,
-            ('%', number) => product = product.checked_rem(number)?,
-            (sign, number) => {
+    let (mut product, mut rest) = operand(text, variables)?;
+    while let Some(operator) = rest.chars().next() {
+        let (number, after) = operand(&rest[1..], variables)?;
+        rest = after;
+        match operator {
+            '*' => product = product.checked_mul(number)?,
+            '/' => product = product.checked_div(number)?,
+            '%' => product = product.checked_rem(number)?,
+            sign => {
                 sum = sum.checked_add(product)?;
                 product = if sign == '+' { number } else { number.checked_neg()? };
             }
         }
     }
     sum.checked_add(product)
+}
+
+/// Reads the number or variable at the start of `text`, with its sign. Also returns the text from the next operator on.
+fn operand<'t>(text: &'t str, variables: &StringMap) -> Option<(i64, &'t str)> {
+    let text = text.trim_start();
+    let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let (word, rest) = unsigned.split_at(unsigned.find(['+', '-', '*', '/', '%']).unwrap_or(unsigned.len()));
+    let word = word.trim().trim_start_matches('$');
+    let number: i64 = match variables.get(word) {
+        Some(value) => value.parse().ok()?,
+        None if word.is_empty() => return None,
+        // An unset variable counts as 0.
+        None if word.chars().all(|next| next.is_ascii_alphabetic() || next == '_') => 0,
+        None => word.parse().ok()?,
+    };
+    let signed = if text.starts_with('-') {
+        number.checked_neg()?
+    } else {
+        number
+    };
+    Some((signed, rest))
 }
 
 /// Expands a range such as `{1..10}`, and returns any other word unchanged. Stops at `MAX_NUMBERS + 1` numbers, one
@@ -55,5 +71,11 @@ mod tests {
         let variables = StringMap::from([("i".to_owned(), "7".to_owned())]);
         let values = ["1 + $i * 2 - i % 4", "-i", "1 / 0", "2 < 3"].map(|text| evaluate(text, &variables));
         assert_eq!(values, [Some(12), Some(-7), None, None]);
+    }
+
+    #[test]
+    fn each_operand_can_have_a_sign() {
+        let values = ["2 * -3", "1 - -3", "7 / -2", "-7 % +4", "2 *", ""].map(|text| evaluate(text, &StringMap::new()));
+        assert_eq!(values, [Some(-6), Some(4), Some(-3), Some(-3), None, Some(0)]);
     }
 }
