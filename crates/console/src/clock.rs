@@ -83,6 +83,8 @@ pub(crate) fn parse_duration(text: &str) -> Option<i64> {
                 (number, "")
             };
             let fraction: i64 = format!("{fraction:0<3.3}").parse().ok()?;
+            // The sign is read from the text, because `-0` has none as a number.
+            let fraction = if whole.starts_with('-') { -fraction } else { fraction };
             ms = ms.checked_add(whole.parse::<i64>().ok()?.checked_mul(unit)?.checked_add(fraction)?)?;
             rest = after;
             has_part = true;
@@ -114,5 +116,11 @@ mod tests {
         for wrong in ["1h", "P", "PT", "P1H", "PT1S1M", "PT1.5H", "P99999999999999999D"] {
             assert_eq!(parse_duration(wrong), None, "{wrong}");
         }
+    }
+
+    #[test]
+    fn a_fraction_has_the_sign_of_its_seconds() {
+        assert_eq!(parse_duration("PT-1.5S"), Some(-1_500));
+        assert_eq!(parse_duration("PT1M-0.5S"), Some(59_500));
     }
 }
