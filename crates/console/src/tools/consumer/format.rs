@@ -6,7 +6,7 @@ use crate::thrown::{JavaException, Outcome, usage};
 use crate::tools::client::is_on;
 use crate::tools::uuid;
 use partitura_engine::apps::consumer_app::PrintedRecords;
-use partitura_engine::base::{Offset, PartitionId, ValueId};
+use partitura_engine::base::{Offset, OffsetAndMetadata, PartitionId, ValueId};
 use partitura_engine::command::Fields;
 use partitura_engine::log::{CoordinatorRecord, LogEntry, Record, RetryHeaders};
 
@@ -147,15 +147,22 @@ fn offset_json(call: &Call, record: &CoordinatorRecord) -> Option<String> {
     };
     let topic = call.name_of(*partition)?.topic;
     let index = partition.index;
-    let value = commit.map_or("null".to_owned(), |(committed, at)| {
-        let id = uuid(&topic);
-        let offset = committed.offset;
-        let epoch = committed.leader_epoch.map_or(-1, i64::from);
-        format!(r#"{{"version":4,"data":{{"offset":{offset},"leaderEpoch":{epoch},"metadata":"","commitTimestamp":{at},"topicId":"{id}"}}}}"#)
-    });
+    let group = serde_json::Value::from(&**group);
+    let value = commit.map_or("null".to_owned(), |(committed, at)| commit_json(&topic, committed, at));
     Some(format!(
-        r#"{{"key":{{"type":1,"data":{{"group":"{group}","topic":"{topic}","partition":{index}}}}},"value":{value}}}"#
+        r#"{{"key":{{"type":1,"data":{{"group":{group},"topic":"{topic}","partition":{index}}}}},"value":{value}}}"#
     ))
+}
+
+/// Formats the `OffsetCommitValue` of a commit at `at`, in ms since 1970.
+fn commit_json(topic: &str, committed: &OffsetAndMetadata, at: i64) -> String {
+    let id = uuid(topic);
+    let offset = committed.offset;
+    let epoch = committed.leader_epoch.map_or(-1, i64::from);
+    let metadata = serde_json::Value::from(committed.metadata.as_deref().unwrap_or_default());
+    format!(
+        r#"{{"version":4,"data":{{"offset":{offset},"leaderEpoch":{epoch},"metadata":{metadata},"commitTimestamp":{at},"topicId":"{id}"}}}}"#
+    )
 }
 
 pub(super) struct Formatter {
@@ -261,4 +268,20 @@ fn deserialized(text: &str, class: &str) -> Result<String, JavaException> {
     }
     let number = text.bytes().fold(0i64, |number, byte| number << 8 | i64::from(byte));
     Ok((if size == 4 { i64::from(number as i32) } else { number }).to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_commit_is_printed_with_its_metadata() {
+        let committed = OffsetAndMetadata {
+            offset: 3,
+            leader_epoch: None,
+            metadata: Some(r#"a "b""#.into()),
+        };
+        let json = commit_json("orders", &committed, 0);
+        assert!(json.contains(r#""metadata":"a \"b\"","#), "{json}");
+    }
 }
