@@ -118,7 +118,7 @@ fn list_inside(text: &str) -> Option<u8> {
                 position += end;
                 continue;
             }
-            b'[' if text[position + 1..].trim_start().starts_with('{') => return Some(depth + 1),
+            b'[' if text[position + 1..].trim_start().starts_with('{') => return depth.checked_add(1),
             b'{' | b'[' => depth = depth.checked_add(1)?,
             b'}' | b']' => depth = depth.checked_sub(1)?,
             _ => {}
@@ -214,5 +214,12 @@ mod tests {
         assert_eq!(rows("{\"a\":1}\n{\"a\":2}", 0), ["{\"a\":1}", "{\"a\":2}"]);
         assert_eq!(rows("[\"a\", 5,null ]", 1), ["\"a\"", "5", "null"]);
         assert_eq!(rows("{\"x\":[1],\"r\":[{\"a\":1},{\"a\"", 2), ["{\"a\":1}"]);
+    }
+
+    #[test]
+    fn a_list_can_be_nested_too_deeply_to_count() {
+        let nested = |depth| format!("{}[{{", "{\"a\":".repeat(depth));
+        assert_eq!(list_inside(&nested(254)), Some(255));
+        assert_eq!(list_inside(&nested(255)), None);
     }
 }
