@@ -2,6 +2,7 @@
 //! caller decides where those run.
 
 use crate::{Assignment, DesignMarks, StudentSubmission, is_challenge};
+use partitura_format::counted;
 use partitura_lesson::{Scenario, Solution};
 use std::rc::Rc;
 
@@ -39,6 +40,7 @@ impl Marking {
     pub fn add(&mut self, source: &str, text: &str) {
         let found = StudentSubmission::all_in(text);
         let mut surplus = 0;
+        let mut unlisted_problems = 0;
         if found.is_empty() {
             self.problems.push(format!("{source} has no link of Hand in."));
         }
@@ -46,9 +48,14 @@ impl Marking {
             match entry {
                 Ok(hand_in) if self.submissions.iter().any(|known| **known == hand_in) => {}
                 Ok(hand_in) if self.submissions.len() < Self::MAX => self.take(hand_in),
+                Ok(_) => surplus += 1,
                 Err(problem) if self.problems.len() < Self::MAX => self.problems.push(format!("{source}, {problem}.")),
-                _ => surplus += 1,
+                Err(_) => unlisted_problems += 1,
             }
+        }
+        if unlisted_problems > 0 {
+            let links = counted(unlisted_problems, "more link");
+            self.problems.push(format!("{source} has {links} that cannot be read."));
         }
         if surplus > 0 {
             self.problems.push(format!(

@@ -121,6 +121,13 @@ fn a_changed_letter_never_gives_another_hand_in() {
 }
 
 #[test]
+fn broken_links_do_not_count_as_too_many_submissions() {
+    let marking = marking(&"#hand-in;Anna;x\n".repeat(203));
+    assert_eq!(marking.problems.len(), 201);
+    assert_eq!(marking.problems[200], "chat.txt has 3 more links that cannot be read.");
+}
+
+#[test]
 fn a_class_has_a_limit_and_names_are_only_text() {
     let links: Vec<String> = (0..203)
         .map(|number| link(&format!(" ={number}+1;\t\"a\""), &[], ""))
