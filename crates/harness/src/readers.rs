@@ -78,14 +78,13 @@ pub fn committed(world: &World, topic: &str) -> Vec<StoredRecord> {
     );
     let texts = world.dictionary();
     let mut stored = Vec::new();
-    // These are the leaders' replicas. A partition without a leader is read from its longest log.
-    for (partition, replica) in topic.leaders_or_longest().enumerate() {
+    for (partition, replica) in topic.indexed_leaders_or_longest() {
         let log = replica.log();
         let entries = log.entries_between(0, log.last_stable(replica.high_watermark()));
         for entry in entries.filter(|entry| !log.is_aborted(entry)) {
             for (index, record) in entry.batch.records().iter().enumerate() {
                 stored.push(StoredRecord {
-                    partition,
+                    partition: partition.into(),
                     key: record.key.map_or(String::new(), |key| texts.key_text(key).to_string()),
                     subject: texts.key_text(record.subject).to_string(),
                     sequence: record.sequence,

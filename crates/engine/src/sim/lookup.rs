@@ -51,9 +51,15 @@ impl<'w> Focus<'w> {
         (0..partitions).map(move |index| topic.partition_at(index))
     }
 
-    /// Returns [the leader or the longest replica](Self::leader_or_longest) of each partition.
+    /// Returns [the leader or the longest replica](Self::leader_or_longest) of each partition that has a replica.
     pub fn leaders_or_longest(self) -> impl Iterator<Item = &'w Replica> {
-        (0..self.partition_count()).filter_map(move |index| self.leader_or_longest(index))
+        self.indexed_leaders_or_longest().map(|(_, replica)| replica)
+    }
+
+    /// Returns the [same replicas](Self::leaders_or_longest) with the indexes of their partitions. Those have gaps
+    /// where no broker has a replica, such as after the loss of a disk.
+    pub fn indexed_leaders_or_longest(self) -> impl Iterator<Item = (u16, &'w Replica)> {
+        (0..self.partition_count()).filter_map(move |index| Some((index, self.leader_or_longest(index)?)))
     }
 
     /// Like [`World::leader_or_longest_replica`], for the partition `index` of this topic.

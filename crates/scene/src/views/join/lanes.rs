@@ -29,7 +29,7 @@ pub(super) fn lay_out<'w>(
 ) -> Vec<Lane<'w>> {
     let mut lanes = Vec::new();
     for (role, topic) in topology.topics() {
-        for (index, replica) in (0..).zip(topic.leaders_or_longest()) {
+        for (index, replica) in topic.indexed_leaders_or_longest() {
             let Some(bounds) = layout.strip(role, index) else { break };
             let log = replica.log();
             let stop = Stop::Lane(role, index);

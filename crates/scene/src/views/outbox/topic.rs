@@ -25,14 +25,14 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Inl
     let Some(topic) = model.topic.topic_id() else {
         return Vec::new();
     };
-    let replicas = Vec::from_iter(model.topic.leaders_or_longest().take(MAX_STRIPS));
+    let replicas = Vec::from_iter(model.topic.indexed_leaders_or_longest().take(MAX_STRIPS));
     let bounds = layout.topic;
     let height = bounds.h / replicas.len().max(1) as f64;
     let mut inlets = Vec::new();
-    for (index, replica) in (0..).zip(&replicas) {
+    for (place, &(index, replica)) in (0..).zip(&replicas) {
         let row = RowBounds::filled(Rect::new(
             bounds.x,
-            bounds.y + height * f64::from(index),
+            bounds.y + height * f64::from(place),
             bounds.w,
             height,
         ));

@@ -155,7 +155,7 @@ impl<'r> ReaderState<'r> {
         let mut backlog = 0;
         // The time and the schema id of the next record in each partition.
         let mut heads = Vec::new();
-        for (index, replica) in (0..).zip(topic.leaders_or_longest()) {
+        for (index, replica) in topic.indexed_leaders_or_longest() {
             let log = replica.log();
             let from = sheet.group_position(index, log);
             backlog += log.end() - from;

@@ -100,3 +100,13 @@ fn a_readable_record_does_not_fail_with_one_in_another_partition() {
     let failed = count(|look| *look == RecordLook::Failed);
     assert!(0 < failed && failed < stopped, "{failed} of {stopped}");
 }
+
+#[test]
+fn a_strip_keeps_its_partition_if_an_earlier_one_has_no_replica() {
+    let link = "schema-registry;partitions=3;replication.factor=1;min.insync.replicas=1";
+    let leader = open(link, 5_000_000).run().focus().view().partitions[0].leader.unwrap();
+    let playback = open(&format!("{link};@5=lose-disk:b{}", leader.0), 6_000_000);
+    assert!(playback.run().focus().leader_or_longest(0).is_none());
+    let picture = schemas(&playback);
+    assert!(picture.hotspot("lane-2").description.starts_with("P2 has"));
+}

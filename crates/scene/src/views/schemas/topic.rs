@@ -16,15 +16,15 @@ const INDENT: f64 = 20.0;
 /// Draws a strip for each partition. The service's ribbon comes down to it on the left, and the consumer's line leaves
 /// it upwards on the right.
 pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
-    let replicas = Vec::from_iter(model.topic.leaders_or_longest().take(MAX_STRIPS));
+    let replicas = Vec::from_iter(model.topic.indexed_leaders_or_longest().take(MAX_STRIPS));
     let bounds = layout.topic;
     // The records that were not sent lie above the strips.
     let top = bounds.y + layout.line;
     let lane_height = (bounds.bottom() - top) / replicas.len().max(1) as f64;
-    let lane = |index: usize| {
+    let lane = |place: usize| {
         RowBounds::new(Rect::new(
             bounds.x + INDENT,
-            top + lane_height * index as f64,
+            top + lane_height * place as f64,
             bounds.w - 2.0 * INDENT,
             lane_height,
         ))
@@ -32,11 +32,11 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
     let source = Point::new(bounds.x + 0.4 * INDENT, bounds.y);
     let halt = model.reader.halt;
 
-    for (index, replica) in replicas.iter().enumerate() {
-        let Some(partition) = model.topic.topic_id().map(|topic| topic.partition_at(index as u16)) else {
+    for (place, &(index, replica)) in replicas.iter().enumerate() {
+        let Some(partition) = model.topic.topic_id().map(|topic| topic.partition_at(index)) else {
             continue;
         };
-        let row = lane(index);
+        let row = lane(place);
         let log = replica.log();
         let next = sheet.group_position(partition.index, log);
         let content = StripContent {

@@ -101,13 +101,13 @@ fn draw_topic(
     };
 
     let name = &topic.topic().name;
-    let logs = Vec::from_iter((0..).zip(topic.leaders_or_longest()));
+    let logs = Vec::from_iter(topic.indexed_leaders_or_longest());
     let shown = logs
         .iter()
         .find(|(_, replica)| replica.log().records() > 0)
         .or(logs.first());
     let title = match shown {
-        Some((index, _)) if logs.len() > 1 => format!("{name} P{index}"),
+        Some((index, _)) if topic.partition_count() > 1 => format!("{name} P{index}"),
         _ => name.clone(),
     };
     let label = sheet.text(rect.x, name_y, Ink::Text, title).strong().fit(rect.w);

@@ -62,9 +62,9 @@ impl<'w> LogPair<'w> {
         let source = east.region(region)?.mirrored()?;
         let remote = target.remote_topic()?;
         // Show the first partition with records. The one with the most lag would change with each fetch.
-        let logs = source.leaders_or_longest().zip(remote.leaders_or_longest());
-        let logs = (0..).zip(logs.map(|(source, remote)| (source.log(), remote.log())));
-        // `false` sorts first, so partition 0 is the fallback if all are empty.
+        let logs = source.indexed_leaders_or_longest();
+        let logs =
+            logs.filter_map(|(index, source)| Some((index, (source.log(), remote.leader_or_longest(index)?.log()))));
         let (partition, (source_log, remote_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
         let in_source = |offset| position_in_source(source_log, remote_log, offset);
         let mirror_runs = target.mirror().map(|_| target.is_alive(NodeId::System(System::Mirror)));
