@@ -16,7 +16,7 @@ use crate::wire::{
 struct ResponseBudget {
     max_bytes: u32,
     max_records: u32,
-    /// Whether the first batch may exceed `max_bytes`, because the response is still empty.
+    /// Whether the first batch may exceed `max_bytes`, because the response has no records yet.
     at_least_one: bool,
 }
 
@@ -245,7 +245,8 @@ impl Broker {
             let limits = ResponseBudget {
                 max_bytes: left_bytes,
                 max_records: left_records,
-                at_least_one: found.is_empty(),
+                // A partition with an error does not count (`minOneMessage` in `ReplicaManager`).
+                at_least_one: found.iter().all(|part| part.entries.is_empty()),
             };
             match self.acquire_from(request, wanted.partition, limits, ctx) {
                 Ok(None) => {}

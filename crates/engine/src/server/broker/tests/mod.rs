@@ -6,6 +6,7 @@ mod lab;
 mod leader_change;
 mod markers;
 mod produce;
+mod share_fetch;
 mod truncation;
 
 use super::{Replica, ReplicaContext};
