@@ -312,10 +312,15 @@ fn group_protocol(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> 
         },
     };
     let default = Setting::find(wrong).map_or_else(String::new, Setting::default);
-    let message = format!(
-        "{wrong} cannot be set with group.protocol={protocol}, so Kafka's consumer does not start: put it back to \
-         {default}, and use {instead}"
-    );
+    let message = if setup.groups[group].consumer.protocol == Protocol::Streams {
+        // Kafka Streams starts and ignores the setting, which a simulation should not do silently.
+        format!("{wrong} has no effect with group.protocol=streams, where the brokers decide: put it back to {default}")
+    } else {
+        format!(
+            "{wrong} cannot be set with group.protocol={protocol}, so Kafka's consumer does not start: put it back to \
+             {default}, and use {instead}"
+        )
+    };
     problem([wrong, "group.protocol"], message)
 }
 

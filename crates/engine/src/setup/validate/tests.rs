@@ -162,3 +162,12 @@ fn a_link_without_bandwidth_is_reported_by_that_name() {
         "network.bytes.per.second must be above 0, on every link"
     );
 }
+
+#[test]
+fn a_setting_of_classic_groups_is_refused_with_the_name_of_the_streams_protocol() {
+    let mut setup = Setup::new(1, "topic");
+    Setting::GROUP_PROTOCOL.apply("streams", &mut setup).unwrap();
+    Setting::SESSION_TIMEOUT_MS.apply("20000", &mut setup).unwrap();
+    let message = group_protocol(&setup, GroupIndex(0)).unwrap_err().message;
+    assert!(message.contains("no effect with group.protocol=streams"), "{message}");
+}
