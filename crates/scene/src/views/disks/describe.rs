@@ -27,10 +27,14 @@ impl DisksScene {
     }
 
     /// Describes the whole picture for screen readers.
-    pub(super) fn description(&self) -> String {
+    pub(super) fn description(&self, hides_losses: bool) -> String {
         let receipts = self.receipts.iter().map(|receipts| {
             let acknowledged = counted(receipts.acknowledged, "acknowledged record");
-            format!("The producers have {acknowledged}; lost: {}.", grouped(receipts.lost))
+            if hides_losses {
+                format!("The producers have {acknowledged}.")
+            } else {
+                format!("The producers have {acknowledged}; lost: {}.", grouped(receipts.lost))
+            }
         });
         let machines = self.machines.iter().map(Machine::description);
         let sentences: Vec<String> = machines.chain(receipts).collect();

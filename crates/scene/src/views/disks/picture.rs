@@ -27,7 +27,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
 
     let scene = DisksScene::from_world(sheet.focus, sheet.shown, sheet.style.details, sheet.size);
     sheet.grow_to(scene.size.1);
-    sheet.say(scene.description());
+    sheet.say(scene.description(sheet.style.hides_losses));
 
     for rack in &scene.racks {
         let name = text_at(
@@ -144,11 +144,15 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     sheet.layer("receipts", shapes);
 
     sheet.target(Target::Producers, rect);
-    let description = format!(
-        "The producers: {} acknowledged, {} lost.",
-        grouped(receipts.acknowledged),
-        grouped(receipts.lost)
-    );
+    let acknowledged = grouped(receipts.acknowledged);
+    let description = if shows_losses {
+        format!(
+            "The producers: {acknowledged} acknowledged, {} lost.",
+            grouped(receipts.lost)
+        )
+    } else {
+        format!("The producers: {acknowledged} acknowledged.")
+    };
     sheet.hotspot(
         "disks-receipts".to_owned(),
         rect,

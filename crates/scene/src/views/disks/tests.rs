@@ -6,13 +6,15 @@ use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
 use crate::details::ShownDetails;
 use crate::drawing::tests::drawing;
-use crate::playing::{SIZES, WIDE, go_to, open, open_link};
+use crate::playing::{SIZES, WIDE, go_to, open, open_link, open_step};
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
 use partitura_draw::Rect;
 use partitura_engine::base::SECOND;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
+use partitura_run::guess::GivenAnswer;
+use partitura_run::intent::Intent;
 
 /// The pictures of the empty cluster with these parts of a link, at that second: on a desk, and on a phone.
 fn scenes(parts: &str, seconds: u64) -> [DisksScene; 2] {
@@ -40,7 +42,11 @@ fn a_power_cut_strikes_out_what_was_in_memory_and_leaves_the_disk() {
     let cut = &scene.machines[1];
     let other = &scene.machines[0];
     let [on_disk, in_memory, lost] = cut.lane(0).unwrap().records;
-    assert!(on_disk > 25 && in_memory == 0 && lost > 5, "{}", scene.description());
+    assert!(
+        on_disk > 25 && in_memory == 0 && lost > 5,
+        "{}",
+        scene.description(false)
+    );
     assert_eq!(
         [BlockState::Stored, BlockState::Lost].map(|state| blocks(cut, state)),
         [on_disk, lost]
@@ -49,7 +55,7 @@ fn a_power_cut_strikes_out_what_was_in_memory_and_leaves_the_disk() {
     assert_eq!((cut.status, cut.flush_mode), (ProcessStatus::PoweredOff, None));
     assert!(
         scene
-            .description()
+            .description(false)
             .contains(&format!("The power cut has taken {lost}."))
     );
 }
@@ -142,4 +148,20 @@ fn the_level_of_a_disk_passes_the_limit_and_deleted_files_keep_their_space() {
     assert_eq!(level_at(10), (false, false, false));
     assert_eq!(level_at(26), (true, true, true));
     assert_eq!(level_at(40), (false, false, false));
+}
+
+#[test]
+fn hidden_losses_are_not_described_either() {
+    let mut playback = open_step("power-cut", 4, 127_500_000);
+    playback.execute(Intent::Answer(GivenAnswer::Pass));
+    playback.execute(Intent::PlayClip);
+    for frame in 1..=5 {
+        playback.frame(frame * 100_000, || true);
+    }
+    assert!(playback.has_only_earlier_losses());
+    let picture = drawing(&playback, ViewId::Disks, WIDE);
+    let hotspot = &picture.hotspot("disks-receipts").description;
+    assert!(hotspot.ends_with(" acknowledged."), "{hotspot}");
+    let description = picture.sentences.join(" ");
+    assert!(!description.contains("lost:"), "{description}");
 }
