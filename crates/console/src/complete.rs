@@ -7,6 +7,7 @@ use crate::shell::{BUILTINS, StringMap, command_name};
 use crate::tools::{self, TOOLS};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::World;
+use partitura_engine::wire::unescape_entity_name;
 
 /// The result of tab completion in the terminal.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -57,10 +58,10 @@ fn list(words: &str) -> Vec<String> {
 }
 
 /// The users with a password or a quota.
-fn users(world: &World) -> impl Iterator<Item = &str> {
+fn users(world: &World) -> impl Iterator<Item = String> {
     let entries = world.metadata().configs.all().iter();
     let names = entries.filter_map(|entry| entry.resource.strip_prefix("users/")?.split('/').next());
-    names.filter(|name| !name.is_empty())
+    names.filter(|name| !name.is_empty()).map(unescape_entity_name)
 }
 
 /// Returns the words that can follow `words`, the finished words of a command. `path` is the folder typed so far.
@@ -118,7 +119,7 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
             names.extend(files.keys().cloned());
             names
         }
-        ("--user", _) => users(world).map(str::to_owned).collect(),
+        ("--user", _) => users(world).collect(),
         ("--group", _) => tools::group_names(world),
         ("--entity-name", _) if has("groups") => tools::group_names(world),
         ("--transactional-id" | "--transactionalId", _) => world.transactions().map(|(id, _)| id.to_string()).collect(),

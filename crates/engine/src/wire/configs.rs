@@ -64,8 +64,8 @@ impl ConfigEntry {
     }
 }
 
-fn resource_of_user(user: &str) -> String {
-    format!("users/{}", user.replace('/', "%2F"))
+pub(super) fn resource_of_user(user: &str) -> String {
+    format!("users/{}", super::escape_entity_name(user))
 }
 
 /// All dynamic configs of a cluster, sorted by resource and name. Most runs have none.

@@ -79,6 +79,7 @@ pub(crate) use quorum::{
     FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
 };
 pub(crate) use quota_entity::QuotaEntity;
+pub use quota_entity::{escape_entity_name, unescape_entity_name};
 pub use refusals::{
     check_min_isr_with_elr, check_new_partitions, check_thread_count, key_is_required, too_few_brokers,
 };

@@ -2,6 +2,18 @@
 
 use std::sync::Arc;
 
+/// Escapes a user name or a client id for a config resource such as `users/alice/clients/shop`.
+#[must_use]
+pub fn escape_entity_name(name: &str) -> String {
+    name.replace('%', "%25").replace('/', "%2F")
+}
+
+/// Reverses [`escape_entity_name`].
+#[must_use]
+pub fn unescape_entity_name(escaped: &str) -> String {
+    escaped.replace("%2F", "/").replace("%25", "%")
+}
+
 /// The entity that a quota applies to: a user, a `client.id`, or both. An empty name is the default, which matches all.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct QuotaEntity {
@@ -20,7 +32,7 @@ impl QuotaEntity {
             },
             _ => return None,
         };
-        let [user, client_id] = [user, client_id].map(|name| Some(name?.replace("%2F", "/").into()));
+        let [user, client_id] = [user, client_id].map(|name| Some(unescape_entity_name(name?).into()));
         Some(Self { user, client_id })
     }
 
@@ -39,5 +51,19 @@ impl QuotaEntity {
             Some(own) => (own == name).then_some(0),
         };
         rank(self.user.as_deref(), user).zip(rank(self.client_id.as_deref(), client_id))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::wire::configs::resource_of_user;
+
+    #[test]
+    fn any_name_is_read_back_from_its_resource() {
+        for name in ["a/b", "a%2Fb", "a%252Fb", "100%"] {
+            let entity = QuotaEntity::from_resource(&resource_of_user(name)).unwrap();
+            assert_eq!(entity.user.as_deref(), Some(name));
+        }
     }
 }

@@ -10,7 +10,9 @@ use kafka_protocol::messages::{
     describe_client_quotas_response as described,
 };
 use partitura_engine::base::ErrorCode;
-use partitura_engine::wire::{AdminApi, AdminRefusal, ConfigChange, ForwardedRequest, MetadataImage};
+use partitura_engine::wire::{
+    AdminApi, AdminRefusal, ConfigChange, ForwardedRequest, MetadataImage, escape_entity_name, unescape_entity_name,
+};
 use std::collections::BTreeSet;
 
 /// The quota entity types, each with its name on the wire and its name in the engine's config resources.
@@ -52,7 +54,7 @@ fn entities(resource: &str) -> Option<Vec<described::EntityData>> {
     let parts: Vec<&str> = resource.split('/').collect();
     let entity = |[kind, name]: &[&str; 2]| {
         let (kind, _) = TYPES.iter().find(|(_, own)| own == kind)?;
-        let name = (!name.is_empty()).then(|| name.replace("%2F", "/").into());
+        let name = (!name.is_empty()).then(|| unescape_entity_name(name).into());
         Some(
             described::EntityData::default()
                 .with_entity_type(text(kind))
@@ -137,7 +139,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
             }
             Some(name) => parts.push(format!(
                 "{in_resource}/{}",
-                name.unwrap_or_default().replace('/', "%2F")
+                escape_entity_name(name.unwrap_or_default())
             )),
             None => {}
         }

@@ -13,7 +13,7 @@ use super::Tool;
 use crate::call::Call;
 use crate::hash_order::first_duplicate;
 use crate::thrown::{JavaException, Outcome, Stop};
-use partitura_engine::wire::{ConfigDefinition, check_topic_name};
+use partitura_engine::wire::{ConfigDefinition, check_topic_name, escape_entity_name};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
@@ -96,7 +96,7 @@ fn resource(entities: &[Entity]) -> String {
         format!(
             "{}/{}",
             entity.kind,
-            entity.name.as_deref().unwrap_or_default().replace('/', "%2F")
+            escape_entity_name(entity.name.as_deref().unwrap_or_default())
         )
     };
     joined(entities.iter().map(part), "/")

@@ -7,7 +7,7 @@ use crate::hash_order::{bucket, sorted};
 use crate::thrown::{JavaException, Outcome};
 use partitura_engine::command::Fields;
 use partitura_engine::server::coordinator::partition_for::java_hash;
-use partitura_engine::wire::{AdminApi, as_double, is_quota_of, parse_rounded_away_from_zero};
+use partitura_engine::wire::{AdminApi, as_double, is_quota_of, parse_rounded_away_from_zero, unescape_entity_name};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
@@ -139,7 +139,7 @@ fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
     // Java computes 31 plus the hash of a map from type to name, which is the sum of `key ^ value` over its entries.
     let mut hash = 31_i32;
     for (part, entity) in parts.chunks(2).zip(wanted) {
-        let name = part[1].replace("%2F", "/");
+        let name = unescape_entity_name(part[1]);
         let is_wanted = part[0] == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name);
         if !is_wanted {
             return None;
