@@ -173,7 +173,8 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
     let mut playback =
         Playback::at(Run::open(link.plan(scenario.clone()))?, link.step, link.at_us).with_control(link.control);
     if link.origin.is_some() && playback.step().is_none() {
-        // There is no lesson step to set the speed, and the events of a task are seconds away.
+        // A run that starts from a file or a task (its origin) has no lesson step to set the speed, and its events are
+        // seconds away.
         playback.execute(Intent::Speed(Speed::Permille(1_000)));
     }
     if link.selection != Selection::default() {

@@ -66,6 +66,7 @@ fn follow_reader(page: &mut PageState, article: &Element) {
             page.execute(Intent::Answer(guess));
             page.execute(Intent::FinishClip);
         } else if guess.is_some() && page.playback.awaited_button().is_some() {
+            // This step has a button that plays its clip instead of a question, and the reader has pressed it.
             page.execute(Intent::FinishClip);
         }
     }

@@ -8,7 +8,11 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
     for change in context.changes() {
         let Some(before) = change.before else { continue };
         let same_leader = before.leads && change.now.leads && before.epoch == change.now.epoch;
-        if same_leader && context.count_unless_waived(None) && change.now.high_watermark < before.high_watermark {
+        if !same_leader {
+            continue;
+        }
+        context.count_check();
+        if change.now.high_watermark < before.high_watermark {
             return Err(InvariantError::new(format!(
                 "the high watermark of {} at its leader {} has gone back from {} to {}",
                 context.name_of(change.partition),

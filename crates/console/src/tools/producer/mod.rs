@@ -115,7 +115,7 @@ fn run(call: &mut Call) -> Outcome {
 
     let fields = simulated(call, &given, PRODUCER_PROPERTIES)?;
     // The tool's own defaults for `linger.ms` and `request.timeout.ms`.
-    check(call, &fields, [1_000, 1_500])?;
+    check_properties(call, &fields, [1_000, 1_500])?;
     call.connect_as(CLIENT, "Failed to construct kafka producer")?;
     let mut sending = ConsoleProducerJob::new(call, fields, reader)?;
     // A failed authentication does not end the tool here. The job, which the terminal polls from now on, reports it.
@@ -137,7 +137,7 @@ pub(super) fn too_large(key_bytes: Option<u32>, value_bytes: u32, properties: &F
 
 /// Runs the checks of `ProducerConfig` and `KafkaProducer` that involve several properties. `linger_ms` and
 /// `timeout_ms` are the tool's defaults for `linger.ms` and `request.timeout.ms`.
-pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64; 2]) -> Outcome {
+pub(super) fn check_properties(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64; 2]) -> Outcome {
     if fields.get(Setting::ENABLE_IDEMPOTENCE) == Some("true") && matches!(fields.get(Setting::ACKS), Some("0" | "1")) {
         let message =
             "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";

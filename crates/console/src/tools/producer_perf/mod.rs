@@ -4,7 +4,7 @@ mod arguments;
 mod measuring;
 
 use super::client::{ask_for_topic, authorize_send, simulated};
-use super::producer::check;
+use super::producer::check_properties;
 use super::{Tool, uncaught};
 use crate::call::Call;
 use crate::hosts::BROKER_PORT;
@@ -71,7 +71,7 @@ fn run(call: &mut Call) -> Outcome {
         || JavaException::config("Missing required configuration \"bootstrap.servers\" which has no default value.");
     let servers = given.get("bootstrap.servers").ok_or_else(missing)?;
     let [default_linger_ms, default_request_timeout_ms] = [5, 30_000];
-    check(call, &fields, [default_linger_ms, default_request_timeout_ms])?;
+    check_properties(call, &fields, [default_linger_ms, default_request_timeout_ms])?;
 
     // This is how log lines name the producer.
     let mut client = format!(
@@ -90,7 +90,7 @@ fn run(call: &mut Call) -> Outcome {
 
     call.connect_to(servers, BROKER_PORT, &client, "Failed to construct kafka producer")?;
     fields.0.extend(payload.0);
-    load(call, &mut fields)?;
+    add_load(call, &mut fields)?;
     let topic = call.options.text("topic")?;
     check_topic_name(&topic).map_err(|_| JavaException::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
     call.authenticate(&given, &client)?;
@@ -190,7 +190,7 @@ fn payload(call: &Call) -> Outcome<Fields> {
 }
 
 /// Adds the load of the test to `fields`: the number of records, the throughput and the key distribution.
-fn load(call: &Call, fields: &mut Fields) -> Outcome {
+fn add_load(call: &Call, fields: &mut Fields) -> Outcome {
     let number = |name: &str| Ok::<_, Stop>(call.options.number(name)?.unwrap_or(0).max(0).cast_unsigned());
     let throughput: f64 = call.options.text("throughput")?.parse().unwrap_or(-1.0);
     if throughput == 0.0 {
