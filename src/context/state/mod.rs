@@ -44,7 +44,7 @@ pub struct ChangeCounts {
     /// Incremented when another run is opened or another topic is shown, which invalidates references to partitions,
     /// keys and records.
     pub focus_changes: u64,
-    /// Incremented with `subjects`, and also on each switch to another version of the run or to a comparison.
+    /// Incremented with `focus_changes`, and also on each switch to another version of the run or to a comparison.
     pub versions: u64,
     /// Incremented on every intent, and when another run is opened.
     pub intents: u64,

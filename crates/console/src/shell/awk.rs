@@ -104,8 +104,10 @@ pub(super) fn awk(call: &mut Call) -> Outcome {
     }
 
     let text = text(call, &files.iter().collect::<Vec<_>>())?;
-    let mut row = Row::default();
-    row.sum_name = part("name").unwrap_or_default();
+    let mut row = Row {
+        sum_name: part("name").unwrap_or_default(),
+        ..Row::default()
+    };
     'lines: for line in text.lines() {
         row.line = line;
         row.number += 1;

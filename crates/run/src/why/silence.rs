@@ -77,7 +77,7 @@ fn what_broke<'t>(trace: &'t Trace, event: &Event, node: NodeId) -> Option<&'t E
             Fact::BrokerStarted | Fact::SystemStarted | Fact::ProcessResumed | Fact::QuorumChanged { .. }
                 if other.node == node =>
             {
-                is_running = true
+                is_running = true;
             }
             // A restarted consumer joins as a new member. The session of the old one still expires because of the crash.
             Fact::ConsumerStarted if other.node == node && other.id <= event.cause => is_running = true,

@@ -171,7 +171,7 @@ impl World {
             }
             (Command::ClientRack(text), CommandFact::ClientRack(id)) if !text.is_empty() => *id = self.intern_key(text),
             (Command::Admin { resource, .. }, CommandFact::Admin { resource: id, .. }) => {
-                *id = self.intern_key(&resource.0)
+                *id = self.intern_key(&resource.0);
             }
             _ => {}
         }

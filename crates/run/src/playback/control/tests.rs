@@ -167,7 +167,7 @@ fn more_partitions_are_added_and_fewer_replay_the_run_to_this_moment() {
 fn fewer_partitions_leave_those_that_were_added_to_another_topic() {
     let page = Page::new(Rc::new(Scenario::built_in("table-join").unwrap()), 0);
     let run = page.playback.run();
-    let shown = run.focus().topic().name.to_string();
+    let shown = run.focus().topic().name.clone();
     let other = if shown == "orders" { "customers" } else { "orders" };
     let add = |topic: &str| Action::new(SECOND, Command::AddPartitions(8).given_to(topic));
     let mut plan = run.plan().clone();
