@@ -95,7 +95,6 @@ fn workers(values: &SettingValues) -> Option<String> {
 /// Describes when the application must commit, or for Kafka Streams how to close it. `None` if it need not do anything.
 fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let application = &group.application;
-    let has_output = application.has_output();
     // This sentence covers the setting, so the export need not list it among the rest.
     values.skip(&[Setting::COMMIT]);
     if application.stream.is_kafka_streams() {
@@ -109,9 +108,9 @@ fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
 
     let when = match application.commit {
         _ if application.workers > 1 => "each partition up to its first record that is not finished",
-        CommitStrategy::EachRecord if !has_output => "after each record",
-        CommitStrategy::BeforeProcessing if !has_output => "after each poll(), before its records are processed",
-        _ => "after all records of a poll() are processed",
+        CommitStrategy::EachRecord => "after each record",
+        CommitStrategy::BeforeProcessing => "after each poll(), before its records are processed",
+        CommitStrategy::EachPoll => "after all records of a poll() are processed",
     };
     Some(format!("Commit {when}."))
 }
