@@ -149,3 +149,14 @@ fn the_leader_of_a_classic_group_needs_to_describe_the_topics_of_all_members() {
     assert!(thrown.len() > 5 && thrown.iter().all(is_of_leader) && !has_caught_up(&world));
     assert!(has_caught_up(&secured().actions(&actions).play(35 * SECOND)));
 }
+
+#[test]
+fn a_share_consumer_reports_that_its_group_id_belongs_to_a_consumer_group() {
+    let world = crate::fixtures::one_partition(1)
+        .settings(&[("share.groups", "workers:1")])
+        .at(0, "pause:s1")
+        .at(SECOND, "console-consumer:workers:topic=orders")
+        .at(15 * SECOND, "resume:s1")
+        .play(30 * SECOND);
+    assert_eq!(fatal_errors(&world), [FatalError::Refused(ErrorCode::GroupIdNotFound)]);
+}

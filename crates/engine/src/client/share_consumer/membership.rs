@@ -116,23 +116,20 @@ impl ShareConsumer {
                     error,
                 });
                 self.throw_if_refused(error, ctx);
-                // After a fatal error, an application with a `driver` (one that is driven from outside) gets the error,
-                // and any other closes.
-                match (error, &mut self.driver) {
-                    // The group id belongs to a group of another type, the user may not read the group, or the cluster
-                    // has no share groups. `poll()` throws, and no heartbeat follows.
-                    (
-                        ErrorCode::GroupIdNotFound
-                        | ErrorCode::GroupAuthorizationFailed
-                        | ErrorCode::UnsupportedVersion,
-                        Some(driver),
-                    ) => driver.refused = Some(error),
-                    (ErrorCode::GroupAuthorizationFailed | ErrorCode::UnsupportedVersion, None) => {
-                        ctx.fatal_error(FatalError::Refused(error));
-                        self.close(ctx);
-                    }
-                    (ErrorCode::GroupIdNotFound, None) => self.close(ctx),
-                    _ => self.forget_coordinator(ctx),
+                // The group id belongs to a group of another type, the user may not read the group, or the cluster has
+                // no share groups. `poll()` throws, and no heartbeat follows.
+                let is_fatal = matches!(
+                    error,
+                    ErrorCode::GroupIdNotFound | ErrorCode::GroupAuthorizationFailed | ErrorCode::UnsupportedVersion
+                );
+                if !is_fatal {
+                    self.forget_coordinator(ctx);
+                } else if let Some(driver) = &mut self.driver {
+                    // An application that is driven from outside decides by itself whether to close.
+                    driver.refused = Some(error);
+                } else {
+                    ctx.fatal_error(FatalError::Refused(error));
+                    self.close(ctx);
                 }
             }
         }
