@@ -5,6 +5,7 @@ use crate::history::snapshot::ChangedReplica;
 use crate::violation::{InvariantError, Violation};
 use crate::{CheckCount, Coverage, Waiver, invariant};
 use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{BrokerId, EventId, GroupIndex, NodeId, NodeSet, Offset, PartitionId, TopicIndex};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::server::broker::{Broker, Replica};
@@ -128,12 +129,8 @@ impl<'a> CheckContext<'a> {
             return false;
         };
         let group = &self.world.setup().groups[index];
-        let reads_side_topic = || {
-            self.world
-                .consumer_app(node.number())
-                .is_some_and(|app| app.role() != ConsumerRole::Main)
-        };
-        group.reads_committed() || (group.application.has_transactions() && reads_side_topic())
+        let role = self.world.consumer_app(node.number()).map(ConsumerApp::role);
+        group.skips_aborted(role.unwrap_or(ConsumerRole::Main))
     }
 
     /// The events of the step.

@@ -184,7 +184,7 @@ impl Search<'_> {
     ) -> NeverRead {
         self.budget = self.budget.saturating_sub(length(&offsets));
         let handled = &focus.downstreams[focus.group].handled;
-        let skips_aborted = focus.has_read_committed() || role != ConsumerRole::Main;
+        let skips_aborted = focus.group_so_far().any(|group| group.skips_aborted(role));
         let entries = log.entries_between(offsets.start, offsets.end);
         let mut never = NeverRead::default();
         for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {

@@ -56,6 +56,13 @@ impl GroupSetup {
         self.consumer.isolation == IsolationLevel::ReadCommitted || is_exactly_once_stream
     }
 
+    /// Whether the group's consumers with this role skip aborted records. Those of the retry topics and the DLQ also do
+    /// if the application has transactions: after an abort, the original record is read again.
+    #[must_use]
+    pub fn skips_aborted(&self, role: ConsumerRole) -> bool {
+        self.reads_committed() || (role != ConsumerRole::Main && self.application.has_transactions())
+    }
+
     /// The time that one thread of a busy consumer needs per record, with the record's share of its call.
     #[must_use]
     pub fn record_us(&self) -> Micros {

@@ -41,7 +41,7 @@ pub(super) struct History {
     replicas: BTreeMap<(BrokerId, PartitionId), ReplicaSnapshot>,
     /// Replicas whose log was lost, until they are complete again.
     emptied: BTreeSet<(BrokerId, PartitionId)>,
-    /// The partitions in which `auto.offset.reset` has set a consumer's position past offset 0.
+    /// The partitions in which a seek or `auto.offset.reset` has set a consumer's position past offset 0.
     reset_past_start: BTreeSet<PartitionId>,
     /// The groups that have restored state from a stale leader, which lacked committed records.
     short_restores: BTreeSet<GroupId>,

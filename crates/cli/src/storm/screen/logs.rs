@@ -94,7 +94,7 @@ impl TopicBacklog {
 
         let waiting_before = self.waiting;
         for entry in log.entries_from(log.start()) {
-            if log.is_aborted(entry) && (role != ConsumerRole::Main || focus.group().reads_committed()) {
+            if log.is_aborted(entry) && focus.group().skips_aborted(role) {
                 continue;
             }
             for (index, (offset, record)) in entry.records().enumerate() {

@@ -314,3 +314,27 @@ fn adapt_to_kafka_streams(consumer: &mut ConsumerConfig, application: &mut Appli
         consumer.isolation = IsolationLevel::ReadCommitted;
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn aborted_records_are_skipped_as_the_consumers_do() {
+        for guarantee in [Guarantee::AtLeastOnce, Guarantee::ExactlyOnce] {
+            let mut setup = Setup::new(1, "orders");
+            let application = &mut setup.groups[0].application;
+            application.output_topic = "orders".into();
+            application.guarantee = guarantee;
+            for role in [ConsumerRole::Main, ConsumerRole::Retry(1), ConsumerRole::DeadLetter] {
+                let app = new_application(&setup, GroupIndex(0), role, 1);
+                let reads_committed = app.consumer().config().isolation == IsolationLevel::ReadCommitted;
+                assert_eq!(
+                    setup.groups[0].skips_aborted(role),
+                    reads_committed,
+                    "{guarantee:?}, {role:?}"
+                );
+            }
+        }
+    }
+}

@@ -127,7 +127,7 @@ impl<'w> Focus<'w> {
             start: start.max(log.start()),
             position: position.filter(|position| *position <= log.end()),
             redriven,
-            skips_aborted: role != ConsumerRole::Main || self.group().reads_committed(),
+            skips_aborted: self.group().skips_aborted(role),
             filter: None,
         })
     }
