@@ -1,7 +1,7 @@
 //! The gateway between Kafka's wire protocol and the simulation. It takes request frames, produces response frames, and
 //! writes the journal.
 //!
-//! **Invariant:** everything that changes the world goes through [`Gateway::record`], so the journal has it.
+//! **Invariant:** everything that changes the world goes through [`Gateway::apply_and_journal`], so the journal has it.
 
 mod condition;
 mod connection;
