@@ -26,8 +26,9 @@ struct Quotas {
     at_min: VecDeque<usize>,
 }
 
-/// Members keep their partitions up to their quota. The remaining partitions go in order to members below `min_quota`,
-/// in turn, and then to those that may have one more.
+/// Computes the sticky assignment for members with equal subscriptions. Members keep their partitions up to their
+/// quota. The remaining partitions go round robin to the members below `min_quota`, and then to those that may have one
+/// more.
 pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
     let count = group.partitions();
     let members = group.members.len();
@@ -40,7 +41,8 @@ pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Constrained {
     };
 
     let mut owners: Owners = vec![None; count];
-    // A disputed partition has no valid owner, but the members that claim it still have to revoke it.
+    // A partition that two members claim in the same generation is disputed. It has no valid owner, but they still have
+    // to revoke it.
     let mut revoked = claims.disputed.clone();
     let mut loads = vec![0; members];
     for (member, load) in loads.iter_mut().enumerate() {
@@ -87,7 +89,8 @@ fn owned_by(group: &NumberedGroup, claims: &Claims, member: usize) -> Vec<usize>
 }
 
 impl Quotas {
-    /// Returns how many of its `owned` partitions the member keeps, and queues the member if it can take more.
+    /// Returns how many of its `owned` partitions the member keeps. If it can take more, queues it in `below` (under
+    /// `min_quota`) or in `at_min` (may get one extra).
     fn keep(&mut self, member: usize, owned: usize) -> usize {
         if owned < self.min_quota {
             self.below.push_back(member);

@@ -16,6 +16,7 @@ pub(crate) fn assign<Topic: Copy + Ord>(
     }
 
     let claims = Claims::from_group(&group);
+    // The group is homogeneous if all members subscribe to the same topics.
     let (mut owners, transferred) = if group.is_homogeneous {
         let constrained = constrained::assign(&group, &claims);
         (constrained.owners, constrained.transferred)
@@ -25,6 +26,7 @@ pub(crate) fn assign<Topic: Copy + Ord>(
         (owners, transferred)
     };
 
+    // A partition that moves between two members stays unassigned in this rebalance.
     for (owner, _) in owners.iter_mut().zip(transferred).filter(|(_, moves)| *moves) {
         *owner = None;
     }

@@ -3,12 +3,15 @@
 use super::numbered::{Claims, NumberedGroup, Owners, loads};
 use tiny_sort::stable::sort_by_key;
 
+/// Computes the sticky assignment for members with different subscriptions.
+///
 /// Keeps owned partitions that are still subscribed, gives the others to the least loaded subscribers, and
 /// then moves partitions from more to less loaded members while that helps. If the moves do not improve the
 /// balance, they are undone.
 pub(super) fn assign(group: &NumberedGroup, claims: &Claims) -> Owners {
     let mut state = State::new(group, claims);
     let was_empty = state.loads.iter().all(|load| *load == 0);
+    // The partitions of the topics with the fewest subscribers come first.
     let in_order = in_order(group);
     let mut free: Vec<usize> = in_order
         .iter()
@@ -73,6 +76,7 @@ struct State<'a> {
 }
 
 impl<'a> State<'a> {
+    /// Starts from the members' valid claims, without the partitions whose owner no longer subscribes to their topic.
     fn new(group: &'a NumberedGroup, claims: &Claims) -> Self {
         let mut owners = claims.owners.clone();
         let mut revokes = false;
@@ -83,8 +87,8 @@ impl<'a> State<'a> {
             }
         }
 
-        // A claim from an older generation has lost its partition. The newest such claimant is preferred if it moves
-        // again.
+        // A member whose generation is behind has lost the partitions that it claims. For each partition, remember the
+        // most recent such member, which is preferred if the partition moves again.
         let mut previous_owners: Vec<Option<(Option<u32>, usize)>> = vec![None; owners.len()];
         for (member, claimant) in group.members.iter().enumerate() {
             if claimant.generation < claims.newest {
@@ -149,8 +153,8 @@ impl<'a> State<'a> {
         self.least_loaded(self.group.topic(partition)).filter(has_less)
     }
 
-    /// Moves the partition, or instead one of the same topic that moved the opposite way, so that no two
-    /// partitions swap places (`PartitionMovements`).
+    /// Moves a partition to the member `to`. If another partition of its topic has already moved the opposite way,
+    /// moves that one back instead, so that no two partitions swap places (`PartitionMovements`).
     fn reassign_one(&mut self, partition: usize, to: usize) {
         let Some(owner) = self.owners[partition] else { return };
         // `movements` has the original and the current owner of each partition that has moved.
@@ -160,12 +164,12 @@ impl<'a> State<'a> {
             .partitions_of(self.group.topic(partition))
             .find(|&other| self.movements[other] == Some((to, from)))
             .unwrap_or(partition);
-        let Some(old) = self.owners[to_move] else { return };
-        let origin = self.movements[to_move].map_or(old, |(from, _)| from);
+        let Some(old_owner) = self.owners[to_move] else { return };
+        let origin = self.movements[to_move].map_or(old_owner, |(from, _)| from);
         // A partition that returns to its original owner has not moved.
         self.movements[to_move] = (origin != to).then_some((origin, to));
         self.owners[to_move] = Some(to);
-        self.loads[old] -= 1;
+        self.loads[old_owner] -= 1;
         self.loads[to] += 1;
     }
 

@@ -33,8 +33,9 @@ pub(super) struct Claimant {
 }
 
 impl NumberedGroup {
-    /// Replaces the names in a group by indexes, and also returns the topic for each index. Topics without a subscriber
-    /// are left out.
+    /// Numbers the topics, partitions and members of a group, so that an assignor can work with indexes. `topics` has
+    /// each topic with its partition count. Also returns the topic for each index. Topics without a subscriber are left
+    /// out.
     pub(super) fn new<Topic: Copy + Ord>(
         topics: &[(Topic, u32)],
         members: &[MemberSubscription<'_, Topic>],
@@ -53,6 +54,7 @@ impl NumberedGroup {
             first.push(total);
         }
 
+        // Members are numbered in the order of their ids, as Java sorts strings.
         let mut input_indexes: Vec<usize> = (0..members.len()).collect();
         sort_by(&mut input_indexes, |&a, &b| {
             compare_as_java(members[a].member_id, members[b].member_id)
@@ -62,9 +64,11 @@ impl NumberedGroup {
             let member = &members[input_index];
             let mut topics: Vec<usize> = member.topics.iter().filter_map(topic_index).collect();
             sort(&mut topics);
+            // A claim of an unknown topic or partition is dropped.
             let partition_number = |(topic, index): &(Topic, u32)| {
                 let topic = topic_index(topic)?;
-                (*index < wanted[topic].1).then(|| first[topic] + *index as usize)
+                let (_, partition_count) = wanted[topic];
+                (*index < partition_count).then(|| first[topic] + *index as usize)
             };
             let mut owned: Vec<usize> = member.owned.iter().filter_map(partition_number).collect();
             sort(&mut owned);
@@ -77,6 +81,7 @@ impl NumberedGroup {
             }
         };
 
+        // Whether all members subscribe to the same topics, in any order.
         let is_homogeneous = members.windows(2).all(|pair| {
             pair[0].topics.len() == pair[1].topics.len()
                 && pair[0].topics.iter().all(|topic| pair[1].topics.contains(topic))

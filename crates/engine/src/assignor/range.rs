@@ -7,8 +7,8 @@ use tiny_sort::stable::sort_by;
 /// Assigns each topic separately: its subscribers get blocks of consecutive partitions of equal size, and the first
 /// ones get the remainder, one each (`RangeAssignor`).
 ///
-/// Static members come first, so they keep their place over a restart. The first members get one partition
-/// more of every topic.
+/// Static members come first, so they keep their place over a restart. The same members get the remainder of every
+/// topic, so the imbalance adds up.
 ///
 /// `topics` lists each topic once, with its number of partitions. The result follows the order of `members`; its
 /// topics follow `topics`, with ascending partitions. Subscriptions to other topics are ignored, as in Kafka

@@ -14,6 +14,7 @@ pub fn assign<Topic: Copy + Ord>(
     if group.members.is_empty() {
         return Vec::new();
     }
+    // The group is homogeneous if all members subscribe to the same topics.
     let owners = if group.is_homogeneous {
         homogeneous(&group)
     } else {
@@ -22,9 +23,11 @@ pub fn assign<Topic: Copy + Ord>(
     group.to_assignments(&names, &owners)
 }
 
-/// The rule for equal subscriptions (`UniformHomogeneousAssignmentBuilder`). If the division has a remainder, members
-/// that already have more keep one more; what is left of it goes to the last members. Each member keeps partitions up
-/// to its quota, and the free ones fill up the others in order.
+/// Assigns the partitions to members with equal subscriptions (`UniformHomogeneousAssignmentBuilder`). Each member
+/// keeps its partitions up to its quota, and the free ones fill up the others in order.
+///
+/// If the partitions do not divide evenly, some quotas are one higher: first those of the members that own that many
+/// already, and then those of the last members.
 fn homogeneous(group: &NumberedGroup) -> Owners {
     let count = group.partitions();
     let members = group.members.len();
@@ -35,7 +38,7 @@ fn homogeneous(group: &NumberedGroup) -> Owners {
     let keeping = (0..members).filter(|&member| has_more(member)).count().min(extras);
     let mut keeping_left = keeping;
     let mut others_left = members - keeping;
-    // Must be called once for each member, in order.
+    // Returns a member's quota. It counts down the extras, so it must be called once for each member, in order.
     let mut quota = |member: usize| {
         let has_extra = if keeping_left > 0 && has_more(member) {
             keeping_left -= 1;

@@ -50,7 +50,8 @@ fn in_order(group: &NumberedGroup) -> Vec<usize> {
     topics
 }
 
-/// Balances the topics in turn, for at most [`MAX_ROUNDS`] rounds.
+/// Evens out the members' loads by moving partitions within each topic in turn, for at most [`MAX_ROUNDS`] rounds. A
+/// topic with a single subscriber has nothing to move.
 fn even_out(group: &NumberedGroup, topics: &[usize], owners: &mut Owners, loads: &mut [usize]) {
     let topics: Vec<usize> = topics
         .iter()
@@ -78,7 +79,7 @@ fn even_out_topic(group: &NumberedGroup, topic: usize, owners: &mut Owners, load
     if balance.imbalance(loads) <= 1 {
         return false;
     }
-    // The members' partitions before any move. The last one is given up first.
+    // Each member's partitions of this topic before any move. A member gives up its last one first.
     let mut owned: Vec<Vec<usize>> = vec![Vec::new(); group.members.len()];
     for partition in group.partitions_of(topic) {
         if let Some(owner) = owners[partition] {
@@ -134,7 +135,8 @@ pub(super) struct Balance {
 }
 
 impl Balance {
-    /// Sorts the members by load. `members` must be ascending and not empty.
+    /// Sorts the members by load, their number of partitions. The least loaded ones at the left will receive
+    /// partitions, and the most loaded ones at the right will give them up. `members` must be ascending and not empty.
     pub(super) fn new(mut members: Vec<usize>, loads: &[usize]) -> Self {
         sort_by_key(&mut members, |&member| loads[member]);
         let load = |member: Option<&usize>| member.map_or(0, |&member| loads[member] as i64);

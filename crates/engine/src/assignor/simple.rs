@@ -14,7 +14,8 @@ pub struct Subscriber {
     pub owned: Vec<PartitionId>,
 }
 
-/// Assigns the `partitions` of all subscribed topics, which must be ascending, and returns those of each member.
+/// Assigns the `partitions` of all subscribed topics, which must be ascending, to the members of a share group, and
+/// returns those of each member. Several members can share a partition.
 ///
 /// If all members have the same subscription, the partitions of all topics form one pool
 /// (`SimpleHomogeneousAssignmentBuilder`). Otherwise each topic is assigned separately
@@ -28,7 +29,8 @@ pub fn assign(partitions: &[PartitionId], members: &[Subscriber]) -> Vec<Vec<Par
         // The number of members that each partition should get.
         let sharing = subscribers.len().div_ceil(pool.len());
 
-        // The quotas are differences of a rounded running total, so they add up to exactly `sharing * pool.len()`.
+        // The `sharing * pool.len()` assignments are spread evenly over the subscribers. Each quota is the difference
+        // of two rounded running totals, so the quotas add up exactly.
         let assigned_before = |rank: usize| (sharing * pool.len() * rank).div_ceil(subscribers.len());
         let mut targets = Vec::new();
         for (rank, index) in subscribers.iter().enumerate() {
@@ -75,8 +77,8 @@ fn revoke_surplus(pool: &[PartitionId], sharing: usize, targets: &mut [MemberTar
 
 /// Assigns partitions with fewer than `sharing` members round robin to the members that are below their quota.
 ///
-/// As in Kafka, a partition can end up short of members: nothing is swapped to make room, and a member whose turn
-/// comes twice counts twice.
+/// As in Kafka, a partition can end up short of members. Nothing is swapped to make room, and the owners are looked up
+/// only once for each partition, so the same member can be picked twice for it.
 fn assign_remaining(pool: &[PartitionId], sharing: usize, targets: &mut [MemberTarget]) {
     let mut next = 0;
     for partition in pool {

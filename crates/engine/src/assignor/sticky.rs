@@ -17,6 +17,7 @@ pub(crate) fn assign<Topic: Copy + Ord>(
         return Vec::new();
     }
     let claims = Claims::from_group(&group);
+    // Kafka has a separate algorithm for members that all subscribe to the same topics.
     let owners = if group.is_homogeneous {
         constrained::assign(&group, &claims).owners
     } else {

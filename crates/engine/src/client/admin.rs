@@ -144,13 +144,16 @@ impl AdminClient {
         self.advance(ctx);
     }
 
+    /// Handles a response: stores the metadata, coordinator or offsets that the call in progress needs, or ends the
+    /// call with its result.
     fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
         let Some(asked) = self.requests.take(response.correlation) else {
             return;
         };
         match response.body {
             ResponseBody::Metadata(image) => self.metadata.update(image, None),
-            // Metadata is useful to any call. Other responses to an earlier call are stale.
+            // `round` counts the calls. Metadata is useful to any call, but other responses to an earlier one are
+            // stale.
             _ if asked.round != self.round => {}
             ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
             ResponseBody::ListOffsets(listed) => {
@@ -206,8 +209,9 @@ impl AdminClient {
         }
     }
 
-    /// Sends the requests that the call needs next, if they are not in flight. An error code, even `NONE`, ends the
-    /// call.
+    /// Sends the requests that the call needs next, if they are not in flight: metadata, then the coordinator lookup,
+    /// then the operation itself. Returns `Ok` while the call goes on, and its result as `Err` once it is over, with
+    /// `ErrorCode::None` for success.
     fn send_next(&mut self, call: &AdminTask, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let now = ctx.now();
         if now >= self.deadline_us {
@@ -227,14 +231,15 @@ impl AdminClient {
         let body = match &call.work {
             // A reset waits until the offsets of all its partitions are known.
             GroupOperation::Reset(topics, to) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
-            // `commit` caps the known offsets at its second argument. Here they are log ends, so a requested offset
-            // beyond the end is lowered to it, as the tool does.
+            // `commit` takes the lower of each known offset and its second argument. Here the known offsets are log
+            // ends, so a requested offset beyond the end is lowered to it, as in `kafka-consumer-groups`.
             GroupOperation::Reset(_, ResetTo::Offset { offset, .. }) => self.commit(&call.group, *offset),
             GroupOperation::Reset(..) | GroupOperation::Commit(_) => self.commit(&call.group, Offset::MAX),
             GroupOperation::DeleteOffsets(partitions) => {
                 RequestBody::OffsetDelete(Box::new((call.group.clone(), partitions.clone())))
             }
             GroupOperation::Delete => RequestBody::DeleteGroups(call.group.clone()),
+            // The call only had to find the coordinator, so it has succeeded.
             GroupOperation::Find => return Err(ErrorCode::None),
         };
         if !self.requests.has_in_flight(body.api()) && self.requests.can_send_request(coordinator, body.api(), now) {
@@ -249,7 +254,7 @@ impl AdminClient {
         let Some(image) = self.metadata.image() else {
             return Ok(false);
         };
-        let (spec, only) = match to {
+        let (spec, only_index) = match to {
             ResetTo::All(spec) => (spec, None),
             // The end of the log is needed as the upper limit of the requested offset.
             ResetTo::Offset { partition, .. } => (OffsetSpec::Latest, Some(partition)),
@@ -258,7 +263,7 @@ impl AdminClient {
         let mut missing: ShortMap<BrokerId, Vec<PartitionId>> = ShortMap::new();
         for (topic, _) in topics.iter().filter_map(|name| image.topic(name)) {
             for (id, state) in image.partitions_of(topic) {
-                if only.is_none_or(|only| only == id.index) && !self.offsets.contains_key(&id) {
+                if only_index.is_none_or(|index| index == id.index) && !self.offsets.contains_key(&id) {
                     let leader = state.leader.ok_or(ErrorCode::LeaderNotAvailable)?;
                     missing.or_default(leader).push(id);
                 }
@@ -304,7 +309,8 @@ impl AdminClient {
         self.offsets = ShortMap::new();
 
         match (ctx.dictionary().find_key(&call.group), call.work, error) {
-            // An event can only name a group that is in the dictionary. The coordinator records a group's deletion.
+            // Not traced: a group that is not in the dictionary, which no event can name; a successful deletion, which
+            // the coordinator traces; and the calls that have no event.
             (None, ..)
             | (_, GroupOperation::Delete, ErrorCode::None)
             | (_, GroupOperation::Find | GroupOperation::DeleteOffsets(_), _) => {}

@@ -400,14 +400,18 @@ impl ClientLibrary {
     /// librdkafka, aiokafka and kafkajs add sequence numbers to the batches of a transaction automatically.
     /// platformatic and sarama refuse a transaction without idempotence, and sarama also refuses idempotence without
     /// `acks=all`.
-    pub(crate) fn implied_defaults(self, is_idempotent: bool, has_id: bool) -> Vec<(&'static str, &'static str)> {
+    pub(crate) fn implied_defaults(
+        self,
+        is_idempotent: bool,
+        is_transactional: bool,
+    ) -> Vec<(&'static str, &'static str)> {
         const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
         const ENDLESS: (&str, &str) = ("retries", "2147483647");
-        let id_implies_idempotence = has_id && matches!(self, ConfluentKafka | Aiokafka | Kafkajs);
+        let id_implies_idempotence = is_transactional && matches!(self, ConfluentKafka | Aiokafka | Kafkajs);
         if self == Self::None || !(is_idempotent || id_implies_idempotence) {
             return Vec::new();
         }
-        let own: &[_] = match self {
+        let of_library: &[_] = match self {
             Aiokafka => &[("acks", "all")],
             // kafkajs does not limit the requests in flight, but the simulated producer needs Java's limit.
             Kafkajs if is_idempotent => &[(IN_FLIGHT, "5"), ENDLESS],
@@ -415,9 +419,10 @@ impl ClientLibrary {
             Platformatic => &[("acks", "all"), (IN_FLIGHT, "1"), ENDLESS],
             _ => &[],
         };
+        // No idempotent producer uses up its retries while a leader is unreachable.
         [
             &[("enable.idempotence", "true"), ("retry.count.unreachable", "false")],
-            own,
+            of_library,
         ]
         .concat()
     }

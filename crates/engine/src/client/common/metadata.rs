@@ -145,8 +145,9 @@ impl Metadata {
         }
     }
 
-    /// Stores the metadata of a response, unless it is older than the cached metadata. In KRaft the offset of an image
-    /// dates all its partitions, so no leader epoch goes back (KIP-320, `Metadata.updateLatestMetadata`).
+    /// Stores the metadata of a response, unless it is older than the cached metadata, so that no leader epoch goes
+    /// back (KIP-320, `Metadata.updateLatestMetadata`). In KRaft, it is enough to compare the images' offsets in the
+    /// metadata log.
     ///
     /// A response resets the backoff if a leader epoch of `topics` has changed or, without `topics`, if the image is
     /// newer.

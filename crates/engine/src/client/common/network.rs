@@ -141,7 +141,8 @@ impl NetworkClient {
         self.send_on(channel_of(body.api()), to, round, body, ctx)
     }
 
-    /// Like [`NetworkClient::send`], on a connection of the caller's choice.
+    /// Sends a request to a broker on the connection for `channel`, and tracks it until its response or timeout.
+    /// Returns its correlation id. `round` is the caller's counter, by which it later recognises a stale response.
     #[inline(always)]
     pub(crate) fn send_on(
         &mut self,
@@ -152,8 +153,8 @@ impl NetworkClient {
         ctx: &mut Ctx,
     ) -> u32 {
         let api = body.api();
-        // The first write ends the bootstrap, after which idle connections to `bootstrap.servers` no longer count as
-        // connections to brokers.
+        // A producer's first write ends its bootstrap. Java's client does not reuse its connections to
+        // `bootstrap.servers` as connections to brokers, so the idle ones are forgotten.
         if self.is_bootstrapping && api == Api::Produce {
             self.forget_bootstrap_connections(Some(to));
         }
@@ -179,13 +180,14 @@ impl NetworkClient {
         let opens = connection.state != ConnectionState::Open && is_answered_at_once;
         if connection.state == ConnectionState::Closed {
             connection.state = ConnectionState::Opening;
-            // A producer sets this only when it probes a lost connection. Kafka's producer also sets it for the first
-            // connection.
+            // `tried_at` makes `least_loaded` prefer the broker that was tried least recently. Unlike in Kafka, a
+            // producer sets it only when it reopens a lost connection.
             if self.config.kind == ClientKind::Consumer || connection.failures > 0 {
                 connection.tried_at = now;
             }
         }
 
+        // With `acks=0` no response will show that the connection works, so remember the write.
         connection.was_written |= !has_response;
         if has_response {
             let request = InFlightRequest {
@@ -471,12 +473,15 @@ impl NetworkClient {
     }
 
     /// Returns the broker's sort key for [`NetworkClient::least_loaded`], or `None` if it cannot take a request now.
+    /// Lower is better: an open connection, then few requests in flight, then, if closed, the oldest attempt to
+    /// connect.
     fn rank(&self, broker: BrokerId, now: Micros) -> Option<BrokerRank> {
         let connection = self.connection(broker, Channel::Data);
         let (state, can_send) = match self.config.kind {
             ClientKind::Producer if self.is_ready(broker) => {
                 let is_throttled = connection.throttled_until > now;
-                // No bootstrap server is preferred. With `acks=0`, no response ever shows that a connection is open.
+                // During the bootstrap all servers count as open, so that none is preferred. So does a connection that
+                // was written to with `acks=0`, because no response ever shows that it is open.
                 let state = if self.is_bootstrapping || connection.was_written {
                     ConnectionState::Open
                 } else {

@@ -157,6 +157,7 @@ impl TopicReader {
     /// Sends the requests that are due. Call it after each input: it sets [`ClientTimer::Reader`] for its next round.
     pub(crate) fn poll(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
+        // Clear the alarm if it is due, so that it can be set again.
         self.alarm.rang(now);
         if now < self.not_before_us {
             return self.alarm.arm(self.not_before_us, ClientTimer::Reader, ctx);
@@ -173,7 +174,8 @@ impl TopicReader {
             self.fetch(ctx);
         }
 
-        // A fetch is parked for at most `MAX_WAIT_US`, so a request that is twice as old is not worth waiting for.
+        // The metadata request waits for the requests in flight, unless they are late. A broker parks a fetch for at
+        // most `MAX_WAIT_US`, so a request is late at twice that age. Its deadline is `TIMEOUT_US` after its send.
         let is_late = |deadline: Micros| deadline <= now + TIMEOUT_US - 2 * MAX_WAIT_US;
         if self.is_stale && self.in_flight.iter().all(|(.., deadline)| is_late(*deadline)) {
             // The correlation id counts the requests, so a retry goes to the next bootstrap server.
@@ -191,6 +193,7 @@ impl TopicReader {
             return;
         };
 
+        // A cursor is the position in one partition. A reader that `follows` the log also fetches at its end.
         let open = self.cursors.iter().filter(|cursor| self.follows || !cursor.is_at_end());
         let mut wanted: Vec<(BrokerId, FetchPartition)> = Vec::new();
         for cursor in open {
@@ -212,6 +215,7 @@ impl TopicReader {
             wanted.push((leader, fetch));
         }
 
+        // Group the partitions by leader. Those of a busy leader are left for a later round.
         while let Some(&(leader, _)) = wanted.first() {
             let partitions = wanted.extract_if(.., |(of, _)| *of == leader);
             let request = FetchRequest {
@@ -230,6 +234,7 @@ impl TopicReader {
         }
     }
 
+    /// Sends a request to a broker, in this region or in the other one, and tracks it with its deadline.
     fn send(&mut self, to: BrokerId, body: RequestBody, ctx: &mut Ctx) {
         self.correlation = self.correlation.wrapping_add(1);
         self.in_flight.push((to, self.correlation, ctx.now() + TIMEOUT_US));
@@ -260,6 +265,7 @@ impl TopicReader {
     /// markers and aborted records.
     pub(crate) fn receive(&mut self, from: BrokerId, message: Message, now: Micros) -> Vec<ReadRecord> {
         let mut records = Vec::new();
+        // Any other message is a disconnect, which loses the requests to that broker.
         let Message::Response(response) = message else {
             self.in_flight.retain(|(broker, ..)| *broker != from);
             self.back_off(now);
@@ -279,7 +285,8 @@ impl TopicReader {
             ResponseBody::Metadata(image) if image.is_unauthorized(&self.topic) => self.back_off(now),
             ResponseBody::Metadata(image) => {
                 let before = self.topic_id();
-                (self.image, self.is_stale) = (Some(image), false);
+                self.image = Some(image);
+                self.is_stale = false;
                 // The leader epochs of a recreated topic say nothing about the old positions.
                 if self.topic_id() != before {
                     self.cursors.iter_mut().for_each(|cursor| cursor.last_epoch = None);
@@ -299,6 +306,7 @@ impl TopicReader {
 
     /// Adds the fetched records of one partition to `records`, and moves its cursor.
     fn take(&mut self, fetched: &FetchedPartition, records: &mut Vec<ReadRecord>, now: Micros) {
+        // A response is stale if the cursor has moved since its request.
         let is_at_fetch_offset =
             |cursor: &&mut Cursor| (cursor.index, cursor.position) == (fetched.partition.index, fetched.fetch_offset);
         let Some(cursor) = self.cursors.iter_mut().find(is_at_fetch_offset) else {
@@ -318,8 +326,8 @@ impl TopicReader {
                 if is_former_leader || (fetched.log_start..=fetched.log_end).contains(&cursor.position) {
                     return self.back_off(now);
                 }
-                // Retention has deleted the position, or it is beyond the end and no epoch tells where the logs
-                // diverge: `auto.offset.reset=earliest`.
+                // The position is before the log start (retention) or beyond its end (truncation). Either way the
+                // reader starts again at the log start, as with `auto.offset.reset=earliest`.
                 cursor.is_truncated |= cursor.position > fetched.log_end;
                 cursor.position = fetched.log_start;
                 cursor.last_epoch = None;
@@ -335,12 +343,14 @@ impl TopicReader {
             return;
         }
 
-        // Stop at the log end offset, because a new leader's high watermark can be behind acknowledged records. Kafka's
-        // clients wait for it in ListOffsets (KIP-207). Also lower the end if the log was truncated, since it would
-        // never reach the old one.
+        // Unless it was given, the cursor's end is the log end offset of the first response. The high watermark would
+        // not do: on a new leader it can be behind acknowledged records (KIP-207). A truncation lowers the end, which
+        // would otherwise never be reached.
         let end = cursor.end.map_or(fetched.log_end, |end| end.min(fetched.log_end));
         cursor.end = Some(end);
 
+        // A reader that `follows` the log never stops. Batches can begin before the position and reach beyond the end,
+        // so only their wanted records are taken.
         let stop = if self.follows { Offset::MAX } else { end };
         let wanted = cursor.position..stop;
         for entry in &fetched.entries {

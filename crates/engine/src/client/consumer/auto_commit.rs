@@ -46,8 +46,8 @@ impl Consumer {
     /// Called by `poll()`: commits the positions if `auto.commit.interval.ms` has passed. Does not wait for the
     /// response.
     pub(super) fn auto_commit(&mut self, ctx: &mut Ctx) {
-        // During a rebalance, `ConsumerCoordinator.poll` does not get this far. The coordinator would refuse a commit
-        // in flight, and the member would have to join again.
+        // No automatic commit is sent during a rebalance (`ConsumerCoordinator.poll`). The coordinator would refuse it,
+        // and the member would have to join again.
         let rebalances = matches!(self.membership.state, MemberState::Joining | MemberState::Syncing);
         if !self.config.auto_commit || rebalances {
             return;
@@ -57,12 +57,14 @@ impl Consumer {
         let interval_us = self.config.auto_commit_interval_us;
         let next_at = *self.auto.next_at.get_or_insert(now + interval_us);
         if now >= next_at {
-            let is_idle = match self.config.auto_commit_when {
+            // Java's client (`InPoll`) tries to commit whenever it owns partitions. The libraries with a timer do so
+            // only if they have offsets.
+            let has_nothing_to_commit = match self.config.auto_commit_when {
                 AutoCommitWhen::InPoll => self.fetcher.owned.is_empty(),
                 AutoCommitWhen::OnTimer | AutoCommitWhen::OnTimerAfterPoll => self.uncommitted_positions().is_empty(),
             };
             // A commit that cannot be sent now, as without a coordinator, is tried again after the backoff.
-            let done = is_idle || self.send_auto_commit(ctx);
+            let done = has_nothing_to_commit || self.send_auto_commit(ctx);
             let wait_us = if done {
                 interval_us
             } else {
@@ -144,10 +146,9 @@ impl Consumer {
             } else {
                 (owned.processed, owned.processed_epoch)
             };
-            // Libraries with a timer commit only an offset that follows a consumed record. Java also commits the
-            // starting position.
-            // The epoch is that of the record before the offset. A seek back clears it, although there is such a
-            // record.
+            // Java's client (`InPoll`) also commits a starting position. Libraries with a timer commit only an offset
+            // that follows a consumed record. Such an offset has that record's leader epoch, unless a seek back has
+            // cleared it.
             let follows_a_record = epoch.is_some() || owned.is_sought_back;
             (when == AutoCommitWhen::InPoll || follows_a_record).then_some((owned.id, offset))
         };
@@ -162,6 +163,7 @@ impl Consumer {
             return false;
         }
 
+        // In the trace, this event is the cause of the request only, so the earlier cause is restored afterwards.
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::AutoCommitted {
             partitions: u32::try_from(offsets.len()).unwrap_or(u32::MAX),
@@ -186,6 +188,7 @@ impl Consumer {
         let Some(offsets) = self.auto.in_flight.take() else {
             return;
         };
+        // Sending the commit again cannot help during a rebalance, but can once a stale member epoch is updated.
         let is_temporary =
             (error.is_retriable() && error != ErrorCode::RebalanceInProgress) || error == ErrorCode::StaleMemberEpoch;
         // If this answers the final commit before a revocation, a temporary error makes `maybe_auto_commit_sync` send

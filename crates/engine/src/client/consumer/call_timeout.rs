@@ -46,7 +46,9 @@ impl Consumer {
         if is_member { self.poll_deadline() } else { None }
     }
 
-    /// Leaves the group if the application has not polled in time. The calls handle the other timeouts.
+    /// Handles the timer that the deadlines of `poll()`, `commitSync()` and `close()` share, and sets it for the next
+    /// one. Leaves the group if the application has not polled in time. The other two calls check their own deadlines
+    /// when they continue.
     pub(super) fn on_call_timer(&mut self, ctx: &mut Ctx) {
         if !self.call_alarm.rang(ctx.now()) {
             return;

@@ -93,9 +93,10 @@ impl Consumer {
     /// Continues `commitSync()`, and sends the request if possible. Returns `None` while the application has to wait;
     /// the coordinator's response arrives as an [event](ConsumerEvent::CommitAnswered).
     pub(crate) fn continue_commit(&mut self, ctx: &mut Ctx) -> Option<CommitResult> {
+        // A consumer that has subscribed but has dropped out of its group cannot commit.
         if !self.is_member_or_assigned() {
             let partitions = self.commit.offsets.len() as u32;
-            // A request that is on its way gets the coordinator's answer, which counts by itself.
+            // Trace the failure, unless the request was sent. Then the coordinator's answer is counted instead.
             if partitions > 0 && !self.commit.is_sent {
                 ctx.record(Fact::CommitFailed { partitions });
             }
@@ -165,6 +166,7 @@ impl Consumer {
         }
 
         let is_waiting = self.call == Some(Call::CommitSync);
+        // Outside `commitSync()`, the response is to an automatic commit.
         if self.config.auto_commit && !is_waiting {
             return self.on_auto_commit_answer(error, ctx);
         }

@@ -18,17 +18,19 @@ impl Consumer {
         }
     }
 
+    /// Handles a FindCoordinator response. Uses the coordinator if it was found and can be reached, and otherwise looks
+    /// it up again after a backoff.
     pub(super) fn on_coordinator(&mut self, found: &FindCoordinatorResponse, ctx: &mut Ctx) {
         let now = ctx.now();
         self.membership.is_group_unauthorized = found.error.is_auth_error();
-        let found = self.coordinator.found(found, ctx);
+        let coordinator = self.coordinator.found(found, ctx);
         if self.membership.is_group_unauthorized {
             self.on_coordinator_refused(ctx);
         }
         // The broker that responded may not know yet that the coordinator is gone
         // (`client.isUnavailable(coordinator)`).
-        if found.is_some_and(|broker| self.requests.can_send(broker, Channel::Coordinator, now)) {
-            // The session timeout for a silent coordinator starts now.
+        if coordinator.is_some_and(|broker| self.requests.can_send(broker, Channel::Coordinator, now)) {
+            // The coordinator now has a whole session timeout to respond, before it counts as lost.
             self.membership.heard_of_coordinator(now);
             if std::mem::take(&mut self.is_bootstrapping) {
                 // Java's client does not reuse its connections to `bootstrap.servers` for brokers, so none is kept.

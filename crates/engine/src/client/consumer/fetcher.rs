@@ -47,25 +47,26 @@ pub(super) struct Fetcher {
 }
 
 impl Fetcher {
-    /// Replaces the owned partitions. Partitions that stay keep their position and buffer; new ones have neither. An
-    /// application that holds records must look up their slots again. `since` is the number of this assignment round.
+    /// Replaces the owned partitions. Partitions that stay keep their position and buffer; new ones have neither, and
+    /// are tagged with the assignment round `since`. A partition's slot is its index in `owned`, so an application that
+    /// holds records must look up their slots again.
     pub(super) fn set_assignment(&mut self, partitions: &[PartitionId], since: u32) {
         let mut before = std::mem::take(&mut self.owned);
-        let ids: Vec<PartitionId> = before.iter().map(|owned| owned.id).collect();
+        let old_ids: Vec<PartitionId> = before.iter().map(|owned| owned.id).collect();
         let kept = before.extract_if(.., |owned| partitions.contains(&owned.id));
         self.owned = kept.collect();
         for id in partitions {
-            if !ids.contains(id) {
+            if !old_ids.contains(id) {
                 self.owned.push(TopicPartitionState::new(*id, since));
             }
         }
         sort_by_key(&mut self.owned, |owned| owned.id);
         self.regroup();
 
-        // Slots are indexes, so the buffers of the partitions that stay need their new ones.
+        // The buffers of the partitions that stay get their new slots. The others are dropped.
         let owned = &self.owned;
         self.completed.retain_mut(|fetch| {
-            let slot = owned.binary_search_by_key(&ids[fetch.slot], |owned| owned.id);
+            let slot = owned.binary_search_by_key(&old_ids[fetch.slot], |owned| owned.id);
             fetch.slot = slot.unwrap_or(fetch.slot);
             slot.is_ok()
         });
@@ -94,8 +95,8 @@ impl Fetcher {
         self.slot(partition).filter(|slot| self.owned[*slot].since <= asked)
     }
 
-    /// Updates each partition's leader and leader epoch from the metadata. A change clears the partition's backoff and
-    /// preferred read replica.
+    /// Updates each partition's leader and leader epoch from the metadata, and groups the partitions by broker again. A
+    /// change clears the partition's backoff and preferred read replica.
     pub(super) fn follow_leaders(&mut self, image: &MetadataImage) {
         for owned in &mut self.owned {
             let state = image.partitions.get(&owned.id);
@@ -147,8 +148,9 @@ impl Fetcher {
         }
     }
 
-    /// Takes up to `max_records` from the buffers, one partition after the other, in the order in which the fetches
-    /// arrived. Returns the number of records, and the event that recorded the first fetch.
+    /// Moves up to `max_records` from the buffers to `into`, one partition after the other, in the order in which the
+    /// fetches arrived. Skipped offsets are reported in `events`. Returns the number of records and the trace event of
+    /// the first fetch, or `None` if there were no records.
     pub(super) fn collect(
         &mut self,
         max_records: u32,
@@ -169,7 +171,7 @@ impl Fetcher {
 
                 // A batch may begin before the position: brokers send whole batches.
                 let start = entry.index_of(owned.position);
-                // Only records with consecutive offsets are taken at once, and none of an aborted batch.
+                // Take the records up to the batch's next gap in offsets, and none of an aborted batch.
                 let records = if fetch.aborted.has(entry, ctx) {
                     0
                 } else {
@@ -199,7 +201,7 @@ impl Fetcher {
                     });
                 }
 
-                // A batch stays first if the poll is full, or if more of its records follow a gap.
+                // Move on once the batch has nothing left. It may have more if the poll is full, or after a gap.
                 if records == 0 || owned.position >= entry.end_offset() {
                     fetch.next += 1;
                 }
@@ -239,7 +241,7 @@ impl Fetcher {
         ctx: &mut Ctx,
     ) -> Option<(u32, EventId)> {
         let index = self.completed.iter().position(|fetch| fetch.slot == slot)?;
-        // `collect` sees only this buffer. What it leaves of it ends up before the others.
+        // Hide the other buffers from `collect`. Whatever remains of this one then stays in front of them.
         let of_partition = self.completed.remove(index).into_iter().collect();
         let others = std::mem::replace(&mut self.completed, of_partition);
         let collected = self.collect(max_records, into, events, ctx);
@@ -321,6 +323,8 @@ impl Consumer {
         for (broker, slots) in self.fetcher.order.iter().filter(|(broker, _)| !busy.contains(*broker)) {
             let is_from_broker = |fetch: &CompletedFetch| self.fetcher.owned[fetch.slot].read_replica() == Some(broker);
             let has_buffered = || self.fetcher.completed.iter().any(is_from_broker);
+            // If records of this broker are still buffered, Java's client does not fetch from it. kafka-go
+            // (`Interleaved`) does, with a short wait, so that an idle partition holds up no other.
             let max_wait_us = match prefetch {
                 Prefetch::PerBroker if has_buffered() => continue,
                 Prefetch::Interleaved if has_buffered() => self.config.fetch_max_wait_us.min(SHORT_FETCH_WAIT_US),
@@ -347,6 +351,7 @@ impl Consumer {
                 partitions: partitions.into(),
                 is_incremental: false,
             };
+            // The round counts assignment changes, and shows later whether the response is stale.
             let round = self.membership.round;
             self.requests.send(broker, round, RequestBody::Fetch(fetch), ctx);
         }
@@ -365,15 +370,13 @@ impl Consumer {
                 continue;
             };
 
-            // A response is stale if a newer leader has answered meanwhile, so that it begins before the buffered
-            // records (`FetchCollector`: "Discarding stale fetch response"). It is also stale if the application has
-            // moved the position ("since it no longer has valid position").
+            // A response is stale if it does not continue the buffered records, as when a newer leader has answered
+            // meanwhile, or if the partition no longer has a position (`FetchCollector`).
             let owned = &self.fetcher.owned[slot];
             let has_room = Prefetch::from_config(&self.config).has_room_in(owned);
             let follows_buffer = owned.buffered() == 0 || (has_room && fetched.fetch_offset == owned.fetched);
             let is_stale = !follows_buffer || owned.position_state != PositionState::Known;
-            // Only a response for the current position may move it ("the fetched offset does not match the current
-            // offset").
+            // An offset that is out of range, or a diverging log, moves the position.
             let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
 
             match fetched.error {
@@ -382,12 +385,14 @@ impl Consumer {
                 _ if moves_position && owned.buffered() > 0 => {
                     self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
                 }
+                // Only a response for the current position may move it.
                 _ if moves_position && fetched.fetch_offset != owned.position => {}
                 // A follower may lag, so only the leader can say that an offset does not exist.
                 ErrorCode::OffsetOutOfRange if fetched.served_by == ServedBy::Follower => {
                     self.fetcher.owned[slot].clear_preferred(ctx);
                 }
-                // A committed epoch can be newer than the metadata that the fetch was sent with.
+                // The broker may be a former leader: the metadata is older than the position's epoch, or names another
+                // leader by now. Refresh it instead of resetting the position.
                 ErrorCode::OffsetOutOfRange
                     if is_stale_leader(owned.leader_epoch, owned.last_epoch)
                         || (owned.last_epoch.is_some() && owned.leader != Some(asked.to)) =>
@@ -474,13 +479,14 @@ impl Consumer {
         };
         let end = last.end_offset();
         let last_epoch = last.leader_epoch;
+        // `owned.fetched` is the next offset to fetch. The response is useless if it ends before that, or leaves a gap.
         if end <= owned.fetched || first.base_offset.min(fetched.fetch_offset) > owned.fetched {
             return; // The fetch was sent before the position moved.
         }
 
         let base_offset = first.base_offset.max(owned.fetched);
         let records = u32::try_from(end - base_offset).unwrap_or(u32::MAX);
-        let why = ctx.record(Fact::RecordsFetched {
+        let fetch_event = ctx.record(Fact::RecordsFetched {
             partition: owned.id,
             base_offset,
             records,
@@ -504,7 +510,7 @@ impl Consumer {
             entries: fetched.entries,
             aborted: Aborted(fetched.aborted),
             next: 0,
-            why,
+            why: fetch_event,
         });
     }
 

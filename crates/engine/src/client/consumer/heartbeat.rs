@@ -63,6 +63,7 @@ impl Consumer {
         {
             self.lose_coordinator(broker, ctx);
         }
+        // Set the next timer. This heartbeat is skipped if the last one is still unanswered.
         self.next_heartbeat(ctx);
         self.membership.heartbeat_due = !self.requests.has_in_flight(Api::Heartbeat);
         self.send_heartbeat(ctx);
@@ -83,8 +84,9 @@ impl Consumer {
         };
         if self.membership.heartbeat_due && !self.is_silent() && self.ready_coordinator(ctx.now()).is_some() {
             self.membership.heartbeat_due = false;
+            // A library with a single thread is silent while it processes a record, and its timer has stopped.
             if self.config.heartbeats_between_records {
-                self.next_heartbeat(ctx); // The timer has stood still during the work.
+                self.next_heartbeat(ctx);
             }
             let heartbeat = HeartbeatRequest {
                 group: self.config.group.clone(),
@@ -96,7 +98,10 @@ impl Consumer {
         }
     }
 
+    /// Handles the response to a heartbeat of the classic protocol. Errors that a later join has made obsolete are
+    /// ignored.
     pub(super) fn on_heartbeat_answer(&mut self, asked: InFlightRequest, error: ErrorCode, ctx: &mut Ctx) {
+        // The round counts assignment changes.
         let same_generation = asked.round == self.membership.round;
         match error {
             ErrorCode::None => {

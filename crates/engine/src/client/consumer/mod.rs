@@ -198,7 +198,7 @@ impl Consumer {
         match response.body {
             ResponseBody::Metadata(image) => self.on_metadata(image, ctx),
             ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
-            // While the application is busy, these responses can have to wait for the next `poll()`.
+            // While the application is processing records, a rebalance may have to wait for its next `poll()`.
             ResponseBody::JoinGroup(joined) if self.holds_responses() => {
                 self.membership.deferred_response = Some(DeferredResponse::Joined(joined));
             }
@@ -236,6 +236,7 @@ impl Consumer {
         if !self.metadata.knows(&self.config.topics) {
             self.metadata.request_update();
         }
+        // A topic that the consumer is not authorized to see makes `poll()` throw.
         self.notice_hidden_topic(ctx);
         // A group leader may be waiting for the metadata of the other members' topics before it assigns them.
         if self.membership.group_metadata == GroupMetadata::Requested {
@@ -245,8 +246,10 @@ impl Consumer {
         let Some((topics, partitions)) = self.metadata.subscribed(&self.config.topics) else {
             return;
         };
+        // The group's leader starts a rebalance if the number of partitions has changed.
         self.membership.notice_partitions(partitions, ctx.cause());
-        // Subscriptions list topic ids here, so the member must tell the group when a new topic appears.
+        // Unlike in Kafka, a subscription lists topic ids, so the member must tell the group when a new topic appears:
+        // with a full heartbeat in the consumer protocol (`modern`), and otherwise by joining again.
         if before.is_some_and(|(known, _)| topics.iter().any(|topic| !known.contains(topic))) {
             match &mut self.modern {
                 Some(modern) => modern.is_full = true,
@@ -310,6 +313,7 @@ impl Consumer {
                     self.forget_coordinator(request.to, ctx);
                     self.on_left(ctx);
                 }
+                // All other requests went to the coordinator, which is now looked up again.
                 _ => self.forget_coordinator(request.to, ctx),
             }
         }

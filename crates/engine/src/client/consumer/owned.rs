@@ -70,6 +70,7 @@ pub(super) struct TopicPartitionState {
 }
 
 impl TopicPartitionState {
+    /// Creates the state of a partition that was assigned in the round `since`. It has no position or leader yet.
     pub(super) fn new(id: PartitionId, since: u32) -> Self {
         Self {
             id,
@@ -125,6 +126,7 @@ impl TopicPartitionState {
         self.is_sought_back = false;
         self.skipped_from = None;
 
+        // Polling, fetching, processing and the next automatic commit all continue from this offset.
         self.position = offset;
         self.position_epoch = leader_epoch;
         self.fetched = offset;

@@ -88,14 +88,17 @@ impl Consumer {
         if self.lifecycle != Lifecycle::Open {
             return false; // The response has ended the consumer.
         }
+        // After `assign()` there is no group to join.
         if !self.is_subscribed {
             return true;
         }
+        // `group.protocol=consumer` has a group phase of its own.
         if self.modern.is_some() {
             return self.poll_modern(ctx);
         }
 
-        // An assignment that revokes Kafka Streams tasks has waited for this poll.
+        // An assignment that revokes Kafka Streams tasks is applied only now, after the commit at the start of this
+        // poll.
         if std::mem::take(&mut self.membership.is_revoking) {
             self.apply_assignment(&self.membership.assigned.clone(), ctx);
         }

@@ -13,8 +13,8 @@ use crate::wire::{
 };
 
 impl Consumer {
-    /// Requests the positions that are missing. Fails with a partition that needs a reset although
-    /// `auto.offset.reset=none`.
+    /// Requests the positions that are missing: the committed offset from the coordinator, or, for a partition that
+    /// needs a reset, the start or end of its log. Fails with such a partition if `auto.offset.reset=none`.
     pub(super) fn look_up_positions(&mut self, ctx: &mut Ctx) -> Result<(), PartitionId> {
         let states = || self.fetcher.owned.iter().map(|owned| owned.position_state);
         if states().all(|state| state == PositionState::Known) {
@@ -58,7 +58,7 @@ impl Consumer {
         self.coordinator.succeeded();
         self.events.push_back(ConsumerEvent::CommittedOffsets(answer.clone()));
 
-        // An open transaction has offsets: the position is known only when it has ended (KIP-447).
+        // An open transaction is about to commit an offset, so ask again until it has ended (KIP-447).
         let is_unstable = |owned: &&TopicPartitionState| {
             owned.position_state == PositionState::Unknown && answer.unstable.contains(&owned.id)
         };
@@ -95,7 +95,8 @@ impl Consumer {
         let now = ctx.now();
         let is_due =
             |owned: &&TopicPartitionState| owned.position_state == PositionState::Reset && owned.retry_at <= now;
-        // Each round sends a request to a leader that has none in flight, so the loop ends.
+        // Find a due partition whose leader can be asked, and ask for all of that leader's partitions with the same
+        // kind of reset. The leader then has a request in flight and is not found again, so the loop ends.
         while let Some((leader, reset)) = self.fetcher.owned.iter().filter(is_due).find_map(|owned| {
             let can_ask = |leader: &BrokerId| self.requests.can_send_request(*leader, Api::ListOffsets, now);
             Some((owned.leader.filter(can_ask)?, owned.reset))

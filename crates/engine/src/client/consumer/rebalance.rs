@@ -9,7 +9,7 @@ use super::membership::{DeferredResponse, GroupMetadata, MemberState};
 use super::owned::TopicPartitionState;
 use super::{Consumer, tasks};
 use crate::assignor::{MemberSubscription, Strategy};
-use crate::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode, PartitionId, Subscription, TopicId};
+use crate::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode, EventId, PartitionId, Subscription, TopicId};
 use crate::client::defaults::Quirk;
 use crate::node::{Bug, Ctx};
 use crate::trace::{Fact, FatalError};
@@ -19,8 +19,12 @@ use crate::wire::{
 };
 use std::sync::Arc;
 
+/// The id that stands for no event in the trace.
+const NO_CAUSE: EventId = 0;
+
 impl Consumer {
-    /// Sends JoinGroup, once the coordinator is ready and the last automatic commit is done.
+    /// Sends JoinGroup, once a subscribed topic is known, the coordinator is ready, and any LeaveGroup and the last
+    /// automatic commit are done.
     pub(super) fn join(&mut self, ctx: &mut Ctx) {
         let Some((topics, _)) = self.metadata.subscribed(&self.config.topics) else {
             return;
@@ -32,19 +36,20 @@ impl Consumer {
         if self.has(Quirk::NeedsAllTopics) && self.hidden_topic().is_some() {
             return;
         }
+        // Wait for the commit, but no longer than the rebalance timeout, which is `max.poll.interval.ms`.
         if self.maybe_auto_commit_sync(self.config.max_poll_interval_us, ctx) {
             return;
         }
 
-        // In the trace, the join is caused by the event that asked for it. 0 means that there is none.
+        // In the trace, the join is caused by the event that asked for it.
         let why = self.membership.take_rejoin_why();
-        if why != 0 {
+        if why != NO_CAUSE {
             ctx.set_cause(why);
         }
         self.on_join_prepare(ctx);
         self.membership.state = MemberState::Joining;
 
-        // A JoinGroup response that still waits for metadata belongs to an earlier attempt.
+        // A leader may have deferred an earlier JoinGroup response until it has the group's metadata. Drop it.
         if std::mem::take(&mut self.membership.group_metadata) != GroupMetadata::NotRequested {
             self.membership.deferred_response = None;
         }
@@ -121,12 +126,13 @@ impl Consumer {
         }
     }
 
+    /// Handles the JoinGroup response: enters the new generation, or asks for another join after an error.
     pub(super) fn on_joined(&mut self, mut joined: JoinGroupResponse, ctx: &mut Ctx) {
         if self.membership.state != MemberState::Joining {
             return;
         }
-        // Only the leader gets the members. In a secured cluster it may not be allowed to describe their topics, so it
-        // waits for the metadata, and is then called again.
+        // Only the leader gets the members. With a login, it may not be allowed to describe their topics. So it defers
+        // the response until it has their metadata, and this function is then called again.
         if self.requests.login().is_some() && !joined.members.is_empty() {
             let Some(described) = self.describe_topics_of_others(joined, ctx) else {
                 return;
@@ -134,15 +140,15 @@ impl Consumer {
             joined = described;
         }
 
-        // `join_failed` asks for another join. Its 0 means that no event is named as the cause.
         match joined.error {
             ErrorCode::None => self.enter_generation(joined, ctx),
             ErrorCode::MemberIdRequired => {
-                self.membership.join_failed(0);
+                self.membership.join_failed(NO_CAUSE);
+                // The next join uses the id that the coordinator has just assigned.
                 self.membership.member = joined.member;
             }
             error => {
-                self.membership.join_failed(0);
+                self.membership.join_failed(NO_CAUSE);
                 self.on_group_error(Api::JoinGroup, error, ctx);
             }
         }
@@ -166,7 +172,7 @@ impl Consumer {
             _ => Vec::new(),
         };
 
-        // Only the leader starts a rebalance when partitions are added.
+        // Only the leader remembers the number of partitions, so that it can start a rebalance when that changes.
         self.membership.partitions_at_assignment = match self.metadata.subscribed(&self.config.topics) {
             Some((_, partitions)) if leads => Some(partitions),
             _ => None,
@@ -202,7 +208,8 @@ impl Consumer {
                 instance_id: member.instance.as_deref(),
                 topics: &member.metadata.topics,
                 owned,
-                // `generation` is the one that the member last joined, and `assigned_in` that of its last assignment.
+                // Of two claims to a partition, the later generation wins. The cooperative assignor prefers the one
+                // that the member last joined to that of its last assignment (`CooperativeStickyAssignor.memberData`).
                 generation: match strategy {
                     Strategy::CooperativeSticky => member.metadata.generation.or(member.metadata.assigned_in),
                     _ => member.metadata.assigned_in,
@@ -222,6 +229,7 @@ impl Consumer {
         // The injected bug uses the eager assignor, which does not wait for the old owner to revoke a partition.
         let hands_out_early = ctx.has_bug(Bug::HandedOutBeforeRevoked) && strategy == Strategy::CooperativeSticky;
         let strategy = if hands_out_early { Strategy::Sticky } else { strategy };
+        // Kafka Streams assigns tasks, which keep the partitions with the same number together.
         let assignments = if self.config.has_tasks {
             tasks::assign(strategy, &topics, &subscriptions)
         } else {
@@ -249,13 +257,13 @@ impl Consumer {
         self.ask_coordinator(RequestBody::SyncGroup(sync), ctx);
     }
 
+    /// Handles the SyncGroup response: takes on the assignment, or asks for another join after an error.
     pub(super) fn on_synced(&mut self, synced: &SyncGroupResponse, ctx: &mut Ctx) {
         if self.membership.state != MemberState::Syncing {
             return;
         }
         if synced.error != ErrorCode::None {
-            // Join again. The 0 means that no event is named as the cause.
-            self.membership.join_failed(0);
+            self.membership.join_failed(NO_CAUSE);
             return self.on_group_error(Api::SyncGroup, synced.error, ctx);
         }
 
@@ -283,11 +291,12 @@ impl Consumer {
             }
         }
 
-        // A new round makes the responses about the old assignment stale. An eager member has already begun one, when
-        // it gave up its partitions.
+        // Each request carries the current `round`, so counting it up makes the responses about the old assignment
+        // stale. An eager member has already done so, when it gave up its partitions.
         if self.config.is_cooperative() {
             self.membership.round += 1;
         }
+        // A partition without a slot is not owned yet.
         let mut new = assigned.to_vec();
         new.retain(|partition| self.fetcher.slot(*partition).is_none());
         self.fetcher.set_assignment(assigned, self.membership.round);
@@ -310,6 +319,7 @@ impl Consumer {
         if error.is_auth_error() {
             return self.on_group_refusal(api, error, ctx);
         }
+        // `modern` is the state of `group.protocol=consumer`.
         if self.modern.is_some() {
             return self.on_modern_error(api, error, ctx);
         }
@@ -317,9 +327,10 @@ impl Consumer {
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
         match error {
             ErrorCode::RebalanceInProgress => self.membership.request_rejoin(refused),
-            // Both end the membership. The flag says whether the member id is forgotten, too.
-            ErrorCode::UnknownMemberId => self.membership.reset(true, refused),
-            ErrorCode::IllegalGeneration => self.membership.reset(false, refused),
+            ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration => {
+                let forget_member_id = error == ErrorCode::UnknownMemberId;
+                self.membership.reset(forget_member_id, refused);
+            }
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable | ErrorCode::RequestTimedOut => {
                 if let Some(broker) = self.coordinator.broker() {
                     self.lose_coordinator(broker, ctx);
@@ -348,6 +359,7 @@ impl Consumer {
             return;
         }
 
+        // Without a stable generation, the partitions may have another owner, so they are lost rather than revoked.
         let is_lost = self.membership.generation.is_none() || self.membership.is_rebalancing();
         self.give_up_partitions(is_lost, ctx);
         if self.config.leaves_on_close {
@@ -370,7 +382,7 @@ impl Consumer {
             };
             self.ask_coordinator(RequestBody::LeaveGroup(leave), ctx);
         }
-        self.membership.reset(true, 0);
+        self.membership.reset(true, NO_CAUSE);
     }
 
     /// Handles the response to a leave request, or its loss. A closing consumer has waited only for this.

@@ -118,8 +118,8 @@ impl Consumer {
         }
     }
 
-    /// Handles an authorization error from FindCoordinator. After `assign()`, the error is thrown only if a commit or a
-    /// missing position needs the coordinator.
+    /// Handles an authorization error from FindCoordinator. A subscribed consumer always throws it. After `assign()`,
+    /// it is thrown only if a commit or a missing position needs the coordinator.
     pub(super) fn on_coordinator_refused(&mut self, ctx: &Ctx) {
         let lacks_position = self
             .fetcher
@@ -141,17 +141,18 @@ impl Consumer {
     pub(super) fn on_group_refusal(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
         let is_group_denied = error == ErrorCode::GroupAuthorizationFailed;
-        let is_routine = matches!(api, Api::Heartbeat | Api::OffsetCommit);
-        let rejoins = is_routine && is_group_denied && self.has(Quirk::RejoinsWhenRefused);
+        let is_heartbeat_or_commit = matches!(api, Api::Heartbeat | Api::OffsetCommit);
+        // Some client libraries drop their partitions and join again.
+        let rejoins = is_heartbeat_or_commit && is_group_denied && self.has(Quirk::RejoinsWhenRefused);
         if rejoins {
             let forget_member_id = false;
             self.membership.reset(forget_member_id, refused);
         }
 
-        // Java only logs a refused heartbeat or automatic commit.
-        let is_awaited =
+        // Java only logs a refused heartbeat or automatic commit. Some libraries even hide it from `commitSync()`.
+        let fails_commit_sync =
             api == Api::OffsetCommit && self.call == Some(Call::CommitSync) && !self.has(Quirk::HidesRefusedCommits);
-        if is_routine && !is_awaited && !rejoins {
+        if is_heartbeat_or_commit && !fails_commit_sync && !rejoins {
             return;
         }
 
@@ -163,7 +164,7 @@ impl Consumer {
             // The response does not say which topic it is. Blame the committed one, or else one that the user may not
             // describe, or else the first.
             let committed = match self.commit.offsets.first() {
-                Some((id, _)) if is_awaited => Some(id.topic),
+                Some((id, _)) if fails_commit_sync => Some(id.topic),
                 _ => None,
             };
             let first = || {
@@ -176,7 +177,7 @@ impl Consumer {
         }
 
         // Try again after a backoff. With the consumer protocol, the next heartbeat must have all fields again.
-        if !is_routine {
+        if !is_heartbeat_or_commit {
             if let Some(modern) = &mut self.modern {
                 modern.start_over();
             }
@@ -206,6 +207,7 @@ impl Consumer {
             return None;
         }
 
+        // A topic that the leader may not describe fails the join, unless its client library just skips such topics.
         let is_hidden = |topic: &TopicId| {
             let mut hidden = self.metadata.image().into_iter().flat_map(|image| &image.unauthorized);
             hidden.any(|(_, id)| *id == Some(*topic)) && !self.has(Quirk::LeaderSkipsHiddenTopics)
@@ -214,7 +216,8 @@ impl Consumer {
             return Some(joined);
         };
         self.raise_topic_refusal(AclOperation::Describe, topic, ctx);
-        // The leader's next subscription names this generation, so the group rebalances again.
+        // The join has failed. The next JoinGroup reports this generation in its subscription. The coordinator takes
+        // that for changed metadata, and rebalances again.
         self.membership.member = joined.member;
         self.membership.assigned_in = Some(joined.generation);
         self.membership.join_failed(ctx.cause());

@@ -14,7 +14,7 @@ impl Consumer {
         self.seeks.push((to, topic));
     }
 
-    /// Carries out the scheduled seeks, between two polls. While a member waits for its assignment, its seeks wait too.
+    /// Carries out the scheduled seeks, between two polls. A seek without a topic applies to any topic.
     pub(crate) fn carry_out_seeks(&mut self, ctx: &mut Ctx) {
         for (to, topic) in std::mem::take(&mut self.seeks) {
             match to {
@@ -24,9 +24,9 @@ impl Consumer {
                     let owned = self.fetcher.owned.iter();
                     let is_sought =
                         |id: PartitionId| id.index == partition && topic.is_none_or(|topic| topic == id.topic);
-                    let slot = owned.enumerate().find(|(_, owned)| is_sought(owned.id));
+                    let found = owned.enumerate().find(|(_, owned)| is_sought(owned.id));
                     // Kafka: "No current assignment for partition".
-                    let Some((slot, owned)) = slot else {
+                    let Some((slot, owned)) = found else {
                         ctx.record(Fact::SeekRefused { partition });
                         continue;
                     };

@@ -97,7 +97,8 @@ impl Consumer {
                     return false;
                 };
 
-                let taken = self.fetcher.collect_from((slot, 1), into, &mut self.events, ctx);
+                let one_record = (slot, 1);
+                let taken = self.fetcher.collect_from(one_record, into, &mut self.events, ctx);
                 if let Some((records, fetched)) = taken {
                     let (total, _) = polled.get_or_insert((0, fetched));
                     *total += records;

@@ -109,6 +109,7 @@ impl Accumulator {
         }
         self.records += 1;
         let bytes = builder.size_bytes() - before;
+        // The batches before the last one take no more records anyway.
         let all_full = builder.is_full();
         // The batch cannot be sent until the record is compressed. `false` leaves out the setup cost of a new batch.
         tail.compressed_at_us = self.compressor.compress(self.format.codec, bytes, false, now);
@@ -132,6 +133,7 @@ impl Accumulator {
         dictionary: &Dictionary,
     ) -> Option<Appended> {
         let key_bytes = record.key.map(|key| dictionary.key_bytes(key));
+        // A batch holds its memory from the start. `reserved_bytes` is the least that it takes.
         let held_bytes = self.reserved_bytes.max(estimate_upper_bound(
             key_bytes,
             Some(record.value_bytes),
@@ -144,11 +146,12 @@ impl Accumulator {
             .with_format(self.format)
             .with_capacity_for(USUAL_RECORDS);
         builder.try_add(record, now, dictionary);
-        Some(self.open(partition, builder, held_bytes, now).0)
+        let (appended, _ordinal) = self.open(partition, builder, held_bytes, now);
+        Some(appended)
     }
 
-    /// Queues a new batch with its first record. Also returns that record's ordinal, its number in the order of appends
-    /// to the partition.
+    /// Queues a new batch with its first record, and takes `held_bytes` of `buffer.memory` for it. Also returns that
+    /// record's ordinal, its number in the order of appends to the partition.
     fn open(&mut self, partition: u32, builder: BatchBuilder, held_bytes: u32, now: Micros) -> (Appended, u32) {
         let appended = Appended {
             bytes: builder.size_bytes(),
@@ -196,7 +199,7 @@ impl Accumulator {
     pub(super) fn append_to_tail_with(
         &mut self,
         partition: u32,
-        (record, headers): (Record, (Option<RetryHeaders>, Option<Timestamp>)),
+        (record, headers_and_time): (Record, (Option<RetryHeaders>, Option<Timestamp>)),
         now: Micros,
         dictionary: &Dictionary,
     ) -> Option<(Appended, u32)> {
@@ -206,7 +209,7 @@ impl Accumulator {
             return None;
         };
         let before = builder.size_bytes();
-        if !builder.try_add_with(record, headers, now, dictionary) {
+        if !builder.try_add_with(record, headers_and_time, now, dictionary) {
             let closed = builder.clone();
             tail.state = BatchState::Closed(closed);
             return None;
@@ -228,19 +231,20 @@ impl Accumulator {
     pub(super) fn append_with(
         &mut self,
         partition: u32,
-        (record, headers): (Record, (Option<RetryHeaders>, Option<Timestamp>)),
+        (record, headers_and_time): (Record, (Option<RetryHeaders>, Option<Timestamp>)),
         now: Micros,
         batch_size: u32,
         buffer_memory: u64,
         dictionary: &Dictionary,
     ) -> Option<(Appended, u32)> {
-        if let Some(appended) = self.append_to_tail_with(partition, (record, headers), now, dictionary) {
+        if let Some(appended) = self.append_to_tail_with(partition, (record, headers_and_time), now, dictionary) {
             return Some(appended);
         }
         let key_bytes = record.key.map(|key| dictionary.key_bytes(key));
         // The memory is reserved as in `append_new`: at least `reserved_bytes`, and an empty buffer always accepts a
         // batch.
-        let header_bytes = headers.0.map_or(NO_HEADER_BYTES, |headers| headers.bytes);
+        let (headers, _) = headers_and_time;
+        let header_bytes = headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes);
         let held_bytes =
             self.reserved_bytes
                 .max(estimate_upper_bound(key_bytes, Some(record.value_bytes), header_bytes));
@@ -248,7 +252,7 @@ impl Accumulator {
             return None;
         }
         let mut builder = BatchBuilder::new(now, batch_size).with_format(self.format);
-        builder.try_add_with(record, headers, now, dictionary);
+        builder.try_add_with(record, headers_and_time, now, dictionary);
         Some(self.open(partition, builder, held_bytes, now))
     }
 
@@ -283,11 +287,11 @@ impl Accumulator {
         };
 
         // A retried or split batch does not linger again.
-        if let Some(again) = head.again {
+        if let Some(why_requeued) = head.again {
             return if head.backs_off(now, leader_epoch) {
                 Readiness::At(head.retry_at_us)
             } else {
-                Readiness::Now(again)
+                Readiness::Now(why_requeued)
             };
         }
         if now < head.compressed_at_us {
@@ -295,6 +299,7 @@ impl Accumulator {
         }
 
         let linger_end_us = head.created_us + linger_us;
+        // A batch with another one behind it takes no more records, so it counts as full.
         if queue.len() > 1 || head.is_full() {
             Readiness::Now(BatchWhy::Full)
         } else if linger_end_us <= now {
@@ -319,7 +324,8 @@ impl Accumulator {
         }
         self.records -= u64::from(batch.records());
 
-        // The compression estimate counts a batch only once, so not again after a retry or a split.
+        // Update the estimated compression ratio. A retried or split batch is already `Built`, and is not counted
+        // again.
         if let BatchState::Open(builder) | BatchState::Closed(builder) = &batch.state {
             self.format
                 .estimate

@@ -59,6 +59,7 @@ impl Producer {
             return SendAttempt::Done;
         }
 
+        // Block while the topic or partition is unknown, or after a failed authentication or authorization.
         let partitions = self.metadata.partitions();
         let given = pending.partition.map(u32::from);
         if partitions == 0 || given.is_some_and(|given| given >= partitions) || self.refusals.blocks(MAIN_TOPIC) {
@@ -75,6 +76,7 @@ impl Producer {
         let result = match choice {
             None => return SendAttempt::NoMetadata,
             Some(PartitionChoice::Sticky) => return self.send_sticky(record, pending.timestamp, caller, ctx),
+            // `Moved` is a partition that has just become the sticky one.
             Some(PartitionChoice::Partition(partition) | PartitionChoice::Moved(partition)) => {
                 self.append_chosen(partition, record, pending, ctx)
             }
@@ -100,6 +102,7 @@ impl Producer {
             return SendAttempt::NoMemory;
         };
         let sent = self.on_appended(result, record, caller, ctx);
+        // Count the record's bytes. After enough of them, the next record goes to a new sticky partition.
         self.switch_sticky(result.appended.bytes, result.appended.all_full, ctx);
         self.wake_sender(result.appended, sent, ctx);
         SendAttempt::Done
@@ -167,8 +170,8 @@ impl Producer {
     ) -> Option<PartitionChoice> {
         let topic = self.metadata.reachable();
         let record = UnpartitionedRecord { key, value_bytes };
-        // librdkafka asks this. At the moment when the metadata arrives, it has not yet assigned any partition to a
-        // connection.
+        // Only librdkafka's partitioner asks whether a partition's leader is connected. At the moment when the metadata
+        // arrives, it has no connections yet (`is_settled`). A partition without a leader has none to wait for.
         let is_connected = |partition| {
             let leader = self.metadata.leader(partition);
             self.metadata.is_settled(ctx.now) && leader.is_none_or(|leader| self.requests.was_connected(leader))
@@ -195,6 +198,7 @@ impl Producer {
         if let Some(appended) = self.append_to_tail(partition, record, pending.timestamp, ctx) {
             return Some(AppendResult { partition, appended });
         }
+        // A `send()` that has blocked for memory keeps the partition that it chose before.
         let chooses_again = pending.chosen.is_none() && self.partitioner.class().hears_of_new_batches();
         let partition = if chooses_again {
             self.choose_again(partition, *pending, ctx)
@@ -248,12 +252,12 @@ impl Producer {
         ctx: &Ctx,
     ) -> Option<Appended> {
         if timestamp.is_some() {
-            // This variant takes headers, of which there are none, and a timestamp. The ordinal in its result is not
-            // needed.
-            let appended =
-                self.accumulator
-                    .append_to_tail_with(partition, (record, (None, timestamp)), ctx.now, ctx.dictionary);
-            return appended.map(|(appended, _)| appended);
+            let headers = None;
+            let record = (record, (headers, timestamp));
+            let appended = self
+                .accumulator
+                .append_to_tail_with(partition, record, ctx.now, ctx.dictionary);
+            return appended.map(|(appended, _ordinal)| appended);
         }
         self.accumulator
             .append_to_tail(partition, record, ctx.now, ctx.dictionary)
@@ -271,13 +275,13 @@ impl Producer {
         let memory = self.config.buffer_memory;
         let now = ctx.now();
         if timestamp.is_some() {
-            // Only `append_with` takes a timestamp. The record has no headers, and its ordinal in the result is not
-            // needed.
-            let record = (record, (None, timestamp));
+            // Only `append_with` takes a timestamp.
+            let headers = None;
+            let record = (record, (headers, timestamp));
             let appended = self
                 .accumulator
                 .append_with(partition, record, now, batch_size, memory, ctx.dictionary());
-            return appended.map(|(appended, _)| appended);
+            return appended.map(|(appended, _ordinal)| appended);
         }
         self.accumulator
             .append_new(partition, record, now, batch_size, memory, ctx.dictionary())
@@ -294,20 +298,27 @@ impl Producer {
     ) -> Option<AppendResult> {
         loop {
             let partition = self.partitioner.sticky(ctx.random, self.metadata.reachable())?;
-            // A switch that is due waits for a full batch. `switch_sticky(0, true, ..)` adds no bytes, and only makes
-            // that switch, now that the batch is full.
+            // A switch that is due waits for a full batch. After a switch, start over with the new partition.
             let tail_full = self.accumulator.is_tail_full(partition);
-            if tail_full && self.switch_sticky(0, true, ctx) {
+            if tail_full && self.switch_sticky_if_due(ctx) {
                 continue;
             }
             let to_tail = self.append_to_tail(partition, record, timestamp, ctx);
             let appended = match to_tail {
                 Some(appended) => appended,
-                None if !tail_full && self.switch_sticky(0, true, ctx) => continue,
+                // The record did not fit, so the batch has only now turned out to be full.
+                None if !tail_full && self.switch_sticky_if_due(ctx) => continue,
                 None => self.append_new(partition, record, timestamp, ctx)?,
             };
             return Some(AppendResult { partition, appended });
         }
+    }
+
+    /// Makes the switch of the sticky partition that has waited for a full batch, if any. Returns whether it did.
+    fn switch_sticky_if_due(&mut self, ctx: &mut Ctx) -> bool {
+        let bytes = 0;
+        let all_full = true;
+        self.switch_sticky(bytes, all_full, ctx)
     }
 
     /// Counts appended bytes, switches the sticky partition after enough of them, and returns whether it did. Kafka

@@ -221,21 +221,24 @@ impl Producer {
             return;
         }
 
-        let timer = self.blocked.timer;
+        // `blocked.timer` numbers the `max.block.ms` timers. Counting it up cancels the running one.
+        let timer_before = self.blocked.timer;
         let cause = ctx.cause();
-        // Whether the first record has no `max.block.ms` timer yet, as after it has only waited for the thread.
-        let mut has_new_head = std::mem::take(&mut self.source.has_queued);
+        // A record that has only waited for the application's thread (`has_queued`) has no timer yet.
+        let mut head_lacks_timer = std::mem::take(&mut self.source.has_queued);
         while let Some(mut pending) = self.blocked.records.pop_front() {
             ctx.set_cause(pending.cause);
             if self.blocks(&mut pending, caller, ctx) {
                 self.blocked.records.push_front(pending);
-                // A record that has blocked before keeps its `max.block.ms` timer. A new one gets its own.
-                if has_new_head && self.blocked.timer == timer {
+                // A record that has blocked before keeps its timer. Any other gets one, unless one was just started.
+                if head_lacks_timer && self.blocked.timer == timer_before {
                     self.start_block(ctx);
                 }
                 break;
             }
-            has_new_head = true;
+
+            // The record is sent. The next one must wait if the application first awaits this one's result.
+            head_lacks_timer = true;
             if self.is_blocked() && self.is_awaited_by(caller) {
                 // `max.block.ms` does not limit the wait for an answer, so its timer is cancelled.
                 self.blocked.timer += 1;
@@ -245,7 +248,8 @@ impl Producer {
         }
         ctx.set_cause(cause);
 
-        if has_new_head && !self.is_blocked() {
+        // The last waiting record has just been sent.
+        if head_lacks_timer && !self.is_blocked() {
             self.blocked.timer += 1; // Cancels the last `max.block.ms` timer.
             self.unblock(caller, ctx);
         }
@@ -267,7 +271,8 @@ impl Producer {
             Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::RequestTimedOut)), ctx),
             None => ctx.never_sent(pending.record.subject, pending.record.sequence),
         }
-        self.call_back_failed(1, ErrorCode::RequestTimedOut);
+        let failed_records = 1;
+        self.call_back_failed(failed_records, ErrorCode::RequestTimedOut);
         ctx.set_cause(self.blocked.event);
         ctx.record_as_cause(Fact::SendTimedOut);
         // The timeout is an `ApiException`, so the transaction must not commit without the record
@@ -284,8 +289,8 @@ impl Producer {
         }
     }
 
-    /// Makes the blocked `send()` calls at the head of the queue throw `error`, for as long as `refusal` returns a
-    /// trace event for their record.
+    /// Makes the blocked `send()` calls at the head of the queue throw `error`. `refusal` returns the trace event for a
+    /// record that fails, or `None` for one that keeps waiting, together with all behind it.
     pub(super) fn fail_blocked(
         &mut self,
         error: ErrorCode,
@@ -302,6 +307,7 @@ impl Producer {
             self.blocked.records.pop_front();
             failed += 1;
             ctx.record(fact);
+            // A record with a token is forwarded for the consumer in this process, which must be told.
             match pending.relay_token {
                 Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(error)), ctx),
                 None => ctx.never_sent(pending.record.subject, pending.record.sequence),

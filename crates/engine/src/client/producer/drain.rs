@@ -11,7 +11,10 @@ use tiny_sort::stable::sort_by_key;
 impl Producer {
     /// Drains the batches for one request to `broker`: at most one per partition, starting where the last drain
     /// stopped, up to `max.request.size` (`RecordAccumulator.drainBatchesForOneNode`). Batches that are still lingering
-    /// go along. Also returns the cause of the request: the drain event of the first batch that was ready.
+    /// go along.
+    ///
+    /// Returns each batch with its partition, and the request's cause in the trace: the drain event of the first batch
+    /// that was ready.
     pub(super) fn drain(&mut self, broker: BrokerId, ctx: &mut Ctx) -> (Vec<(u32, QueuedBatch)>, EventId) {
         let trigger = ctx.cause();
         let now = ctx.now();
@@ -40,8 +43,8 @@ impl Producer {
                 stopped_at = Some(rank);
                 break;
             }
-            // Kafka stops the drain at this partition, and starts the next drain here, too. So the partitions that
-            // follow wait as well.
+            // The batch must wait for the outcome of earlier ones. Kafka stops the drain at this partition, and starts
+            // the next drain here, too. So the partitions that follow wait as well.
             if self.config.is_idempotent() && !self.idempotence.may_drain(partition, head.ordinal) {
                 stopped_at = Some(rank);
                 break;
@@ -75,7 +78,8 @@ impl Producer {
             drained.push((partition, batch));
         }
 
-        // A complete drain ends at the broker's last partition, whether or not that had a batch.
+        // Remember where the next drain starts. A complete drain has gone once around, so it ends at the last partition
+        // in that order that the broker leads, whether or not that had a batch.
         let is_led = |rank: &usize| self.metadata.leader(self.metadata.order()[*rank]) == Some(broker);
         if let Some(rank) = stopped_at.or_else(|| (start..partitions).chain(0..start).rfind(is_led)) {
             *self.sender.drain_index(broker) = rank;

@@ -136,11 +136,12 @@ impl Idempotence {
         if self.identity.is_none() {
             return false;
         }
+        // A partition without an entry has never sent a batch.
         let Some(numbers) = self.partitions.get(partition as usize) else {
             return true;
         };
         match numbers.index_of(ordinal) {
-            // The batch has a sequence number already, so it is a retry.
+            // The batch is open: it has a sequence number but no outcome. So it is a retry, and must be the oldest.
             Some(index) => index == 0,
             None => {
                 let awaits_older_epoch = numbers.identity != self.identity && !numbers.open.is_empty();
@@ -150,7 +151,7 @@ impl Idempotence {
     }
 
     /// Returns the batch's sequence number, and assigns the next one if it has none. `None` while the producer has no
-    /// id.
+    /// id. A batch is identified by its `ordinal`: the number of records appended to the partition before it.
     pub(super) fn number(&mut self, partition: u32, ordinal: u32, records: u32) -> Option<BatchSequence> {
         debug_assert!(records > 0, "an empty batch has no sequence numbers");
         let identity = self.identity?;
@@ -158,7 +159,8 @@ impl Idempotence {
         let base = match numbers.index_of(ordinal) {
             Some(index) => numbers.open[index].base,
             None => {
-                // `TransactionManager.maybeUpdateProducerIdAndEpoch`
+                // A partition moves to a new id or epoch only once all its earlier batches have an outcome. Its numbers
+                // then restart at 0 (`TransactionManager.maybeUpdateProducerIdAndEpoch`).
                 if numbers.identity != Some(identity) && numbers.open.is_empty() {
                     numbers.start_at_beginning(Some(identity));
                 }
@@ -188,6 +190,7 @@ impl Idempotence {
     pub(super) fn acknowledged(&mut self, partition: u32, ordinal: u32, records: u32, sent_as: Option<BatchSequence>) {
         let Some(sent_as) = sent_as else { return };
         let numbers = self.numbers(partition);
+        // An expired batch is no longer tracked. Its numbers count only if they have not restarted in a new epoch.
         let last_of_expired = || {
             let is_same_epoch = numbers
                 .identity
@@ -267,6 +270,7 @@ impl Idempotence {
     /// one. Otherwise there is a real gap, which a new epoch closes.
     pub(super) fn may_retry(&mut self, partition: u32, ordinal: u32, error: ErrorCode) -> Option<bool> {
         let numbers = self.numbers(partition);
+        // A batch is open while it has a sequence number but no outcome. Only such a batch can be retried.
         let open = numbers.open.iter().find(|open| open.ordinal == ordinal).copied();
         let base = open.map(|open| open.base);
         let is_renumbered = open.is_some_and(|open| open.rewritten);
@@ -276,6 +280,7 @@ impl Idempotence {
             ErrorCode::OutOfOrderSequenceNumber => match numbers.unresolved {
                 // An expired batch was in doubt. If the one right after it is out of order, it was not written.
                 Some(next) => base == Some(next),
+                // The batch directly follows the last acknowledged one, so no earlier batch explains the error.
                 None => !is_renumbered && base == Some(numbers.expected()),
             },
             _ => return None,
@@ -304,6 +309,8 @@ impl Idempotence {
     /// (`bumpIdempotentEpochAndResetIdIfNeeded`). If the epochs are exhausted, drops the producer id, and the producer
     /// must request a new one.
     pub(super) fn maybe_bump_epoch(&mut self) -> Option<ProducerEpoch> {
+        // A partition is in doubt after a batch has expired that may have been written. That is resolved once all its
+        // other batches have an outcome.
         self.in_doubt.retain(|partition| {
             let numbers = &mut self.partitions[*partition as usize];
             if numbers.unresolved.is_some() && numbers.open.is_empty() {
@@ -318,6 +325,7 @@ impl Idempotence {
             numbers.unresolved.is_some()
         });
 
+        // Only the coordinator bumps the epoch of a transactional producer.
         if !std::mem::take(&mut self.bump_required) || self.is_transactional {
             return None;
         }

@@ -193,12 +193,17 @@ impl ProducerMetadata {
         for other in 0..self.others.len() {
             let (ref name, known_id) = self.others[other];
             match image.topic(name) {
-                Some((topic, _)) => self.others[other].1 = Some(self.update_topic(image, known_id, topic)),
+                Some((topic, _)) => {
+                    let newest_id = self.update_topic(image, known_id, topic);
+                    let (_, stored_id) = &mut self.others[other];
+                    *stored_id = Some(newest_id);
+                }
                 None => self.request_update(),
             }
         }
 
-        // The sender visits new partitions last, so the rank of each equals its index.
+        // `order` lists the partitions as the sender visits them, and `ranks` has the position of each in that list.
+        // New partitions come last, so both grow by the same numbers.
         self.order.extend(known_count..self.partitions());
         self.ranks.extend(known_count..self.partitions());
         self.find_available();
@@ -239,8 +244,8 @@ impl ProducerMetadata {
                 epoch: state.leader_epoch,
             };
 
-            // The main topic's partitions come first, in order. Partitions that were added after the additional topics
-            // became known come later.
+            // `ids` has the partitions of all topics, usually those of the main topic first and in order. So try the
+            // partition's own index before searching.
             let index = usize::from(id.index);
             let index = if self.ids.get(index) == Some(&id) {
                 Some(index)
@@ -250,6 +255,7 @@ impl ProducerMetadata {
 
             match index.map(|index| &mut self.partitions[index]) {
                 Some(known) => {
+                    // `equivalent_responses` counts the responses in a row that had nothing new.
                     if reported.epoch > known.epoch {
                         self.equivalent_responses = 0;
                     }

@@ -89,6 +89,7 @@ impl Producer {
     #[must_use]
     pub fn new(number: u8, config: Arc<ProducerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
         let id = &config.transactional_id;
+        let is_transactional = !id.is_empty();
         Self {
             closing: None,
             closed_us: 0,
@@ -98,8 +99,8 @@ impl Producer {
             partitioner: Partitioner::new(&config, config.partitioner_of(number)),
             accumulator: Accumulator::new(&config),
             sender: Sender::default(),
-            idempotence: Idempotence::new(!id.is_empty()),
-            transactions: (!id.is_empty()).then(|| Box::new(TransactionManager::new(id.clone()))),
+            idempotence: Idempotence::new(is_transactional),
+            transactions: is_transactional.then(|| Box::new(TransactionManager::new(id.clone()))),
             calling: None,
             call_alarm: Alarm::default(),
             source: TransactionalSource::default(),
@@ -119,8 +120,7 @@ impl Producer {
     /// Handles one input, and notifies `caller` of each `send()` that returns.
     pub(crate) fn on_for(&mut self, input: Input, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match input {
-            // A standalone transactional producer calls `initTransactions()` by itself. `call_on_application_thread` makes a call
-            // on the application's only thread, or queues it while that is blocked.
+            // A transactional producer that is its own process, and not a consumer's, begins with `initTransactions()`.
             Input::Start if self.transactions.is_some() && matches!(ctx.me(), NodeId::Producer(_)) => {
                 self.call_on_application_thread(ProducerCall::Init, ctx);
             }
@@ -164,7 +164,8 @@ impl Producer {
             ClientTimer::Reconnect => self.on_reconnect_timer(ctx),
             ClientTimer::ProducerId => self.on_producer_id_timer(ctx),
             ClientTimer::CallTimeout => self.on_call_timer(ctx),
-            // The consumer shares these timers. Here they retry a transactional request, and end a transaction.
+            // These two are named after their use in the consumer. Here the first retries a transactional request, and
+            // the second ends the current transaction.
             ClientTimer::GroupRetry => self.on_transaction_timer(ctx),
             ClientTimer::AutoCommit => self.on_commit_timer(ctx),
             _ => {}

@@ -66,7 +66,8 @@ pub struct FinalSteps {
 }
 
 impl Murmur2Steps {
-    /// Computes the steps from a key to its partition.
+    /// Computes a key's partition as Java's producer does, with murmur2, and keeps every intermediate value for
+    /// display.
     #[must_use]
     pub fn new(key: &[u8], partitions: u32) -> Self {
         // The same cast as in murmur2. Java has no keys of 2³¹ bytes or more.
@@ -80,6 +81,7 @@ impl Murmur2Steps {
             Some(tail_step(tail, &mut h))
         };
 
+        // murmur2's final mix. Kafka then clears the sign bit (`Utils.toPositive`).
         let shifted_13 = h ^ h >> 13;
         let times_m = shifted_13.wrapping_mul(M);
         let shifted_15 = times_m ^ times_m >> 15;

@@ -76,14 +76,15 @@ impl Producer {
                 ordinal: batch.ordinal,
             });
             ctx.acknowledged(id, batch.first_sent_us());
-            // The batches of a producer inside another process, such as a consumer application, count as relayed.
-            // With `acks=0`, no broker has acknowledged the batch.
+            // A producer inside another process, such as a consumer application, forwards records. The statistics are
+            // told of those, except with `acks=0`, where no broker has acknowledged the batch.
             if !matches!(ctx.me(), NodeId::Producer(_))
                 && self.config.acks != Acks::None
                 && let BatchState::Built(built) = &batch.state
             {
                 ctx.relayed(id, built);
             }
+            // Tell that application where each of its forwarded records was stored.
             self.relayed_are_stored(partition, batch, id, base_offset, ctx);
         }
         self.call_back_stored(batch);

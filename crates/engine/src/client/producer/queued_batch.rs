@@ -44,7 +44,8 @@ pub(super) enum BatchState {
 }
 
 impl QueuedBatch {
-    /// Opens an empty batch now.
+    /// Creates an open batch from `builder`. `ordinal` is the number of records appended to the partition before it,
+    /// and `held_bytes` its share of `buffer.memory`.
     pub(super) fn open(builder: BatchBuilder, ordinal: u32, held_bytes: u32, now: Micros) -> Self {
         Self {
             state: BatchState::Open(builder),
@@ -146,6 +147,7 @@ impl QueuedBatch {
         let sequence = self.sequence();
         let batch = self.build(producer, sequence);
 
+        // Add each record to the last part, or start a new part if it does not fit.
         let mut parts: Vec<QueuedBatch> = Vec::new();
         for (index, (ordinal, record)) in (self.ordinal..).zip(batch.records()).enumerate() {
             let timestamp = batch.has_own_timestamps().then(|| batch.timestamp_at(index));

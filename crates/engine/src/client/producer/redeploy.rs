@@ -62,15 +62,20 @@ impl Producer {
         let new = Self::new(ctx.me().number(), config, self.metadata.bootstrap().into());
         let mut old = replace(self, new);
 
-        // The ledger identifies a record by its ordinal in the accumulator, so the count must continue.
+        // Keep the old accumulator, with the new settings. It numbers the records, and the ledger (the audit of lost
+        // and duplicated records) needs those numbers to continue.
         old.accumulator.format = self.accumulator.format;
         old.accumulator.reserved_bytes = self.accumulator.reserved_bytes;
         self.accumulator = old.accumulator;
+
+        // Late responses to the old producer must match no request of the new one.
         self.requests.continue_from(&old.requests);
         self.last_sent = old.last_sent;
+        self.closed_us = old.closed_us;
+
+        // Records that wait for `send()` start over: their partition is chosen again, and `max.block.ms` begins anew.
         self.blocked = old.blocked;
         self.blocked.forget_chosen_partitions();
-        self.closed_us = old.closed_us;
         self.source.has_queued = self.is_blocked();
     }
 }

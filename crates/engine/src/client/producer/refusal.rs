@@ -97,6 +97,7 @@ impl Producer {
         // A metadata response proves that authentication works.
         self.refusals.has_authentication_failed = false;
         if !self.refusals.hidden.is_empty() {
+            // `send()` blocks until the next metadata response, so that must not be put off for long.
             self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
         }
 
@@ -125,10 +126,11 @@ impl Producer {
         ctx: &mut Ctx,
     ) {
         let error = ErrorCode::SaslAuthenticationFailed;
-        // `u32::MAX` failures give the longest backoff at once.
+        // Back off as after very many failures, but not for long: `send()` blocks until the next attempt.
         self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
         self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
 
+        // Some libraries only log the failure, and let the records wait.
         if !self.config.library.has(Quirk::WaitsForAuthentication) {
             self.refusals.has_authentication_failed = true;
             // If Java's producer has no producer id yet, it never requests one again.
@@ -138,7 +140,8 @@ impl Producer {
             self.fail_blocked(error, &refusal, caller, ctx);
             // A call in progress fails with a fatal error (`TransactionManager.authenticationFailed`).
             if self.calling.is_some() {
-                self.enter_error(Exception::Of(error), true, ctx);
+                let is_fatal = true;
+                self.enter_error(Exception::Of(error), is_fatal, ctx);
             }
         }
 

@@ -62,7 +62,8 @@ impl Producer {
         self.metadata.write_also(topics.collect());
     }
 
-    /// Calls `send()` for a relayed record.
+    /// Calls `send()` for a record that the consumer in this process forwards, such as to a retry topic. A record that
+    /// is too large fails at once.
     pub(super) fn send_on(&mut self, relayed: RelayedRecord, ctx: &mut Ctx) {
         let RelayedRecord {
             ticket,
@@ -106,6 +107,7 @@ impl Producer {
             ..
         } = waiting[index].clone();
 
+        // Find the partition's queue. `partition_index` counts through the partitions of all the producer's topics.
         let topic = self.relay.topic_index(to);
         let choice = self.relay_partition(partition, &record, ctx);
         let partition_index = match self.metadata.partition_index(topic, choice) {
@@ -131,6 +133,7 @@ impl Producer {
             return SendAttempt::NoMemory;
         };
 
+        // The record is in a batch now. Remember its place, so that the batch's outcome can be reported for the ticket.
         self.relay.waiting.remove(index);
         match self.add_to_transaction(partition_index, ctx) {
             Ok(()) => self.relay.batched.push((partition_index, ordinal, ticket)),
@@ -192,9 +195,11 @@ impl Producer {
     pub(super) fn relayed_have_failed(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
         let is_aborted = self.transactions.as_ref().is_some_and(|manager| manager.is_aborting());
         let id = self.metadata.partition_id(partition);
+        // `record_errors` has the records that the broker has named as invalid, by partition and index in the batch.
         let has_record_errors = self.relay.record_errors.iter().any(|(of, _)| Some(*of) == id);
         for (ordinal, ticket) in self.take_batched(partition, batch) {
-            let is_invalid = id.is_some_and(|id| self.relay.record_errors.contains(&(id, ordinal - batch.ordinal)));
+            let index_in_batch = ordinal - batch.ordinal;
+            let is_invalid = id.is_some_and(|id| self.relay.record_errors.contains(&(id, index_in_batch)));
             let exception = match error {
                 ErrorCode::TransactionAbortable if is_aborted => Exception::TransactionAborted,
                 // A valid record has failed only because another one in its batch is invalid.

@@ -48,6 +48,7 @@ impl Producer {
         }
     }
 
+    /// Applies a metadata response, and continues the `send()` calls and batches that have waited for it.
     pub(super) fn on_metadata(&mut self, image: &MetadataImage, caller: &mut dyn Caller, ctx: &mut Ctx) {
         // The number of responses in a row that had nothing new. The backoff grows with each one after the first.
         let equivalent_responses = self.metadata.update(image, &self.config.topic, ctx.now());
@@ -100,6 +101,7 @@ impl Producer {
         }
     }
 
+    /// Handles the InitProducerId response of an idempotent producer: takes the id, or asks again later.
     pub(super) fn on_producer_id(&mut self, answer: InitProducerIdResponse, ctx: &mut Ctx) {
         if answer.error == ErrorCode::None {
             let producer_id = answer.producer_id;
@@ -181,10 +183,11 @@ impl Producer {
     /// established connection (`Metadata.failedUpdate`), and at once otherwise.
     pub(super) fn on_lost(&mut self, lost: &[InFlightRequest], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
         for request in lost {
-            // A lost request has no response body, and its batches have no base offset.
+            // If this was the transaction's request, it ends without a response body.
             self.on_transaction_response(request.correlation, None, ctx);
             for (partition, batch) in self.sender.take_batches(request.correlation) {
-                self.complete(partition, batch, error, 0, ctx);
+                let no_base_offset = 0;
+                self.complete(partition, batch, error, no_base_offset, ctx);
             }
         }
 

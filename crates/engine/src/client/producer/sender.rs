@@ -208,10 +208,11 @@ impl Producer {
         let latencies = &self.sender.latencies;
         let metadata = &self.metadata;
         self.partitioner.note_queues(|lengths| {
-            // This fills in `lengths`, but only once every partition has had a batch. `None` keeps the old lengths.
+            // As in Kafka, lengths count only once every partition has had a batch. `None` keeps the old ones.
             if !self.accumulator.lengths_if_all_opened(lengths) {
                 return None;
             }
+            // The partitioner also needs the number of queues before any are left out.
             let queues_of_topic = lengths.len();
             // Records without a key avoid partitions that have no leader, or that wait for a slow one.
             if timeout_us > 0 || !metadata.has_all_leaders() {

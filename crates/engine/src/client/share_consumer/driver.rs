@@ -101,12 +101,13 @@ impl ShareConsumer {
         self.driver.as_deref_mut()
     }
 
-    /// Makes one call, and keeps its exception in `thrown`. A `poll()` takes two calls: `Poll` begins it, and `Return`
-    /// ends it.
+    /// Makes one API call for an application that is driven from outside, whose state is `driver`. Keeps the call's
+    /// exception in `thrown`. A `poll()` takes two calls: `Poll` begins it, and `Return` ends it.
     pub(super) fn execute(&mut self, call: ShareCall, ctx: &mut Ctx) {
         let mode = self.config.acknowledgement_mode;
         let Some(driver) = &mut self.driver else { return };
         driver.thrown = None;
+        // In implicit mode, polling or committing accepts the records of the previous poll.
         if mode == AcknowledgementMode::Implicit && matches!(call, ShareCall::Poll | ShareCall::Commit) {
             driver.accept_all();
         }
@@ -212,6 +213,7 @@ impl ShareConsumer {
                 Some(_) => part.map_or(ErrorCode::None, |part| part.acknowledge_error),
                 None => ErrorCode::NetworkException,
             };
+            // The next `poll()` returns a record again if its lock was renewed.
             if kind == AcknowledgeType::Renew && error == ErrorCode::None {
                 driver.renewed.push(record);
             }

@@ -19,6 +19,7 @@ impl ShareConsumer {
     /// each idle broker holds the consumer up for `fetch.max.wait.ms`.
     pub(super) fn send_fetches(&mut self, wants_more: bool, ctx: &mut Ctx) {
         let asks_all = self.config.acquire_mode == AcquireMode::BatchOptimized;
+        // `fetch_target` is that one broker. Once its request has ended, the next one has its turn.
         if let Some(broker) = self.fetch_target
             && self.requests.in_flight_to(broker, Api::ShareFetch) == 0
         {
@@ -123,7 +124,7 @@ impl ShareConsumer {
         self.requests.send(to, 0, body, ctx);
     }
 
-    /// Handles the results of the acknowledgements, and buffers the acquired records.
+    /// Handles a ShareFetch response: notes the results of the acknowledgements, and buffers the acquired records.
     pub(super) fn on_fetched(&mut self, from: BrokerId, fetched: &ShareFetchResponse, ctx: &mut Ctx) {
         self.note_answered(from, Some(fetched));
         let mut failed = false;
@@ -161,6 +162,7 @@ impl ShareConsumer {
                             sequence: record.sequence,
                             // Retry headers have the time at which the record was first sent.
                             sent_us: headers.map_or_else(|| entry.batch.sent_us(index), |headers| headers.sent_us),
+                            // `poll()` returns whole batches. One also ends where the acquired range does.
                             ends_batch: offset + 1 == entry.end_offset() || offset == range.last,
                         });
                     }

@@ -106,7 +106,7 @@ impl ShareConsumer {
             // The coordinator does not know the member or its epoch, so it joins again immediately
             // (`ShareMembershipManager.transitionToFenced`).
             ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch => {
-                member.epoch = 0;
+                member.epoch = 0; // A heartbeat with epoch 0 is a request to join.
                 member.assignment = Arc::from([]);
                 member.is_due = true;
             }

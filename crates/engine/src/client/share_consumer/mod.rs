@@ -143,7 +143,7 @@ impl ShareConsumer {
             return;
         };
         match response.body {
-            // Without a list of topics, any newer image resets the backoff of the refresh.
+            // `None` names no topics to watch, so any newer metadata resets the backoff of the refresh.
             ResponseBody::Metadata(image) => self.metadata.update(image, None),
             ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
             ResponseBody::ShareGroupHeartbeat(answer) => self.on_heartbeat(&answer, ctx),
@@ -152,7 +152,8 @@ impl ShareConsumer {
         }
     }
 
-    /// Makes `poll()` throw, if the error is a missing permission on the group or on the topic.
+    /// Records in the trace that `poll()` throws, if the error is a missing permission on the group or on a topic. The
+    /// first subscribed topic is named as the one without permission.
     fn throw_if_refused(&self, error: ErrorCode, ctx: &mut Ctx) {
         let config = &self.config.consumer;
         let user = self.requests.user();

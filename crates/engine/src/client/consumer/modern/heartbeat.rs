@@ -32,7 +32,8 @@ impl Consumer {
             return;
         };
 
-        // Only a full heartbeat repeats the fields that have not changed.
+        // Only a full heartbeat repeats the fields that have not changed. A joining member sends a full one, and owns
+        // nothing.
         let joins = modern.state == State::Joining;
         let is_full = modern.is_full || joins;
         let owned: Arc<[PartitionId]> = if joins {
@@ -57,6 +58,7 @@ impl Consumer {
         if let Some(modern) = &mut self.modern {
             modern.is_due = false;
             modern.last_reported_owned = Some(owned);
+            // Reporting the owned partitions acknowledges the assignment.
             if modern.state == State::Acknowledging {
                 modern.state = State::Stable;
             }
@@ -83,9 +85,9 @@ impl Consumer {
         }
     }
 
-    /// Handles the heartbeat timer. If the application no longer polls, the member leaves, so that others get its
-    /// partitions. Like a real consumer, it does not check this between heartbeats: see
-    /// `tests/measured/rebalances.json`.
+    /// Handles the heartbeat timer of the consumer protocol (KIP-848), unless its `number` has been replaced. If the
+    /// application no longer polls, the member leaves, so that others get its partitions. Like a real consumer, it does
+    /// not check this between heartbeats: see `tests/measured/rebalances.json`.
     pub(in crate::client::consumer) fn on_group_heartbeat_timer(&mut self, number: u32, ctx: &mut Ctx) {
         let poll_deadline = self.poll_deadline();
         let Some(modern) = &mut self.modern else { return };
@@ -102,7 +104,8 @@ impl Consumer {
         self.send_group_heartbeat(ctx);
     }
 
-    /// Leaves the group: permanently, or temporarily as a static member.
+    /// Leaves a group of the consumer protocol (KIP-848), with a heartbeat whose epoch says so. A static member leaves
+    /// only temporarily.
     fn leave_modern(&mut self, ctx: &mut Ctx) {
         let member_epoch = match self.membership.instance {
             Some(_) => STATIC_LEAVE_EPOCH,
@@ -128,7 +131,8 @@ impl Consumer {
         self.membership.heartbeat_timer += 1;
     }
 
-    /// Completes `close()`: commits, drops the partitions and leaves the group.
+    /// Completes `close()` for the consumer protocol (KIP-848): commits, drops the partitions and leaves the group. The
+    /// consumer ends once the coordinator has answered.
     pub(in crate::client::consumer) fn close_modern(&mut self, ctx: &mut Ctx) {
         if self.modern.as_ref().is_some_and(|modern| modern.state != State::Left) {
             // While the commit is pending, wait. This function is called again after each input.
@@ -138,6 +142,7 @@ impl Consumer {
             if let Some(modern) = &mut self.modern {
                 modern.state = State::Left;
             }
+            // A consumer that is no longer a member has lost its partitions, instead of revoking them.
             let are_lost = self.membership.generation.is_none();
             self.give_up_partitions(are_lost, ctx);
             self.leave_modern(ctx);
@@ -147,6 +152,8 @@ impl Consumer {
         }
     }
 
+    /// Handles the response to a heartbeat of the consumer protocol (KIP-848): takes the member epoch, the interval and
+    /// any new target assignment, which the next `poll()` reconciles.
     pub(in crate::client::consumer) fn on_group_heartbeat(
         &mut self,
         answer: ConsumerGroupHeartbeatResponse,
@@ -154,13 +161,14 @@ impl Consumer {
     ) {
         let Some(modern) = &mut self.modern else { return };
         if !modern.is_in_group() || answer.member_epoch < 0 {
-            return; // The member has left meanwhile.
+            return; // The member has left meanwhile. A negative epoch confirms a request to leave.
         }
         if answer.error != ErrorCode::None {
             return self.on_group_error(Api::ConsumerGroupHeartbeat, answer.error, ctx);
         }
 
         modern.interval_us = answer.heartbeat_interval_us;
+        // The coordinator knows all fields now, so later heartbeats send only the changes.
         modern.is_full = false;
         if let Some(target) = answer.assignment {
             let owned = self.fetcher.owned.iter().map(|owned| owned.id);
@@ -184,7 +192,7 @@ impl Consumer {
         }
     }
 
-    /// Handles an error of the coordinator (`onErrorResponse`).
+    /// Handles an error from the coordinator of a group with the consumer protocol (KIP-848, `onErrorResponse`).
     pub(in crate::client::consumer) fn on_modern_error(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
         match error {

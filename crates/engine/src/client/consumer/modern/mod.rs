@@ -105,15 +105,17 @@ impl Consumer {
     pub(super) fn poll_modern(&mut self, ctx: &mut Ctx) -> bool {
         match self.modern.as_ref().map(|modern| modern.state) {
             Some(State::Unsubscribed) => self.join_modern(ctx),
+            // The coordinator has fenced the member, or it has left because the application did not poll in time.
             Some(State::Fenced | State::Stale) => {
-                self.give_up_partitions(true, ctx);
+                let are_lost = true;
+                self.give_up_partitions(are_lost, ctx);
                 self.join_modern(ctx);
             }
             Some(State::Reconciling) => self.reconcile(ctx),
             _ => {}
         }
         self.send_group_heartbeat(ctx);
-        // Before partitions are revoked, the member waits for a commit.
+        // A member that is still reconciling waits for its commit before it revokes partitions, and reads nothing.
         let waits = matches!(&self.modern, Some(modern) if modern.state == State::Reconciling);
         self.membership.generation.is_some() && !waits
     }
@@ -141,6 +143,7 @@ fn member_id(random: &mut Random) -> MemberId {
     let mut bits = u128::from(random.bits()) << 64 | u128::from(random.bits());
     bits = bits & !(0xf << 76) | 4 << 76; // version 4
     bits = bits & !(3 << 62) | 2 << 62; // variant 2
+    // URL-safe base64 without padding: six bits for each letter, the highest first.
     let letter = |index: u32| {
         // 21 letters take 126 bits. The last one has the remaining two, padded with zeros.
         let six = if index < 21 {

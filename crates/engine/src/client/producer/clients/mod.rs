@@ -92,18 +92,20 @@ impl Client {
     /// them.
     #[must_use]
     pub fn to_agree_with_java(self) -> Option<Self> {
-        let is_own = |other: &Self| std::ptr::eq(other.library, self.library);
-        let is_librdkafkas = |other: &Self| {
+        let is_same_library = |other: &Self| std::ptr::eq(other.library, self.library);
+        // Libraries that wrap librdkafka accept each other's partitioner settings.
+        let shares_librdkafka = |other: &Self| {
             let both = self.library.has_librdkafka && other.library.has_librdkafka;
             // The default of another library is not a setting of this one.
             both && !other.is_default()
         };
-        let others = Self::known().filter(|other| is_own(other) || is_librdkafkas(other));
+        let others = Self::known().filter(|other| is_same_library(other) || shares_librdkafka(other));
         let agreeing = others.filter(|other| other.partitioner().by_key.hash() == Some(KeyHash::JAVA));
         agreeing.min_by_key(|other| {
             let current = self.partitioner().without_key;
             let keyless = other.partitioner().without_key;
-            (keyless != current, !keyless.spreads(), !is_own(other))
+            // `false` sorts first, so these are the drawbacks, the worst first.
+            (keyless != current, !keyless.spreads(), !is_same_library(other))
         })
     }
 }

@@ -93,7 +93,8 @@ impl ClientHash {
         }
     }
 
-    /// Hash function and sign treatment of the rule.
+    /// Returns how the client hashes a key: with which function, and how it treats the hash's sign bit before it takes
+    /// the remainder. `skipping_empty` treats an empty key like no key.
     #[must_use]
     pub fn key_hash(self) -> KeyHash {
         let crc32 = KeyHash::new(Algorithm::Crc32, Sign::Unsigned);

@@ -131,14 +131,15 @@ impl KeyHash {
         if self.algorithm != other.algorithm {
             return HashAgreement::Never;
         }
-        // Where the highest bit is set, each treatment gives the hash plus a constant, or a constant minus the hash. So
-        // two rules that agree about two neighbouring hashes agree about all.
+        // The rules differ only for hashes with the highest bit set. There, each `Sign` adds a constant to the hash, or
+        // subtracts the hash from a constant. Two such functions that give the same partition for two neighbouring
+        // hashes give the same for all, so two samples are enough.
         let agree_with = |partitions: u32| {
             [u32::MAX - 1, u32::MAX]
                 .into_iter()
                 .all(|hash| self.sign.of(hash) % partitions == other.sign.of(hash) % partitions)
         };
-        // 3 stands for any partition count, and 4 for the powers of two.
+        // 3 divides no power of two, so only identical rules agree for it. 4 stands for the larger powers of two.
         if agree_with(3) {
             HashAgreement::Always
         } else if agree_with(4) {

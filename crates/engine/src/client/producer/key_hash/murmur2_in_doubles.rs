@@ -9,7 +9,8 @@ use crate::base::murmur2::{M, R, SEED};
 /// Number of significant bits in a double.
 const SIGNIFICANT_BITS: u32 = 53;
 
-/// The hash of `data` in kafkajs 1.16 (`src/producer/partitioners/default/murmur2.js`).
+/// The hash of `data` in kafkajs 1.16 (`src/producer/partitioners/default/murmur2.js`). This is murmur2, except that
+/// `times_m` rounds each product as JavaScript's doubles do.
 #[must_use]
 pub(super) fn murmur2_in_doubles(data: &[u8]) -> i32 {
     let mut h = (SEED ^ data.len() as u32).cast_signed();
@@ -20,10 +21,11 @@ pub(super) fn murmur2_in_doubles(data: &[u8]) -> i32 {
         let k = times_m(k ^ shifted(k, R));
         h = times_m(h) ^ k;
     }
-    let tail = data.as_chunks::<4>().1;
+    let (_, tail) = data.as_chunks::<4>();
     if !tail.is_empty() {
         h = times_m(h ^ word(tail));
     }
+    // murmur2's final mix.
     h = times_m(h ^ shifted(h, 13));
     h ^ shifted(h, 15)
 }

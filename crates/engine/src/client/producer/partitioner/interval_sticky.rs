@@ -29,12 +29,13 @@ impl IntervalSticky {
             return None;
         }
         let can_keep = |partition: u32| topic.is_available(partition) && is_connected(partition);
-        let kept = self
+        let unexpired = self
             .current
             .filter(|(partition, since)| can_keep(*partition) && now - since <= LINGER_US);
-        let (partition, since) = kept.unwrap_or_else(|| (draw(topic, random), now));
+        let (partition, since) = unexpired.unwrap_or_else(|| (draw(topic, random), now));
         self.current = Some((partition, since));
-        // `self.kept` is the last partition whose leader was connected. Only a move to such a partition is reported.
+        // Report a move only to a partition that can be kept, so not while records are scattered for lack of a
+        // connection. `self.kept` is the last partition that was reported.
         let moved = self.kept != Some(partition) && is_connected(partition);
         if moved {
             self.kept = Some(partition);

@@ -77,6 +77,7 @@ pub(super) struct Partitioner {
 }
 
 impl Partitioner {
+    /// Creates a partitioner with the state of every rule for records without a key. `class` picks the rule in use.
     pub(super) fn new(config: &ProducerConfig, class: PartitionerClass) -> Self {
         Self {
             ignore_keys: config.partitioner_ignore_keys && class.is_built_in(),
@@ -86,7 +87,7 @@ impl Partitioner {
             load: LoadStats::default(),
             queues: Vec::new(),
             queues_of_topic: 0,
-            // There are no queue lengths yet that `load` would have to be rebuilt from.
+            // Whether `load` is up to date with `queues`. Both are empty.
             is_weighed: true,
             cache: StickyPartitionCache::default(),
             round_robin: None,
@@ -133,6 +134,7 @@ impl Partitioner {
                 let load = &self.load;
                 let draw = || next_partition(random.int(), load, topic.available, topic.partitions);
                 let key_len = record.key.map(|key| dictionary.key_bytes(key));
+                // franz-go counts a record as if it were the first of a batch, without its length prefix.
                 let bytes = first_body_bytes(key_len, record.value_bytes);
                 sticky_choice(self.bytes.partition(bytes, topic, draw))
             }

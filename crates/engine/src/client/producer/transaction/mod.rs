@@ -129,6 +129,7 @@ impl TransactionManager {
             ProducerCall::Begin => self.transition(State::Ready, State::InTransaction)?,
             ProducerCall::Commit => self.transition(State::InTransaction, State::Committing)?,
             ProducerCall::SendOffsets(offsets) => {
+                // This changes no state. It only checks that a transaction is open.
                 self.transition(State::InTransaction, State::InTransaction)?;
                 // With `transaction.version` 2 (`bumps_epoch`), the broker adds the offsets to the transaction, so the
                 // coordinator may know of it without an AddOffsetsToTxn.
@@ -139,11 +140,13 @@ impl TransactionManager {
                 });
             }
             ProducerCall::Abort => {
+                // An abort is the way out of an abortable error, so clear that first.
                 if self.state == State::AbortableError {
                     self.state = State::InTransaction;
                     self.error = None;
                 }
                 self.transition(State::InTransaction, State::Aborting)?;
+                // Partitions and offsets that still wait to be added to the transaction are no longer needed.
                 self.unadded = Vec::new();
                 self.offsets = None;
             }
@@ -174,6 +177,7 @@ impl Producer {
     /// Starts a call of the producer API, such as a commit or a flush. The application gets the result when the call
     /// completes.
     pub(super) fn call(&mut self, call: ProducerCall, ctx: &mut Ctx) {
+        // `close()` aborts an open transaction, and otherwise only flushes.
         let call = match (call, self.transaction()) {
             (ProducerCall::Close, Some((_, State::InTransaction | State::AbortableError))) => ProducerCall::Abort,
             (ProducerCall::Close, _) => ProducerCall::Flush,
@@ -194,7 +198,7 @@ impl Producer {
 
         let has_timeout = !matches!(call, ProducerCall::Flush | ProducerCall::Reopen);
         let until_us = if has_timeout {
-            // An application tries again after a timeout, so even a call that does not block must take some time.
+            // At least 1 ms: an application tries again after a timeout, and would spin with `max.block.ms=0`.
             ctx.now() + self.config.max_block_us.max(1_000)
         } else {
             Micros::MAX
@@ -240,6 +244,7 @@ impl Producer {
         }
     }
 
+    /// Makes the pending call throw a `TimeoutException` once its `max.block.ms` is over.
     pub(super) fn on_call_timer(&mut self, ctx: &mut Ctx) {
         if !self.call_alarm.rang(ctx.now()) {
             return;
@@ -254,6 +259,7 @@ impl Producer {
                 let call = calling.call.clone();
                 self.tell_application(call, Err(Exception::Of(ErrorCode::RequestTimedOut).into()), ctx);
             }
+            // The call has no time limit, or has timed out already.
             Some(Micros::MAX) | None => {}
             Some(until_us) => self.call_alarm.arm(until_us, ClientTimer::CallTimeout, ctx),
         }
@@ -273,6 +279,8 @@ impl Producer {
         }
     }
 
+    /// Hands the result of a call to the application. The trace records it too, except for a successful `flush()` or
+    /// `beginTransaction()`.
     fn tell_application(&mut self, call: ProducerCall, result: Result<(), ThrownException>, ctx: &mut Ctx) {
         match result {
             Err(thrown) => {
@@ -327,6 +335,7 @@ impl Producer {
         let Some(old) = self.transactions.as_deref_mut() else {
             return;
         };
+        // A producer that is initializing is new already.
         if !is_asked || old.state == State::Initializing {
             return;
         }
@@ -385,7 +394,8 @@ impl Producer {
         let Some(transactions) = &mut self.transactions else {
             return;
         };
-        // With `transaction.version` 2, the abort bumps the epoch anyway.
+        // A failed batch leaves a gap in the sequence numbers, which only a new epoch closes (KIP-360). With
+        // `transaction.version` 2 (`bumps_epoch`), the abort bumps the epoch anyway.
         transactions.needs_new_epoch = !transactions.bumps_epoch;
         let is_fatal = matches!(
             error,
@@ -417,6 +427,7 @@ impl Producer {
             _ => return,
         };
         transactions.error = Some(error);
+        // The offsets of `sendOffsetsToTransaction()` will not be committed.
         transactions.offsets = None;
 
         if let Some(calling) = &self.calling

@@ -44,8 +44,8 @@ impl Producer {
     /// Sends the next request that the transaction needs.
     #[inline(never)]
     pub(in crate::client::producer) fn run_transaction(&mut self, ctx: &mut Ctx) {
-        // If the application has asked for a new producer, `reopen` replaces this one once it is idle. Until then it
-        // dooms the queued batches, so the second call may find the producer idle.
+        // `reopen` does nothing unless the application has asked for a new producer. If this one is still busy, the
+        // first call only puts it into a fatal state. That drops its queued batches, so the second may replace it.
         self.reopen();
         self.drop_doomed_batches(ctx);
         self.reopen();
@@ -146,9 +146,11 @@ impl Producer {
             return;
         };
 
+        // The group whose coordinator is needed, or `None` if it is the transaction coordinator.
         let group = match &body {
             RequestBody::TxnOffsetCommit(request) => Some(&request.commit.group),
-            // Looking for the group's coordinator creates `__consumer_offsets`.
+            // This request goes to the transaction coordinator. But first the group's coordinator is looked up, because
+            // that creates `__consumer_offsets`.
             RequestBody::AddOffsetsToTxn(request)
                 if transactions.coordinators[GROUP_COORDINATOR].broker().is_none() =>
             {
@@ -162,7 +164,8 @@ impl Producer {
         } else {
             TRANSACTION_COORDINATOR
         };
-        // The response confirms only the partitions that wait to be added now. `send()` may list more meanwhile.
+        // `adds` is the number of partitions that wait to be added to the transaction now. The response confirms only
+        // those, as `send()` may list more meanwhile.
         let adds = transactions.unadded.len();
         let coordinator = &transactions.coordinators[index];
         if coordinator.not_before() > ctx.now() {
@@ -223,9 +226,9 @@ impl Producer {
             if matches!(error, ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable) {
                 coordinator.forget();
             }
-            // A request that was lost may have added partitions.
+            // A request that was lost may have added partitions, so the coordinator may know of the transaction.
             transactions.is_started |= body.is_none() && asked.adds > 0;
-            // The producer waits `retry.backoff.ms` each time; the backoff does not grow.
+            // The backoff does not grow here. `succeeded` resets it, so each wait is `retry.backoff.ms`.
             coordinator.succeeded();
             coordinator.back_off(&self.requests, ctx);
             return;
@@ -276,7 +279,10 @@ impl Producer {
                 Some(partition) => {
                     Permission::on_topic(user, Write, self.metadata.partition_id(*partition)?.topic, names)
                 }
-                None => Permission::on_topic(user, Read, commit?.offsets.first()?.0.topic, names),
+                None => {
+                    let (partition, _) = commit?.offsets.first()?;
+                    Permission::on_topic(user, Read, partition.topic, names)
+                }
             },
             _ => return None,
         })
@@ -290,6 +296,8 @@ impl Producer {
         };
 
         match body {
+            // Both have the producer id and epoch for the next transaction. `bumps_epoch` means `transaction.version`
+            // 2.
             ResponseBody::InitTransactions(next) | ResponseBody::EndTxn(next) => {
                 if transactions.state == State::FatalError {
                     return;

@@ -78,6 +78,7 @@ impl Producer {
         ctx: &mut Ctx,
     ) {
         self.source.is_calling = false;
+        // With an interval, the application begins and ends its transactions by itself. Otherwise the user does.
         let is_automatic = self.config.transaction_interval_us > 0;
         let is_ready = self.transaction().is_some_and(|(_, state)| state == State::Ready);
         let has_next_id = self
