@@ -59,8 +59,8 @@ impl ShareApp {
         if self.consumer.is_closed() {
             return;
         }
-        // The current record's processing time is over. Any other input goes to the consumer, which returns whether the
-        // input concerns it.
+        // The timer with the current `round` ends the processing of a record. Any other input goes to the consumer,
+        // which returns whether the input concerns it.
         if matches!(input, Input::Timer(Timer::App(AppTimer::Processed(round))) if round == self.round) {
             self.finish_record(ctx);
         } else if !self.consumer.on(input, ctx) {
@@ -79,6 +79,7 @@ impl ShareApp {
                     self.begin_record(ctx);
                 }
             }
+            // This requests metadata while an assigned partition has no known leader.
             self.consumer.look_for_leaders(ctx);
         }
     }
@@ -100,7 +101,7 @@ impl ShareApp {
             return;
         };
         // The downstream service takes a `Record`, of which only the subject and the sequence are filled in.
-        let about = Record {
+        let identity = Record {
             key: None,
             subject: record.subject,
             sequence: record.sequence,
@@ -108,8 +109,8 @@ impl ShareApp {
             value_bytes: 0,
             timestamp_delta_us: 0,
         };
-        let first_at = (record.partition, record.offset);
-        match ctx.attempt(&about, first_at) {
+        let position = (record.partition, record.offset);
+        match ctx.attempt(&identity, position) {
             AttemptOutcome::Done => {
                 ctx.record_as_cause(Fact::ShareProcessed {
                     group: self.group_number,
@@ -126,12 +127,12 @@ impl ShareApp {
                 self.consumer.settle(record, AcknowledgeType::Accept);
             }
             AttemptOutcome::Failed(why) => {
-                // In implicit mode no broker learns of the failure, so none can report it.
+                // With implicit acknowledgement no broker learns of the failure, so the loss is counted here.
                 if self.consumer.acknowledgement_mode() == AcknowledgementMode::Implicit
                     && let Some(counters) = ctx.share_counters(record.partition)
                 {
                     let is_for_dlq = false;
-                    counters.add_given_up(self.consumer.group(), about.id(), is_for_dlq);
+                    counters.add_given_up(self.consumer.group(), identity.id(), is_for_dlq);
                 }
                 self.fail(record, why, ctx);
             }

@@ -145,11 +145,13 @@ impl HandledRecords {
         all.without(done).map(|gap| gap.start.into()..gap.end.into()).collect()
     }
 
-    /// The offsets at which the group has handled records that this log does not have, for example after an unclean
-    /// election. Other records can be there now.
+    /// Returns the offset ranges at which the group has handled records that `log` does not have, for example after an
+    /// unclean election. Other records can be there now.
     pub(crate) fn reused(&self, partition: PartitionId, log: &Log) -> impl Iterator<Item = Range<Offset>> {
         let handled = self.partitions.get(&partition);
         let epochs = handled.into_iter().flat_map(|handled| handled.epochs.iter());
+        // `span` covers the offsets that the group has handled in a leader epoch. Those beyond the end of that epoch in
+        // the log were truncated.
         let lost = epochs.filter_map(|(epoch, span)| {
             let in_log = log.end_offset_for(*epoch)?;
             // If the log lacks the whole epoch, `end_offset_for` returns the end of an earlier epoch, which can be

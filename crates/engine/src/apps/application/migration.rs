@@ -112,7 +112,8 @@ pub struct Migration {
 impl Migration {
     const RECENT: usize = 64;
 
-    /// Creates a migration that begins in the phase `step`.
+    /// Creates a migration from a queue to Kafka that begins in the phase `step`. With `by_send_time`, a phase applies
+    /// only to the messages that are sent after it begins, instead of to all.
     pub fn new(step: MigrationStep, by_send_time: bool) -> Self {
         Self {
             steps: vec![TakenStep {
@@ -169,6 +170,7 @@ impl Migration {
             sent_us,
             id: (subject, sequence),
         };
+        // Keep a bounded list of the latest distinct messages, and only count the earlier ones.
         if !self.is_processed(message) {
             self.recent.push_back(message);
             if self.recent.len() > Self::RECENT {
@@ -177,19 +179,21 @@ impl Migration {
             }
         }
 
-        // Each `Sink` is a set of messages. With `dedup` off (`false`), it also counts those that it gets again.
-        self.processed[side as usize].apply(subject, sequence, false);
+        // Each `Sink` is a set of messages. Without `dedup`, it also counts those that it gets again.
+        let dedup = false;
+        self.processed[side as usize].apply(subject, sequence, dedup);
         let step_at_send = self.step_at(sent_us);
         // The two sides can be compared only on messages that both have received.
         if step_at_send.writes_to(MigrationSide::Queue) && step_at_send.writes_to(MigrationSide::Kafka) {
-            self.compared[side as usize].apply(subject, sequence, false);
+            self.compared[side as usize].apply(subject, sequence, dedup);
         }
 
         if side == self.owner(sent_us) {
-            self.applied[side as usize].apply(subject, sequence, false);
-            self.effects.apply(subject, sequence, false);
+            self.applied[side as usize].apply(subject, sequence, dedup);
+            self.effects.apply(subject, sequence, dedup);
         } else if self.is_lost(message) {
-            self.missed.apply(subject, sequence, false);
+            // Every side that received the message has now processed it, and none has applied its effect.
+            self.missed.apply(subject, sequence, dedup);
         }
     }
 

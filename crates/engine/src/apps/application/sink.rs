@@ -27,16 +27,18 @@ pub struct SinkMetrics {
 }
 
 impl Sink {
-    /// Applies the effect of a record. With `dedup`, a repeat is ignored. Hot path: a subject's records usually arrive
-    /// in order, so the counter `up_to` is enough. `above` has the sequence numbers that were applied after a gap.
+    /// Counts the effect of a record as new or as a repeat. With `dedup`, a repeat counts as ignored.
     #[inline]
     pub(crate) fn apply(&mut self, subject: KeyId, sequence: u32, dedup: bool) {
         let index = subject.index();
         if index >= self.up_to.len() {
             self.up_to.resize(index + 1, 0);
         }
+        // All of the subject's sequence numbers through `up_to` are applied, and `above` has those applied after a gap.
+        // Records usually arrive in order, so the fast path only advances the counter. `add` handles gaps and repeats.
         let up_to = &mut self.up_to[index];
-        let is_new = if sequence.wrapping_sub(*up_to) == 1 && self.above.is_empty() {
+        let is_next = sequence.wrapping_sub(*up_to) == 1;
+        let is_new = if is_next && self.above.is_empty() {
             *up_to = sequence;
             true
         } else {

@@ -51,6 +51,7 @@ impl SinkLock {
         let holder = self.queue.front().map(|call| call.ticket);
         self.queue.retain(|call| call.consumer != consumer);
 
+        // Each remaining call now gets the lock as soon as the one before it releases it.
         let mut moved = Vec::new();
         let mut free_us = now;
         for call in &mut self.queue {

@@ -40,6 +40,8 @@ impl ConsumerApp {
         handle: fn(&mut Self, &CurrentRecord, u32, FailureWhy, &mut AppCtx),
         ctx: &mut AppCtx,
     ) {
+        // The batch begins with `first`, whose failure is already traced. Collect the rest now, because `handle`
+        // removes records from the batch.
         let others: Vec<CurrentRecord> = self.batch().skip(1).collect();
         handle(self, first, attempt, why, ctx);
         for current in &others {

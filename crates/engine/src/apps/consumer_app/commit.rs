@@ -96,13 +96,14 @@ impl ConsumerApp {
                 self.put_back();
                 self.consumer.enter_poll();
             }
-            // More records may be processed before the next attempt, so that attempt has to flush the cache again.
+            // Kafka Streams schedules a whole new commit. It may process more records until then, so it has to flush
+            // its caches again.
             CommitResult::Rebalancing | CommitResult::TimedOut if self.is_kafka_streams() => {
                 self.retry_commit(ctx.now());
                 self.resume(ctx);
             }
-            // Only with the cooperative protocol does an application work during a rebalance. A redrive, which reads
-            // the dead-letter topic, repeats its commit by itself.
+            // With the cooperative protocol, the application works on during a rebalance and commits after it. A
+            // redrive, which reads the dead-letter topic, is left out because it repeats its commit by itself.
             CommitResult::Rebalancing if self.config.role != ConsumerRole::DeadLetter => {
                 self.consumer.defer_commit();
                 self.resume(ctx);

@@ -14,7 +14,8 @@ use std::sync::Arc;
 const REGISTRY_TIMEOUT_US: Micros = 1_000_000;
 
 impl ConsumerApp {
-    /// Reads a record's value. `None` while the application waits for the schema.
+    /// Checks that the application can read a record's value with the writer's schema. A value without a schema id is
+    /// always readable. If the schema is not cached, requests it from the registry and returns `None`.
     pub(super) fn deserialize(&mut self, topic: TopicId, record: &Record, ctx: &mut AppCtx) -> Option<AttemptOutcome> {
         if !self.config.has_registry || record.is_tombstone() {
             return Some(AttemptOutcome::Done);
@@ -26,7 +27,8 @@ impl ConsumerApp {
             return Some(AttemptOutcome::Done);
         };
 
-        // A schema that was looked up for another topic has to be looked up again.
+        // The topic is part of the registry subject, so a schema that was looked up for another topic has to be looked
+        // up again.
         let cached = if self.state.schema_topics.contains(&(topic, id)) {
             self.state.schemas.iter().find(|(known, _)| *known == id)
         } else {

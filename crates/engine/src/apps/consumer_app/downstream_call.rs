@@ -53,8 +53,8 @@ impl ConsumerApp {
         self.config.application.call_us + ctx.downstream.config.delay_us + records_us
     }
 
-    /// Continues a call with that many `records`, and returns whether it is over. If not, it must be continued at its
-    /// `until_us`, or when the application no longer hangs.
+    /// Continues a call to the downstream service with that many `records`, and returns whether it is over. If not, it
+    /// must be continued at its `until_us`, or when the application no longer hangs.
     pub(super) fn advance(&mut self, call: &mut DownstreamCall, records: usize, ctx: &mut AppCtx) -> bool {
         let now = ctx.now();
         // After its processing time, a call gets a ticket in the queue for the sink's lock, if there is one.
@@ -67,11 +67,12 @@ impl ConsumerApp {
                 let consumer = ctx.me().number();
                 call.ticket = Some(ctx.downstream.lock.enqueue(consumer, lock_us, now));
             }
-            // This only updates the average time per record.
+            // The service's delay and the time until the lock is released both go into the average time per record.
             let wait_us = delay_us + call.release_us(ctx) - now;
             self.state.pace.note_sink_wait(wait_us, records);
         }
-        // The call moves up if a consumer in front of it dies.
+        // The release time is read again each time, because it moves up if a consumer ahead in the queue dies. Without
+        // a lock, it is now.
         call.until_us = call.release_us(ctx);
         call.until_us <= now && !self.is_stalled()
     }

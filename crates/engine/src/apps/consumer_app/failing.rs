@@ -22,7 +22,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Handles a failed attempt. Returns whether the application continues immediately.
+    /// Handles a failed attempt at the current record, as `failure.policy` says. Returns whether the application
+    /// continues immediately, instead of sleeping before a retry.
     pub(super) fn fail(&mut self, current: CurrentRecord, why: FailureWhy, ctx: &mut AppCtx) -> bool {
         let attempt = self.attempts_at(&current, why) + 1;
         current.record_failure(attempt, why, ctx);
@@ -30,16 +31,17 @@ impl ConsumerApp {
             FailurePolicy::Skip => self.skip_failed(&current, attempt, why, ctx),
             FailurePolicy::Stop if self.is_kafka_streams() => self.shut_down_at(&current, ctx),
             // Without an `ErrorHandlingDeserializer`, `poll()` throws. Spring's handler gets no record that it could
-            // skip (`SeekUtils.seekOrRecover`).
+            // skip (`SeekUtils.seekOrRecover`), so the record blocks its partition.
             FailurePolicy::SpringDefault if why == FailureWhy::Unreadable => self.stop(&current, attempt, why, ctx),
             FailurePolicy::SeekBack | FailurePolicy::SpringDefault => self.back_off(&current, attempt, why, ctx),
-            // The record gets no further attempt, so it stops blocking its partition, and its batch is given up with
-            // it.
+            // Under the remaining policies, an error that is not retriable gives the record up at once, with its batch.
+            // The record no longer blocks its partition, and its in-place attempts are forgotten.
             _ if self.config.application.is_fatal(why) => {
                 self.state.stopped.passed(current.partition);
                 self.handle_failed_batch(&current, attempt, why, Self::give_up_on, ctx);
                 self.state.failed = None;
             }
+            // The partition stops at the record, which is retried without a limit.
             FailurePolicy::Stop => self.stop(&current, attempt, why, ctx),
             FailurePolicy::InPlace => return self.try_again_in_place(&current, attempt, why, ctx),
             FailurePolicy::RetryTopics => self.handle_failed_batch(&current, attempt, why, Self::retry_later, ctx),
@@ -85,9 +87,9 @@ impl ConsumerApp {
         self.pause_and_retry(current, attempt, why, delay_us, ctx);
     }
 
-    /// Puts the current record back if a record of another partition cannot be deserialized. Without an
-    /// `ErrorHandlingDeserializer`, each `poll()` then throws, and returns no record of any partition (seen on Kafka
-    /// 4.4.0). Returns whether it did.
+    /// Pauses the current record's partition if a record of another partition cannot be deserialized, and returns
+    /// whether it did. With Spring's defaults, each `poll()` then throws, and returns no record of any partition (seen
+    /// on Kafka 4.4.0).
     pub(super) fn maybe_wait_behind_unreadable(&mut self, ctx: &mut AppCtx) -> bool {
         if self.config.application.policy != FailurePolicy::SpringDefault {
             return false;
@@ -95,7 +97,8 @@ impl ConsumerApp {
         let Some(current) = self.current_record() else {
             return false;
         };
-        // The record may have gone to another consumer, or the group may have moved past it.
+        // An unreadable record counts only while it is this consumer's next one. It may have gone to another consumer,
+        // or the group may have moved past it.
         let is_next = |(partition, offset): &(PartitionId, Offset)| {
             let mut owned = self.consumer.owned();
             owned.any(|owned| owned.partition == *partition && owned.processed == *offset)
@@ -182,6 +185,7 @@ impl ConsumerApp {
 
     /// Skips the current record, and moves on to the next.
     fn skip(&mut self, current: &CurrentRecord, ctx: &mut AppCtx) {
+        // This does nothing unless the application is Kafka Streams with a dead-letter topic.
         self.send_stream_dead_letter(current, ctx);
         ctx.record(Fact::RecordSkipped {
             partition: current.partition,
@@ -189,8 +193,7 @@ impl ConsumerApp {
             subject: current.record.subject,
             sequence: current.record.sequence,
         });
-        // The statistics note how long the record has waited. It no longer holds its key in retry, and counts as
-        // handled.
+        // Report how long the record has waited, let later records of its key go ahead, and count it as handled.
         ctx.given_up(current.partition, current.first_sent_us());
         ctx.downstream.keys.leave(current.record.id());
         ctx.downstream.handled.skip(
@@ -253,23 +256,26 @@ impl ConsumerApp {
             return true;
         }
 
-        let (original, _) = current.original_position();
-        let Some(queue) = self.key_queue(&current.record, original) else {
+        let (original_partition, _) = current.original_position();
+        // With ordered retries, `keys` has a queue of each key's records in each retry topic (tier).
+        let Some(queue) = self.key_queue(&current.record, original_partition) else {
             return false;
         };
-        // Records that are still queued ahead of this one will never be read, and must not hold the key in retry.
+        // Drop the entries ahead of this record. They will never be read, for example because retention has deleted
+        // them, and would hold up the key forever.
         ctx.downstream.keys.reach(queue, current.record.id());
         let Some(tier) = ctx.downstream.keys.follows_to(queue, current.record.id()) else {
             return false;
         };
+        // The record has not failed here, so it keeps its count of attempts, and is due at once.
         let attempts = current.headers.map_or(0, |headers| headers.attempt);
-        let now = ctx.now();
+        let due_us = ctx.now();
         self.forward(
             &current,
             Destination::Tier(tier),
             attempts,
             FailureWhy::Follows,
-            now,
+            due_us,
             ctx,
         );
         true

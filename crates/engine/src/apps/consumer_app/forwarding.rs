@@ -75,18 +75,20 @@ impl ConsumerApp {
         ctx: &mut AppCtx,
     ) {
         let (original_partition, original_offset) = current.original_position();
-        let before = current.headers;
+        let old_headers = current.headers;
         let headers = RetryHeaders {
             attempt,
             original_partition,
             original_offset,
             sent_us: current.first_sent_us(),
             error: why,
-            first_failed_us: before
+            // Headers without an attempt belong to a record that was redriven, or only followed another of its key.
+            first_failed_us: old_headers
                 .filter(|headers| headers.attempt > 0)
                 .map_or(ctx.now(), |headers| headers.first_failed_us),
             due_us,
-            redrives: before.map_or(0, |headers| headers.redrives),
+            redrives: old_headers.map_or(0, |headers| headers.redrives),
+            // The size of the headers is computed when they are sent.
             bytes: 0,
         };
 
@@ -120,7 +122,8 @@ impl ConsumerApp {
         u64::from(bytes) > self.config.lowest_retry_record_limit
     }
 
-    /// Sends the record to `to` with the producer in this process, and tracks it until it is acknowledged.
+    /// Sends the record to `to` with the relay, the producer in this process, and tracks it until it is acknowledged.
+    /// It goes to the partition with the same index as its original one.
     pub(super) fn hand_to_relay(
         &mut self,
         current: &CurrentRecord,
@@ -140,6 +143,7 @@ impl ConsumerApp {
         }
 
         let sending = &mut self.state.sending;
+        // An injected bug also makes commits skip the wait for the acknowledgement.
         sending.is_not_awaited = commits_before_ack || ctx.has_bug(Bug::CommittedBeforeStored);
         let relayed = RelayedRecord {
             ticket,
@@ -159,6 +163,7 @@ impl ConsumerApp {
             relayed: relayed.clone(),
         });
 
+        // In the trace, this event is the cause of the send only, so the earlier cause is restored afterwards.
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::RecordSentOn {
             partition: current.partition,
@@ -240,7 +245,9 @@ impl ConsumerApp {
             why: done.headers.error,
         });
         match done.relayed.to {
+            // A write to the main topic is the redrive of a dead letter.
             Destination::Main => self.state.redrive.acknowledge(done.from, done.offset),
+            // The statistics note how long the record has waited until it was given up.
             Destination::DeadLetters => ctx.given_up(done.from, done.headers.sent_us),
             Destination::Tier(_) | Destination::Output(_) => {}
         }
@@ -254,8 +261,9 @@ impl ConsumerApp {
             .send_on(done.from, (done.leader_epoch, done.offset), &done.relayed.record);
     }
 
-    /// Resends a forwarded record if that may help. Otherwise the record blocks its partition. In a transaction, the
-    /// error is handled like a failed write of a result.
+    /// Handles the failed write of the forwarded record at `index` among those in flight. Resends it if that may help.
+    /// Otherwise the record blocks its partition. In a transaction, the error is handled like a failed write of a
+    /// result.
     fn on_retry_write_failed(&mut self, index: usize, exception: Exception, ctx: &mut AppCtx) {
         let error = exception.code();
         let has_transactions = self.config.application.has_transactions();
@@ -278,7 +286,7 @@ impl ConsumerApp {
             return self.on_result_failed(exception, ctx);
         }
         if self.commits_before_ack() {
-            // The application has not waited, so the record is lost, and no longer holds its key in retry.
+            // The application has not waited, so the record is lost. Later records of its key need not follow it.
             self.state.sending.in_flight.remove(index);
             return ctx.downstream.keys.leave(record.id());
         }
@@ -289,7 +297,9 @@ impl ConsumerApp {
             to,
             error,
         };
-        if to != Destination::Main {
+        // A redrive writes a dead letter back to the main topic. Its failure blocks no partition.
+        let is_redrive = to == Destination::Main;
+        if !is_redrive {
             self.note_failed_retry_write(write);
         }
         if is_resent {
@@ -298,8 +308,8 @@ impl ConsumerApp {
         }
 
         self.state.sending.in_flight.remove(index);
-        if to == Destination::Main {
-            // The write was a redrive to the original topic, so the dead letter stays in the DLQ.
+        if is_redrive {
+            // The dead letter stays in the DLQ.
             self.state.redrive.keep(sent.from, sent.offset);
         } else {
             // The record is read again from where it is, so with ordered retries it goes back to the front of the queue
@@ -314,6 +324,7 @@ impl ConsumerApp {
     /// Whether the application sends a retry record or a dead letter again after this error.
     fn resends(&self, sent: &InFlightForward, error: ErrorCode, now: Micros) -> bool {
         let application = &self.config.application;
+        // A transaction is aborted instead, and an application that commits before the ack ignores the result.
         if application.has_transactions() || self.commits_before_ack() {
             return false;
         }

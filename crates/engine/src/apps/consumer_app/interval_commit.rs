@@ -45,6 +45,7 @@ impl ConsumerApp {
     /// Begins a Kafka Streams commit if one is due. Returns whether `poll()` must stop here.
     #[cold]
     pub(super) fn maybe_begin_commit(&mut self, ctx: &mut AppCtx) -> bool {
+        // The first commit interval begins with the first poll.
         self.state.interval.since_us.get_or_insert(ctx.now());
 
         // A revocation gets one attempt to commit, so that a failing commit cannot hold up the rebalance.
@@ -59,6 +60,7 @@ impl ConsumerApp {
         let Some(due_us) = interval.due_us else {
             return false;
         };
+        // The commit does not wait for its time if the tasks are about to go or are lost, or if a write has failed.
         let is_member = self.consumer.generation().is_some();
         let is_before_revoking = revokes && !has_tried;
         let is_closing = !self.consumer.is_open();
@@ -80,7 +82,7 @@ impl ConsumerApp {
         if is_member && !self.state.transform.has_failed {
             self.flush_caches(ctx);
         }
-        // Only an application with an output topic has a guarantee, and a producer to wait for.
+        // Only an application with an output topic has a processing guarantee, and a producer to flush first.
         if self.guarantee().is_some() {
             self.call_next(ProducerCall::Flush);
         } else {

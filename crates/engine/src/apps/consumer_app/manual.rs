@@ -82,7 +82,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Starts a call of the outside caller. Does nothing unless the consumer is driven manually.
+    /// Starts a consumer call, such as `poll()` or `commitSync()`, for a caller that drives the consumer call by call.
+    /// Does nothing if the application runs its own poll loop.
     #[inline(never)]
     pub(super) fn on_call(&mut self, call: ConsumerCall, ctx: &mut AppCtx) {
         let Some(manual) = &mut self.by_hand else { return };
@@ -100,6 +101,7 @@ impl ConsumerApp {
             // `position()` works as a `poll()` that takes no records.
             ConsumerCall::Poll | ConsumerCall::Position => self.consumer.enter_poll(),
             ConsumerCall::Commit(Some(offsets)) => self.consumer.commit_without_epochs(offsets),
+            // `commitSync()` without offsets commits the position of each partition that has one.
             ConsumerCall::Commit(None) => {
                 let positioned = self.consumer.owned().filter(|owned| owned.has_position);
                 let offsets = positioned.map(|owned| (owned.partition, owned.position)).collect();
@@ -114,17 +116,17 @@ impl ConsumerApp {
     /// driven manually.
     pub(super) fn hand_out(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(manual) = &mut self.by_hand else { return false };
-        for run in self.state.work.drain(..) {
+        for range in self.state.work.drain(..) {
             // The caller does the processing, so the records count as processed once they are handed out.
-            self.consumer.store_position(run.slot);
+            self.consumer.store_position(range.slot);
             manual
                 .results
                 .records
-                .extend((run.from as usize..run.to as usize).map(|index| PolledRecord {
-                    partition: run.partition,
-                    offset: run.entry.offset_at(index),
-                    record: run.entry.batch.records()[index],
-                    timestamp: run.entry.batch.timestamp_at(index),
+                .extend((range.from as usize..range.to as usize).map(|index| PolledRecord {
+                    partition: range.partition,
+                    offset: range.entry.offset_at(index),
+                    record: range.entry.batch.records()[index],
+                    timestamp: range.entry.batch.timestamp_at(index),
                     polled_us: ctx.now(),
                 }));
         }

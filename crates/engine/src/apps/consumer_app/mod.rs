@@ -135,6 +135,7 @@ impl ConsumerApp {
                 from: NodeId::Broker(broker),
                 message,
             } if TopicReader::owns(&message) => self.on_restored(BrokerId(broker), message, ctx),
+            // The schema registry has answered the deserializer.
             Input::Message {
                 message: Message::Work(WorkMessage::Registered { schema, id: Some(id) }),
                 ..
@@ -158,10 +159,12 @@ impl ConsumerApp {
             Input::Timer(Timer::App(AppTimer::Commit)) => _ = self.state.interval.alarm.rang(ctx.now()),
             Input::Timer(Timer::Client(timer)) => self.consumer.on_timer(timer, ctx),
             Input::Command(NodeCommand::Close) => self.on_stop_signal(),
-            // A local call comes from the application's own producer. It reports on a call, on a forwarded record (such
-            // as a retry record or a dead letter), or on a result for the output topic.
+            // A local call is a result from the application's own producer. If the application is driven from outside,
+            // the result is only kept for that caller.
             Input::LocalCall(local_call) if self.by_hand.is_some() => self.keep_result(local_call),
             Input::LocalCall(LocalCall::Returned(call, result)) => self.on_returned(call, result, ctx),
+            // The result is for a forwarded record, such as a retry record or a dead letter. An application without an
+            // output topic has no `guarantee`, and sends nothing else.
             Input::LocalCall(LocalCall::Sent { ticket, stored })
                 if self.guarantee().is_none() || self.state.sending.awaits(ticket) =>
             {
@@ -170,6 +173,7 @@ impl ConsumerApp {
             Input::LocalCall(LocalCall::Refused { ticket, thrown }) if self.state.sending.awaits(ticket) => {
                 self.on_forwarded(ticket, Err(thrown.class), ctx);
             }
+            // Any other failed send is a write to the output topic.
             Input::LocalCall(LocalCall::Sent {
                 stored: Err(exception), ..
             }) => self.on_result_failed(exception, ctx),
@@ -208,26 +212,29 @@ impl ConsumerApp {
         }
         // This refreshes the metadata and sends heartbeats. It returns whether the application's call can continue.
         if self.consumer.run_background(ctx) {
-            // Some libraries rebalance and commit outside `poll()`. The offset of a forwarded record is already stored,
-            // but may be committed only after the retry record or dead letter is acknowledged.
+            // Some client libraries rebalance and commit outside `poll()`. That waits until the forwarded records in
+            // `sending` are acknowledged, because the commit would cover their offsets.
             if self.state.sending.is_empty() {
                 self.consumer.run_beside_work(ctx);
             }
             self.follow_assignment();
             self.run_thread(ctx);
+            // A stopping application does not wait for a record that fails or hangs. Its thread then runs on to close.
             if self.state.is_stopping && self.maybe_interrupt(ctx) {
                 self.run_thread(ctx);
             }
         }
     }
 
-    /// Handles what the consumer reports.
+    /// Handles the events that the consumer has queued for the application: answers about commits, skipped offsets and
+    /// offset resets.
     fn handle_events(&mut self, ctx: &mut AppCtx) {
         while let Some(event) = self.consumer.next_event() {
             match event {
                 ConsumerEvent::CommitAnswered(result) => self.after_commit(result, ctx),
                 ConsumerEvent::CommittedOffsets(answer) => {
-                    // The metadata of a commit lists the later dead letters that were already sent back.
+                    // A redrive of the DLQ lists in its commit metadata which dead letters beyond the committed offset
+                    // it has already sent back.
                     self.state.redrive.load(&answer.offsets);
                     // Only a consumer that is driven manually keeps the results of its calls.
                     if let Some(results) = self.results() {
@@ -249,6 +256,7 @@ impl ConsumerApp {
         loop {
             let was_waiting = matches!(self.phase(), Phase::Committing | Phase::Heartbeating);
             match self.phase() {
+                // The thread waits for a timer or for an acknowledgement, whose handler continues it.
                 Phase::Processing | Phase::Flushing => return,
                 Phase::Producing => return self.call_producer(ctx),
                 // Both guards continue their call, and return whether the thread still waits for it.

@@ -37,12 +37,12 @@ impl PartialCounts {
 }
 
 impl StateStore {
-    /// Merges a partial count into the total of `subject`. Returns the new total, or `None` if the window of its
-    /// timestamp was deleted.
+    /// Merges a partial count, the count of one salted key, into the total of `subject`. Returns the new total, or
+    /// `None` if the window of its timestamp was deleted.
     pub(super) fn merge(
         &mut self,
         subject: KeyId,
-        (count, timestamp): (&Record, Timestamp),
+        (record, timestamp): (&Record, Timestamp),
         windows: Windows,
     ) -> Option<CountUpdate> {
         let window = windows.start_of(timestamp);
@@ -50,11 +50,12 @@ impl StateStore {
             return None;
         }
 
-        // The record has its partial count in `sequence`, and the salted key that was counted in `subject`. The new
-        // count replaces the last one of that key in the total.
-        let before = self.partials.latest.insert((window, count.subject), count.sequence);
+        // A record carries its count in `sequence`. The new count replaces the last one of its key in the total.
+        let salted_key = record.subject;
+        let partial = record.sequence;
+        let replaced = self.partials.latest.insert((window, salted_key), partial);
         let total = self.counts.entry((window, subject)).or_default();
-        *total = total.saturating_sub(before.unwrap_or(0)).saturating_add(count.sequence);
+        *total = total.saturating_sub(replaced.unwrap_or(0)).saturating_add(partial);
         let update = CountUpdate {
             window,
             key: subject,

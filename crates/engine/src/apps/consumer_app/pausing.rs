@@ -24,6 +24,7 @@ impl ConsumerApp {
         why: PauseWhy,
         ctx: &mut AppCtx,
     ) {
+        // Drop the partition's polled records. They are fetched again after the pause.
         self.state.work.retain(|run| run.slot != slot);
         ctx.record(Fact::PartitionPaused {
             partition,

@@ -118,6 +118,7 @@ impl ConsumerApp {
             if self.has_workers() {
                 return self.poll_for_workers(ctx);
             }
+            // The consumer of the DLQ reads only while a redrive is requested.
             if self.config.role == ConsumerRole::DeadLetter && !self.continue_redrive(ctx) {
                 return;
             }
@@ -125,9 +126,10 @@ impl ConsumerApp {
             let max_records = self.max_poll_records();
             let stream = &self.config.application.stream;
             let work = &mut self.state.work;
+            // A Kafka Streams task with several input topics takes their records in timestamp order (KIP-353).
             let has_records = if stream.is_kafka_streams() && self.consumer.config().topics.len() > 1 {
-                self.consumer
-                    .poll_by_timestamp((max_records, stream.max_idle.0), work, ctx)
+                let max_idle_us = stream.max_idle.0;
+                self.consumer.poll_by_timestamp((max_records, max_idle_us), work, ctx)
             } else {
                 self.consumer.poll_records(max_records, work, ctx)
             };
@@ -136,7 +138,7 @@ impl ConsumerApp {
             if has_records {
                 self.start_processing(ctx);
             } else if self.catch_up() {
-                // The poll has only passed offsets without records, and they have to be committed.
+                // The poll has only passed offsets without records, such as transaction markers. Commit them.
                 self.commit_deferred(ctx);
             }
             if !has_records || self.phase() != Phase::Polling || self.consumer.is_closed() {
@@ -157,6 +159,7 @@ impl ConsumerApp {
             let max_records = self.max_poll_records().min(capacity);
             let has_records = self.consumer.poll_records(max_records, &mut self.state.work, ctx);
             self.handle_events(ctx);
+            // An injected crash can strike here, right after `poll()` has returned records.
             if !has_records || self.maybe_crash_after(CallName::Poll, ctx) {
                 break;
             }
@@ -204,7 +207,7 @@ impl ConsumerApp {
 
         let may_read = self.consumer.poll_group(ctx);
         if self.consumer.is_refused() {
-            // The group's leader has failed. Start again, so that `poll()` throws.
+            // The group phase has met an authorization error. Start again, so that `may_poll` throws it.
             return self.prepare_poll(ctx);
         }
         // Adapt the unprocessed records to a new assignment, and count the offsets without records as processed.
@@ -213,7 +216,7 @@ impl ConsumerApp {
         if !may_read {
             return false;
         }
-        // With workers, `poll_for_workers` makes this commit.
+        // First commit the offsets that a rebalance has delayed. With workers, `poll_for_workers` does that.
         if !self.has_workers() && self.commit_deferred(ctx) {
             return false;
         }
@@ -229,6 +232,7 @@ impl ConsumerApp {
             return false; // `poll()` has thrown, and the application's thread has ended.
         }
 
+        // A stream application first checks its internal topics and restores its state. A failed check closes it.
         let has_internal_topics = self.config.application.stream.is_stateful() || !self.config.repartitions.is_empty();
         if has_internal_topics && self.maybe_restore(ctx) {
             if !self.consumer.is_open() {
@@ -271,6 +275,7 @@ impl ConsumerApp {
             return;
         }
         self.return_from_call(ctx);
+        // A backoff from an earlier poll does not apply to these records.
         self.state.back_off = None;
 
         // The next commit covers the partitions of this poll. Their offsets advance as records are processed.
@@ -309,6 +314,7 @@ impl ConsumerApp {
         } else if self.consumer.config().auto_commit
             || self.config.application.commit == CommitStrategy::BeforeProcessing
         {
+            // There is nothing to commit here: the consumer does so by itself, or it was done before the processing.
             let is_done = self.state.work.is_empty();
             self.set_phase(if is_done { Phase::Polling } else { Phase::Processing });
         } else {

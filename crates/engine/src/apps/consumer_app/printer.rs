@@ -80,21 +80,22 @@ impl ConsumerApp {
     /// Prints the polled records. They take no time, and none of them fails.
     #[cold]
     pub(super) fn print(&mut self, ctx: &mut AppCtx) {
-        // A run is a range of consecutive records of one batch.
-        while let Some(run) = self.state.work.pop_front() {
-            self.consumer.store_position(run.slot);
+        while let Some(range) = self.state.work.pop_front() {
+            self.consumer.store_position(range.slot);
+            // Only the latest output is kept.
             if self.printer.last.len() == Printer::MAX_KEPT {
                 self.printer.last.pop_front();
             }
             self.printer.last.push_back(PrintedRecords {
                 before: self.printer.count,
-                partition: run.partition,
-                entry: run.entry.clone(),
-                indexes: run.from as usize..run.to as usize,
+                partition: range.partition,
+                entry: range.entry.clone(),
+                indexes: range.from as usize..range.to as usize,
             });
 
-            self.printer.count += u64::from(run.to - run.from);
-            for record in run.records() {
+            // Update the totals, and the times of the first and the last record.
+            self.printer.count += u64::from(range.to - range.from);
+            for record in range.records() {
                 let key_bytes = record.key.map_or(0, |key| ctx.dictionary().key_bytes(key));
                 self.printer.bytes += u64::from(key_bytes) + u64::from(record.value_bytes);
             }
@@ -104,17 +105,17 @@ impl ConsumerApp {
             // If the group is part of the setup, the records also count as processed in its metrics.
             let printing = self.config.printing.as_ref();
             if printing.is_some_and(|printing| printing.is_counted) {
-                self.process(&run, ctx);
+                self.process(&range, ctx);
             }
         }
 
         if self.left_to_print() == 0 {
-            // The console consumer seeks back to the records that it has not printed (`resetUnconsumedOffsets`). All
-            // that shows of this seek is that the last commit has no leader epoch.
+            // `--max-messages` is reached. The console consumer now seeks back to the records that it has not printed
+            // (`resetUnconsumedOffsets`). The only visible effect is that its last commit has no leader epoch.
             self.consumer.forget_epochs_of_buffered();
             self.close();
         }
-        // The next `poll()` follows at once.
+        // The timer only wakes the thread, so that the next `poll()` follows at once.
         ctx.timer_in(0, ClientTimer::FetchRetry);
     }
 }

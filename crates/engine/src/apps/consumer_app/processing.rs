@@ -76,6 +76,7 @@ impl ConsumerApp {
     /// Processes the polled records, as far as possible without waiting.
     pub(super) fn work(&mut self, ctx: &mut AppCtx) {
         while self.phase() == Phase::Processing {
+            // A client library without a heartbeat thread sends its heartbeats between two records.
             if self.consumer.maybe_stop_for_heartbeat() {
                 return;
             }
@@ -88,10 +89,13 @@ impl ConsumerApp {
                 self.state.back_off = Some(BackOff::Sleeping);
                 return self.try_in(wait_us, ctx);
             }
+            // The consumer of the DLQ does not process its records, but sends them back to their topic.
             if self.config.role == ConsumerRole::DeadLetter {
                 self.redrive_polled(ctx);
                 continue;
             }
+            // If records can fail in this setup, the current one may have to wait: for its retry time, or behind
+            // another.
             if self.may_hold_up_record(ctx) {
                 if self.maybe_sleep_until_due(ctx) {
                     return;
@@ -102,6 +106,7 @@ impl ConsumerApp {
                 }
             }
 
+            // Processing is a call to the downstream service. If it takes time, its timer continues the work.
             self.state.call = DownstreamCall::until(ctx.now() + self.next_call_us(ctx));
             if !self.continue_call(ctx) {
                 return;
@@ -120,7 +125,8 @@ impl ConsumerApp {
         ctx.timer_in(after_us, AppTimer::Processed(self.state.timer));
     }
 
-    /// Handles the end of a record's processing time. `run_thread` does the rest.
+    /// Handles the expiry of the thread's timer with this `number`, which ends a record's processing time or a sleep. A
+    /// timer that a later one has replaced is ignored.
     pub(super) fn on_processed(&mut self, number: u32, ctx: &mut AppCtx) {
         if number != self.state.timer || self.phase() != Phase::Processing {
             return;
@@ -165,6 +171,7 @@ impl ConsumerApp {
         match self.outcome_of(records, ctx) {
             CallOutcome::Succeeded => {
                 self.forget_failures(&first);
+                // Take as many records from the front of the unprocessed ones as the call had.
                 for _ in records {
                     if let Some(done) = self.take_done(ctx) {
                         self.process(&done, ctx);
@@ -187,7 +194,7 @@ impl ConsumerApp {
             && application.slow_records.is_none()
             && ctx.downstream.config.lock_us == 0
             && ctx.downstream.config.delay_us == 0;
-        // This is only an optimisation, which a run can switch off through `shortcuts`.
+        // Taking the whole range is only an optimisation, so `shortcuts` is asked last whether this run allows it.
         let is_whole = takes_no_time
             && !self.has_batches()
             && !self.may_hold_up_record(ctx)
@@ -280,23 +287,23 @@ impl ConsumerApp {
         self.die(ctx);
     }
 
-    /// Marks each record of the range as processed. Hot path: this runs up to a million times, so nothing else belongs
-    /// here.
-    pub(super) fn process(&mut self, run: &RecordRange, ctx: &mut AppCtx) {
-        let partition = run.partition;
-        let batch = &run.entry.batch;
-        let age_us = ctx.now().saturating_sub(batch.base_timestamp_us);
-        let first = run.entry.offset_at(run.from as usize);
+    /// Marks each record of the range as processed: traces it, stores its offset, applies its effect, and passes it on
+    /// to the output, if any. This is a hot path, which runs up to a million times.
+    pub(super) fn process(&mut self, range: &RecordRange, ctx: &mut AppCtx) {
+        let partition = range.partition;
+        let batch = &range.entry.batch;
+        let batch_age_us = ctx.now().saturating_sub(batch.base_timestamp_us);
+        let first = range.entry.offset_at(range.from as usize);
         let mut offset = first;
-        let counts_partials = ctx.counts_partials();
-        let records = run.records();
+        let counts_by_key = ctx.counts_partials();
+        let records = range.records();
         let headers = batch.headers();
 
-        for (index, record) in (run.from as usize..).zip(records) {
+        for (index, record) in (range.from as usize..).zip(records) {
             // The latency of a retried record counts from its `send()` to the original topic.
             let latency_us = match headers.get(index) {
                 Some(headers) => ctx.now().saturating_sub(headers.sent_us),
-                None => age_us.saturating_sub(u64::from(record.timestamp_delta_us)),
+                None => batch_age_us.saturating_sub(u64::from(record.timestamp_delta_us)),
             };
             ctx.record_inlined(Fact::RecordProcessed {
                 partition,
@@ -305,7 +312,7 @@ impl ConsumerApp {
                 sequence: record.sequence,
                 latency_us,
             });
-            if counts_partials {
+            if counts_by_key {
                 ctx.count_partial(partition, record);
             }
             offset += 1;
@@ -314,24 +321,25 @@ impl ConsumerApp {
             self.count_slow_records(records, ctx);
         }
 
-        self.consumer.store_offset(run.slot, offset, run.entry.leader_epoch);
+        self.consumer.store_offset(range.slot, offset, range.entry.leader_epoch);
+
+        // Apply the effects to the topic's sink. For the ledger, note the records and their offsets as handled.
         let subscription = self.consumer.topic_index(partition.topic);
-        // Apply the effects to the sink, and note the records and their offsets as handled, for the accounting.
-        let forgets = ctx.has_bug(Bug::DedupForgets);
-        ctx.downstream.apply(subscription, records, forgets);
+        let skips_dedup = ctx.has_bug(Bug::DedupForgets);
+        ctx.downstream.apply(subscription, records, skips_dedup);
         ctx.downstream.handled.finish(records);
         ctx.downstream
             .handled
-            .processed(partition, run.entry.leader_epoch, first..offset);
+            .processed(partition, range.entry.leader_epoch, first..offset);
 
         if !self.has_results(ctx) {
             return;
         }
-        // The records go to the stream operation, if there is one, and otherwise straight to the output topic. Only an
-        // application with an output topic has a guarantee. A migration from a queue is told in `operate`.
+        // `operate` runs the stream operation, and reports the records to a migration from a queue. Without an
+        // operation, they go straight to the output topic. `guarantee` is `None` if there is no such topic.
         let operation = self.config.application.stream.operation;
         if operation != StreamOperation::None || ctx.downstream.migration.is_some() {
-            self.operate(partition, run, ctx);
+            self.operate(partition, range, ctx);
         }
         if operation == StreamOperation::None && self.guarantee().is_some() {
             self.write_results(partition, records, ctx);

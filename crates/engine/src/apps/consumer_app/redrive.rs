@@ -86,7 +86,8 @@ impl ConsumerApp {
         progress.is_some_and(|progress| progress.redriven.contains(offset)) || self.state.sending.has(partition, offset)
     }
 
-    /// Prepares the next `poll()` of the DLQ. Returns whether there is anything to read.
+    /// Prepares the next `poll()` of the DLQ for a redrive, which sends requested dead letters back to their topic.
+    /// Returns whether there is anything to read.
     pub(super) fn continue_redrive(&mut self, ctx: &mut AppCtx) -> bool {
         let redrive = &mut self.state.redrive;
         let has_uncommitted = self
@@ -105,6 +106,7 @@ impl ConsumerApp {
 
         // A new request may ask for records that were passed over, so read again from the committed offsets.
         if std::mem::take(&mut redrive.must_rewind) {
+            // Keep only the progress that is not committed yet. The rest is loaded again with the committed offsets.
             redrive.partitions.retain(|_, progress| {
                 progress.first_kept = None;
                 progress.has_read = false;
@@ -130,7 +132,7 @@ impl ConsumerApp {
         self.is_redriving()
     }
 
-    /// Sends back the requested records of this poll.
+    /// Goes through the dead letters of this poll, and sends the requested ones back to their topic.
     pub(super) fn redrive_polled(&mut self, ctx: &mut AppCtx) {
         while let Some(current) = self.current_record() {
             let CurrentRecord { partition, offset, .. } = current;
@@ -146,7 +148,8 @@ impl ConsumerApp {
             let progress = self.state.redrive.partitions.or_default(partition);
             progress.has_read = true;
             if committed.is_some_and(|committed| offset < committed) {
-                // The log was truncated, so other records have the redriven offsets now.
+                // A read below the committed offset means that the log was truncated. Other records have these offsets
+                // now, so forget that they were redriven.
                 progress.redriven.truncate(offset);
             }
 

@@ -29,6 +29,7 @@ impl ConsumerApp {
     pub(super) fn maybe_restore(&mut self, ctx: &mut AppCtx) -> bool {
         let config = self.config.clone();
         let stream = &config.application.stream;
+        // Mismatched partition counts close the application.
         if self.refuses_topics(ctx) {
             return true;
         }
@@ -41,14 +42,15 @@ impl ConsumerApp {
             .metadata()
             .image()
             .and_then(|image| image.topic(&stream.table));
-        // A count has state for each of its input topics, and a join only for its table.
+        // A count has state for each of its input topics. A join has state only for the topic that it reads as a table.
         let has_state = |topic| stream.has_counts() || table.is_some_and(|(table, _)| table == topic);
         let owned = || self.consumer.owned().filter(|owned| has_state(owned.partition.topic));
         let stores = &mut self.state.stores;
         let restoring = &mut self.state.restoring;
         // `since` identifies an assignment, so a partition that was revoked and assigned again loses its store.
         stores.retain(|store| owned().any(|owned| (owned.partition, owned.since) == (store.partition, store.since)));
-        // The position is known only after the last owner's transaction has ended, so its changelog is complete.
+        // Wait for the positions. They are known only after the last owner's transaction has ended, so the changelog is
+        // complete by then.
         if owned().any(|owned| !owned.has_position) {
             return true;
         }
@@ -56,10 +58,9 @@ impl ConsumerApp {
         // A replay rebuilds the state from the input topic instead of a changelog.
         let is_replay = stream.restore == Restore::Replay || stream.operation == StreamOperation::Join;
         for owned in owned() {
-            if stores
-                .iter()
-                .any(|store| store.partition.index == owned.partition.index)
-            {
+            // The partitions with the same index form one task, and share its store.
+            let task = owned.partition.index;
+            if stores.iter().any(|store| store.partition.index == task) {
                 continue;
             }
             let store = stores.push_mut(StateStore::new(owned.partition, owned.since));
@@ -73,6 +74,7 @@ impl ConsumerApp {
                 } else {
                     config.changelog.clone().unwrap_or_default()
                 };
+                // One restore consumer reads for all stores, each partition from offset 0.
                 let restoring = restoring.get_or_insert_with(|| {
                     ctx.record_as_cause(Fact::RestoreBegun {
                         from: if is_replay { "its input" } else { "its changelog" },
@@ -86,7 +88,7 @@ impl ConsumerApp {
                 });
                 // A replay ends where processing resumes. Any later record would be applied twice.
                 let end = is_replay.then_some(owned.position);
-                restoring.reader.read(owned.partition.index, 0, end);
+                restoring.reader.read(task, 0, end);
             }
         }
 
@@ -128,6 +130,7 @@ impl ConsumerApp {
         for store in stores.iter_mut().filter(|store| !store.is_restored) {
             store.is_restored = true;
             if stream.is_kafka_streams() && stream.operation == StreamOperation::Count {
+                // Kafka Streams does not keep the stream time in the store, so the next record sets it anew.
                 store.forget_stream_time(Windows::new(stream));
             }
         }
@@ -143,7 +146,7 @@ impl ConsumerApp {
             return;
         };
         let stream = &self.config.application.stream;
-        let read = restoring.reader.receive(from, message, ctx.now());
+        let fetched = restoring.reader.receive(from, message, ctx.now());
 
         // The restore consumer has `auto.offset.reset=none`, so it throws at a truncation. The state has records that
         // are gone, and is built again from nothing (`TaskCorruptedException`).
@@ -152,12 +155,13 @@ impl ConsumerApp {
             self.state.stores.retain(|store| store.partition.index != index);
         }
 
-        restoring.records += read.len() as u64;
+        restoring.records += fetched.len() as u64;
         let busy_until_us = &mut restoring.reader.not_before_us;
-        *busy_until_us = ctx.now().max(*busy_until_us) + read.len() as u64 * stream.restore_us;
+        *busy_until_us = ctx.now().max(*busy_until_us) + fetched.len() as u64 * stream.restore_us;
 
         let windows = Windows::new(stream);
-        for read in read {
+        for read in fetched {
+            // The two differ for a tombstone: it deletes a row of a table, but a count may drop it.
             let record_key = self.key_of(&read.record, ctx);
             let counted_key = self.key_in_stream(&read.record, ctx);
             let mut stores = self.state.stores.iter_mut();
@@ -167,6 +171,7 @@ impl ConsumerApp {
             match (stream.operation, stream.restore, record_key) {
                 (_, _, None) => {}
                 (StreamOperation::Join, _, Some(key)) => store.set_row(key, &read.record),
+                // A merge adds up the counts of salted keys under the `plain` subject, without its salt.
                 (StreamOperation::Merge, ..) => {
                     let subject = ctx.dictionary().plain(read.record.subject);
                     store.merge(subject, (&read.record, read.timestamp), windows);
@@ -194,9 +199,7 @@ impl ConsumerApp {
     }
 
     /// Closes the application, and returns `true`, if its topics have mismatched partition counts. Kafka Streams throws
-    /// for a repartition topic or a changelog (`InternalTopicManager`). It checks the topics of a join
-    /// (`CopartitionedTopicsEnforcer`) only if it has a repartition topic somewhere, or with the new protocol. Its
-    /// documentation says otherwise, but 4.4.0 did so.
+    /// for a repartition topic or a changelog (`InternalTopicManager`).
     fn refuses_topics(&mut self, ctx: &mut AppCtx) -> bool {
         let application = &self.config.application;
         let consumer = self.consumer.config();
@@ -218,10 +221,13 @@ impl ConsumerApp {
         let refusal = if self.config.repartitions.iter().any(is_outgrown) {
             Some(StreamRefusal::Repartition)
         } else if stream.operation == StreamOperation::Join {
+            // Kafka Streams checks the topics of a join (`CopartitionedTopicsEnforcer`) only if it has a repartition
+            // topic somewhere, or with the new protocol. Its documentation says otherwise, but 4.4.0 did so.
             let checks_copartitioning =
                 stream.is_kafka_streams() && (stream.has_repartition || consumer.protocol != Protocol::Classic);
             (checks_copartitioning && inputs().min() != inputs().max()).then_some(StreamRefusal::Join)
         } else {
+            // A changelog needs one partition for each task, and so as many as the largest input topic.
             let partitions = self.config.changelog.as_deref().and_then(count);
             let differs = partitions
                 .zip(inputs().max())

@@ -19,8 +19,9 @@ pub struct OutputTopic {
 }
 
 impl OutputTopic {
-    /// Returns the partitioning of a result, and the source name that tells it apart from other writers' records in the
-    /// topic. `input` is the index of the topic that it came from, and `usual` is the default partitioning.
+    /// Returns the partitioning of a result, and the name of its source, if this topic has several writers whose
+    /// records must be told apart. `input` is the index of the topic that the result came from, and `usual` is the
+    /// default partitioning.
     fn route(
         &self,
         (input, usual): (usize, Partitioning),
@@ -29,13 +30,14 @@ impl OutputTopic {
     ) -> (Partitioning, Option<Arc<str>>) {
         let source = self.sources.get(input).cloned().flatten();
         match (self.merged_tasks, usual) {
-            // The topic acts as the repartition topic of `KTable.groupBy`, so all counts of a subject go to the same
-            // partition.
+            // A later merge adds up the counts that `tasks` tasks write here. As in the repartition topic of
+            // `KTable.groupBy`, all counts of a subject go to one partition: that of the `plain` subject, without salt.
             (Some(tasks), Partitioning::Index(task)) => {
-                // Another partitioner, or more partitions, bring a key to a second task. Its count there is one more
-                // part of the total.
-                let first_task = to_positive(dictionary.key_hash(record.subject)) % u32::from(tasks);
-                let source = if first_task == u32::from(task) {
+                // A key is usually counted by the task that it hashes to. Another partitioner, or more partitions,
+                // bring it to a second task. That count gets its own source name, so the merge adds it instead of
+                // replacing the first.
+                let usual_task = to_positive(dictionary.key_hash(record.subject)) % u32::from(tasks);
+                let source = if usual_task == u32::from(task) {
                     source
                 } else if let Some(source) = source {
                     Some(format!("{source}/P{task}").into())

@@ -13,22 +13,23 @@ impl ConsumerApp {
         }
     }
 
-    /// Updates the polled records after a rebalance. A slot is the index of a partition among those that the consumer
-    /// owns. Records get `NO_SLOT` unless their partition was owned without a break, and then advance no offset.
+    /// Updates the polled records after a rebalance. Each range gets its partition's new slot, which is its index in
+    /// the assignment. If the partition was revoked, even briefly, the range gets `NO_SLOT` and advances no offset.
     #[cold]
     fn find_partitions(&mut self) {
         let state = &mut self.state;
         let consumer = &self.consumer;
-        let before = std::mem::replace(&mut state.assignment, consumer.assignment());
-        let slot = |partition| consumer.slot_since(partition, before);
-        for run in state.work.iter_mut().filter(|run| run.slot != RecordRange::NO_SLOT) {
-            run.slot = slot(run.partition).unwrap_or(RecordRange::NO_SLOT);
+        let old_assignment = std::mem::replace(&mut state.assignment, consumer.assignment());
+        let slot = |partition| consumer.slot_since(partition, old_assignment);
+        for range in state.work.iter_mut().filter(|range| range.slot != RecordRange::NO_SLOT) {
+            range.slot = slot(range.partition).unwrap_or(RecordRange::NO_SLOT);
         }
         // The rebalance may have come in the middle of a poll. Forget the revoked partitions of that poll.
         if !consumer.config().rebalance_waits_for_work {
             state.polled.retain(|(partition, _)| slot(*partition).is_some());
         }
-        // If auto-commit has already committed unfinished records, keep them: only these workers will ever see them.
+        // The workers drop the records of revoked partitions, unless auto-commit has already committed them. Then the
+        // next owner will not read them, so they must be finished here.
         if !consumer.config().commits_unfinished() {
             state.workers.keep_only(|partition| slot(partition).is_some());
         }

@@ -24,8 +24,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Interrupts the thread of a stopping application if it waits for anything but the end of a first attempt. Returns
-    /// whether it did.
+    /// Interrupts the thread of a stopping application, unless it is making a first attempt at a record. So the stop
+    /// does not wait for a retry, a backoff, a schema or a hang. Returns whether it did.
     pub(super) fn maybe_interrupt(&mut self, ctx: &mut AppCtx) -> bool {
         let state = &self.state;
         let is_held_up = state.work.is_empty()
@@ -46,8 +46,8 @@ impl ConsumerApp {
         true
     }
 
-    /// Takes the place of the next `poll()` of a stopping application, once its workers are done. Returns whether it
-    /// has begun a last `commitSync()`.
+    /// Closes a stopping application instead of its next `poll()`, once its workers are done or stuck. Returns whether
+    /// it has begun a last `commitSync()`.
     #[cold]
     pub(super) fn maybe_leave_loop(&mut self, ctx: &mut AppCtx) -> bool {
         if !self.consumer.is_open() {
@@ -59,7 +59,8 @@ impl ConsumerApp {
 
         // Seek back to the unfinished records, so that the last commit does not cover them.
         self.give_back(ctx);
-        // franz-go's `Close` leaves out the last poll, so the application calls `CommitUncommittedOffsets`.
+        // Let auto-commit cover the last poll too. In franz-go, `Close` leaves it out, so the application calls
+        // `CommitUncommittedOffsets`.
         self.consumer.note_polled();
         let offsets = self.last_offsets();
         self.close();

@@ -75,6 +75,7 @@ impl ConsumerApp {
         let Some(key) = self.key_in_stream(record, ctx) else {
             return drop_incomplete(record, ctx);
         };
+        // A task is identified by the index of its partitions.
         let Some(store_index) = self.state.stores.iter().position(|store| store.partition.index == task) else {
             return;
         };
@@ -116,10 +117,11 @@ impl ConsumerApp {
             self.write_changelog(from, &[update], ctx);
             self.write_counts(from, &[update], ctx);
         } else if stream.emit == Emit::OnWindowClose {
-            // Final counts are read from the store, so only the changelog is behind the cache.
+            // The counts of closed windows are read from the store and written at once. Only the changelog goes through
+            // the cache.
             let final_counts = store.unwritten.on_window_close(update, stream, ctx.now());
-            // `Restore::Internal` means that the changelog is an internal topic, as is usual in Kafka Streams.
-            if stream.restore == Restore::Internal && stream.cache_bytes > 0 {
+            let has_changelog = stream.restore == Restore::Internal;
+            if has_changelog && stream.cache_bytes > 0 {
                 store.unwritten.put(update, key_bytes);
                 if self.is_cache_full() {
                     // Unlike a commit, an eviction does not search for closed windows (`ThreadCache.maybeEvict`).
@@ -131,6 +133,7 @@ impl ConsumerApp {
             }
             self.write_counts(from, &final_counts, ctx);
         } else {
+            // Both the changelog and the output wait in the cache, until a commit or until it is full.
             store.unwritten.put(update, key_bytes);
             if self.is_cache_full() {
                 self.flush_cache(from.index, ctx);

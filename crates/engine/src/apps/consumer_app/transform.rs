@@ -81,9 +81,9 @@ impl ConsumerApp {
         }
     }
 
-    /// Handles a failed write of a result. If the topic can never accept the record, the application shuts down, as in
-    /// Kafka Streams; after other errors it retries. Kafka Streams also shuts down for a missing permission, whatever
-    /// its exception handler says.
+    /// Handles a failed write to the output topic. If the topic can never accept the record, the application shuts down
+    /// after this poll, as in Kafka Streams; after other errors it retries. Kafka Streams also shuts down for a missing
+    /// permission, whatever its exception handler says.
     pub(super) fn on_result_failed(&mut self, exception: Exception, ctx: &mut AppCtx) {
         // This delays the next `poll()` only after an authentication or authorization error.
         self.pause_after(exception.code(), ctx);
@@ -122,6 +122,7 @@ impl ConsumerApp {
             for (from, record) in &rows {
                 self.send_result((*from, Partitioning::Index(from.index)), *record, None, ctx);
             }
+            // The rows are deleted from the outbox once the flush has succeeded.
             self.state.transform.publishing = rows;
         }
         // The relay is the producer inside this consumer's process.
@@ -132,6 +133,7 @@ impl ConsumerApp {
     /// Continues the application after a producer call has returned or thrown.
     #[inline(never)]
     pub(super) fn on_returned(&mut self, call: ProducerCall, result: Result<(), ThrownException>, ctx: &mut AppCtx) {
+        // A fatal authentication or authorization error ends Kafka Streams. Any other counts as a failed write.
         if let Err(thrown) = result {
             let error = thrown.cause.unwrap_or(thrown.class).code();
             if error.is_auth_error() && thrown.is_fatal && self.is_kafka_streams() {
@@ -141,6 +143,8 @@ impl ConsumerApp {
             }
         }
 
+        // Take the next step of begin, flush, send offsets and commit, unless a crash is injected after this one. After
+        // an exception, `remedy` is the call that recovers: a retry, an abort or a new producer.
         match (call, result) {
             (call, Err(thrown)) => match thrown.remedy(call) {
                 // Without this backoff, two instances with the same transactional id would fence each other endlessly.
@@ -162,11 +166,14 @@ impl ConsumerApp {
                     .note_committed(&std::mem::take(&mut self.state.transform.offsets));
                 self.consumer.enter_poll();
             }
+            // Each of these aborts any open transaction, so the records since the last commit are processed again.
             (ProducerCall::Init | ProducerCall::Reopen | ProducerCall::Abort, _) => self.return_to_committed(),
             _ => {} // The process is dead.
         }
     }
 
+    /// Commits the processed offsets after the producer's `flush()`: in the transaction with exactly-once, and
+    /// otherwise with the consumer. If a write has failed, the application returns to its committed offsets instead.
     fn on_flushed(&mut self, ctx: &mut AppCtx) {
         let transform = &mut self.state.transform;
         let has_failed = transform.has_failed;
@@ -174,6 +181,7 @@ impl ConsumerApp {
 
         if self.guarantee() == Some(Guarantee::ExactlyOnce) {
             let is_member = self.consumer.generation().is_some();
+            // A consumer that has dropped out of its group may no longer commit for its partitions.
             if has_failed || !is_member {
                 return self.call_next(ProducerCall::Abort);
             }

@@ -142,6 +142,7 @@ impl Workers {
             if busy.len() >= workers.into() {
                 return;
             }
+            // A scope is the key or partition whose records must stay in order, so only one of them runs at a time.
             if task.scope.is_none() || busy.iter().all(|(_, scope)| *scope != task.scope) {
                 let is_free = |worker: &u8| busy.iter().all(|(other, _)| other != worker);
                 // Fewer than `workers` are busy, so one is always free.
@@ -204,8 +205,8 @@ impl ConsumerApp {
         failing == busy && (busy == usize::from(self.config.application.workers) || workers.free_capacity() == 0)
     }
 
-    /// Returns the offset ranges of a partition that workers have started on, beyond the finished prefix. Each flag
-    /// tells whether the range is finished.
+    /// Returns the offset ranges of a partition that workers have started on, beyond its stored offset. Each flag tells
+    /// whether the range is finished.
     pub(crate) fn begun_by_workers(&self, partition: PartitionId) -> Vec<(Range<Offset>, bool)> {
         if !self.has_workers() {
             return Vec::new();
@@ -222,8 +223,8 @@ impl ConsumerApp {
             .iter()
             .filter(|task| task.run.partition == partition)
         {
-            // A task covers the offsets from `follows` to its own. One that does not continue at `next` is from before
-            // a seek or a rebalance.
+            // A task covers its record and the gap before it, which begins at `follows`. A task that does not continue
+            // at `next` is left over from before a seek or a rebalance.
             if (task.run.follows..=task.offset()).contains(&next) {
                 let offsets = next..task.offset() + 1;
                 next = offsets.end;
@@ -250,12 +251,14 @@ impl ConsumerApp {
         }
     }
 
-    /// Gives the records of a poll to the workers.
+    /// Queues each polled record as a task for the worker threads, and starts those that can begin.
     pub(super) fn give_to_workers(&mut self, ctx: &mut AppCtx) {
         while let Some(mut run) = self.take_one() {
-            // Workers finish out of order, so only `store_finished_prefix` may store their offsets.
+            // Without a slot, processing the record stores no offset. Workers finish out of order, so only
+            // `store_finished_prefix` may do that.
             run.slot = RecordRange::NO_SLOT;
             let key = CurrentRecord::first_of(&run).and_then(|current| current.record.key);
+            // Records with the same scope are processed in order. One without a scope can start at any time.
             let scope = match self.config.application.worker_order {
                 WorkerOrder::Key => key.map(|key| (run.partition, Some(key))),
                 WorkerOrder::Partition => Some((run.partition, None)),
@@ -265,6 +268,7 @@ impl ConsumerApp {
                 run,
                 scope,
                 state: TaskState::Waiting,
+                // The worker is chosen when the task starts.
                 worker: 0,
                 failed_attempts: 0,
                 cause: ctx.cause(),
@@ -297,6 +301,8 @@ impl ConsumerApp {
         }
         self.store_finished_prefix();
 
+        // Start the waiting tasks, and set the timer for the first call to end. The workers are moved out meanwhile,
+        // because `until` borrows `self`.
         let mut workers = take(&mut self.state.workers);
         let until = |record: &Record| ctx.now() + self.call_us(once(*record), ctx);
         workers.hand_out(self.config.application.workers, until);
@@ -312,13 +318,14 @@ impl ConsumerApp {
         self.state.workers = workers;
     }
 
-    /// Ends the attempt of the task at `index`. The task is finished, unless the attempt fails and the policy goes on
-    /// with it.
+    /// Ends the attempt of the worker's task at `index`. The task is finished, unless the attempt fails and the failure
+    /// policy retries or forwards its record.
     fn end_attempt(&mut self, index: usize, ctx: &mut AppCtx) {
         let task = &mut self.state.workers.tasks[index];
         task.state = TaskState::Finished;
         let run = task.run.clone();
-        // With retry topics, a worker only repeats an attempt if the write has failed. That must not use up a retry.
+        // With retry topics, this is always the first attempt. A worker repeats it only if the write to the retry topic
+        // has failed, and that must not use up a retry.
         let attempt = match self.config.application.policy {
             FailurePolicy::RetryTopics => 1,
             _ => task.failed_attempts + 1,
@@ -338,7 +345,7 @@ impl ConsumerApp {
                 task.state = state;
                 task.failed_attempts = attempt;
             }
-            // The process has died.
+            // The process has died. Workers never wait for the schema registry.
             CallOutcome::Interrupted => {}
         }
     }
@@ -350,6 +357,7 @@ impl ConsumerApp {
         let application = &self.config.application;
         let policy = application.policy;
         let is_fatal = application.is_fatal(why);
+        // The backoff before the worker retries the record itself, or `None` if it does not.
         let delay_us = match policy {
             _ if is_fatal => None,
             FailurePolicy::Stop => Some(application.delays.delay_repeating_last(attempt)),
@@ -375,8 +383,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Moves each stored offset over the finished records at the head of its partition. Finished neighbours behind an
-    /// unfinished record become one task, so a record that never ends does not fill the memory.
+    /// Advances each partition's stored offset over its leading finished tasks, and drops them. Adjacent finished tasks
+    /// behind an unfinished one are merged, so that a record that never finishes does not fill the memory.
     fn store_finished_prefix(&mut self) {
         let tasks = &mut self.state.workers.tasks;
         // The index of the last task that is kept, for each partition.
@@ -390,7 +398,8 @@ impl ConsumerApp {
             match *last {
                 // No unfinished task is ahead in this partition, so the offset is stored and the task is dropped.
                 None if is_finished => self.consumer.store_next(&tasks[index].run),
-                // The task replaces its finished neighbour, and covers its offsets too: they begin at `follows`.
+                // The previous task is finished too, and ends where this one begins (`follows`). This one takes its
+                // place, and covers the offsets of both.
                 Some(before)
                     if is_finished
                         && tasks[before].state == TaskState::Finished
@@ -399,6 +408,7 @@ impl ConsumerApp {
                     tasks[index].run.follows = tasks[before].run.follows;
                     tasks.swap(before, index);
                 }
+                // The task is unfinished, or waits behind an unfinished one, so it stays.
                 _ => {
                     tasks.swap(kept, index);
                     *last = Some(kept);

@@ -89,7 +89,8 @@ impl SourceLimits {
         waiting.map(Limit::due_us).min()
     }
 
-    /// Replaces the limits. Returns the records that waited for removed limits, in order.
+    /// Replaces the rate limits, each a subject with its records per second. A subject that stays limited keeps its
+    /// queue. Returns the records that waited for removed limits, in order.
     pub(super) fn set(&mut self, limits: &[(KeyId, u32)], now: Micros) -> Vec<PendingSend> {
         let mut old = std::mem::take(&mut self.limits);
         for (subject, per_second) in limits {
@@ -136,7 +137,8 @@ impl ProducerApp {
         }
     }
 
-    /// Offers a record that may have to wait for its limit, or behind a blocked `send()`.
+    /// Sends a new record, or queues it if its subject is over its rate limit. Drops it if it would have to wait, and
+    /// too many records wait already.
     #[inline(never)]
     fn offer_with_backlog(&mut self, pending: PendingSend, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
@@ -144,6 +146,7 @@ impl ProducerApp {
         let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();
         let waiting_for_limits = self.limits.waiting();
         let limit = self.limits.of(pending.record.subject);
+        // A record may not overtake those that are already queued for its limit.
         let is_over_limit = limit
             .as_ref()
             .is_some_and(|limit| !limit.queue.is_empty() || !limit.allows(now));
@@ -166,6 +169,7 @@ impl ProducerApp {
                 limit.queue.push_back(pending);
                 let due = limit.due_us();
                 self.limits.waiting += 1;
+                // While `send()` blocks, no queued record can go, so no timer is needed yet.
                 if !producer.is_blocked() {
                     self.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
                 }
@@ -194,6 +198,7 @@ impl ProducerApp {
     /// thread.
     pub(super) fn release_limited(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
         let cause = ctx.cause();
+        // In the trace, each send keeps the cause that its record had when it was queued.
         while !producer.is_blocked()
             && let Some(pending) = self.limits.pop(ctx.now())
         {

@@ -80,8 +80,9 @@ impl ProducerApp {
         }
     }
 
-    /// Configures which records the application generates. `index` is its index among the producers of its topic.
-    /// `limits` are in records per second, and `listed` is sorted by time.
+    /// Configures which records the application generates. `index` is its index among the producers of its topic, and
+    /// `keying` derives a record's key from its subject. `limits` are in records per second for each subject. `listed`
+    /// has the records that the setup spells out, sorted by their send time.
     pub(crate) fn configure(
         &mut self,
         (workload, index): (&Workload, usize),
@@ -99,17 +100,21 @@ impl ProducerApp {
         self.limits.set(limits, 0);
     }
 
-    /// Handles one input of the process. `subjects` assigns the sequence numbers of the records.
+    /// Handles one input of the process: the application's own timers and its restart here, and the rest in `producer`.
+    /// `subjects` assigns the sequence numbers of the records.
     #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, producer: &mut Producer, subjects: &mut Subjects, ctx: &mut Ctx) {
         match &input {
+            // The next generated record is due. `schedule` tells a current timer from a replaced one.
             Input::Timer(Timer::App(AppTimer::Arrival(schedule))) => {
                 if let Some((at, schedule)) = self.send_next(*schedule, producer, subjects, ctx) {
                     ctx.timer(at, AppTimer::Arrival(schedule));
                 }
                 return;
             }
+            // A record that the setup spells out is due.
             Input::Timer(Timer::App(AppTimer::Listed)) => return self.on_listed(producer, subjects, ctx),
+            // A rate limit lets a queued record go.
             Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(producer, ctx),
             // The process restarts. Setting the source again schedules its next records.
             Input::Start if self.is_killed => {
@@ -140,8 +145,8 @@ impl ProducerApp {
                 value,
                 partition,
             } => {
-                // The application salts this key like any other, unless the partition is given. It keeps the key even
-                // if its own records have none.
+                // A user's record goes through the application's key rule, such as salting, unless its partition is
+                // given. If that rule sends no keys, the record keeps the user's key.
                 let key = match key {
                     Some(key) if partition.is_none() => self.keying.key(key, ctx.now(), ctx.random()).or(Some(key)),
                     _ => key,
@@ -153,6 +158,7 @@ impl ProducerApp {
             AppCommand::SetSource(source) => self.set_source(source, producer, ctx),
             AppCommand::SetKeying(keying) => self.keying = keying,
             AppCommand::SetLimits(limits) => self.set_limits(&limits, producer, ctx),
+            // The other message brokers that get each record, and whether Kafka is left out.
             AppCommand::SetDestinations(others, skips_kafka) => {
                 self.destinations = others.to_vec();
                 self.skips_kafka = skips_kafka;

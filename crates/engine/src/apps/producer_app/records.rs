@@ -19,6 +19,7 @@ impl ProducerApp {
         ctx: &mut Ctx,
     ) {
         self.source = source;
+        // A dead process only remembers the source for its restart.
         if self.is_killed {
             return;
         }
@@ -86,6 +87,7 @@ impl ProducerApp {
             timestamp_delta_us: 0,
         };
         self.send_inlined(PendingSend::new(record, ctx.cause()), producer, subjects, ctx);
+        // A source that waits for `send()` generates nothing while that call blocks.
         let next = if self.is_source_paused(producer) {
             None
         } else {
@@ -137,6 +139,7 @@ impl ProducerApp {
         }
 
         let record = &mut pending.record;
+        // Some client libraries never send a key, and some reject a record that has neither a key nor a partition.
         if producer.drops_keys() {
             record.key = None;
         }
@@ -146,7 +149,8 @@ impl ProducerApp {
             });
             return;
         }
-        // A rejected record gets no sequence number, but a capture of the workload still includes it.
+        // The producer rejects the record, so it gets no sequence number. `capture` still adds it to the recording of
+        // the workload, if one is being made.
         if producer.is_too_large(record.key, record.value_bytes, ctx) {
             return self.capture(&pending, ctx);
         }

@@ -212,15 +212,17 @@ impl SystemsConfig {
         match system {
             System::Service => has_service,
             System::Database | System::Connect => {
-                // A system keeps running once any value of `service.writes` has needed it.
+                // `service.writes` says where the service writes, and can change during a run. A system keeps running
+                // once any of its values has needed it.
                 let mut all = self.earlier_writes.iter().chain([&self.service_writes]);
                 has_service && all.any(|writes| writes.systems().contains(&system))
             }
             System::Registry => self.has_registry,
             System::Mirror => {
-                // MirrorMaker runs in the region that it writes to.
+                // MirrorMaker runs in the region that it writes to: west, or both if it mirrors both ways.
                 !regions.topic.is_empty() && (regions.is_west || regions.direction == MirrorDirection::BothWays)
             }
+            // The link connects two regions, which exist if a topic is mirrored.
             System::Link => !regions.topic.is_empty(),
             System::RabbitMq => self.others.has_rabbitmq,
             System::Sqs => self.others.sqs.is_some(),

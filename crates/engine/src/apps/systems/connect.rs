@@ -116,11 +116,14 @@ impl Connect {
         self.reassigns_at
     }
 
+    /// Handles one input of the worker. After a worker was lost, the task stays unassigned until `reassigns_at`, and
+    /// ignores its inputs until then.
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         let is_delay_over = self.reassigns_at.is_none_or(|at| at <= ctx.now());
         match input {
             // A task that is still loading its position has nothing to store.
             Input::Command(NodeCommand::ShutDown) if self.loader.is_some() => ctx.exit(),
+            // The worker has started, or is woken because the task was reassigned to it.
             Input::Command(NodeCommand::Wake) | Input::Start if is_delay_over => {
                 self.reassigns_at = None;
                 self.has_failed = false;
@@ -149,6 +152,7 @@ impl Connect {
                     self.stored = last.record.sequence;
                 }
             }
+            // After a snapshot, the task reads the log from where it ended then.
             Input::Message {
                 message: Message::Work(WorkMessage::SnapshotTaken(end)),
                 ..
@@ -158,6 +162,7 @@ impl Connect {
                 ctx.record_as_cause(Fact::SnapshotTaken { position: end.into() });
                 self.poll_database(ctx);
             }
+            // Only the entry with the next log sequence number is published, so repeated entries are ignored.
             Input::Message {
                 message: Message::Work(WorkMessage::LogEntry { lsn, item }),
                 ..
@@ -197,7 +202,8 @@ impl Connect {
 
         // Once the position is loaded, the task resumes from it, or leaves `first` unset to ask for a snapshot.
         if self.loader.take_if(|loader| loader.is_done()).is_some() {
-            // A snapshot of kept rows equals the whole log, so only an empty table needs a real one.
+            // Without a stored position, Debezium takes a snapshot. If the outbox table keeps its rows, that gives the
+            // same events as reading the whole log, so the task does that instead.
             if self.stored > 0 || !self.is_table_empty {
                 self.first = Some(self.next);
                 ctx.record_as_cause(Fact::TaskResumed {
@@ -227,7 +233,8 @@ impl Connect {
         }
     }
 
-    /// Stores the position before the first event that Kafka has not acknowledged (`SubmittedRecords`).
+    /// Stores the task's position in `connect-offsets`, and schedules the next flush. The position is that of the first
+    /// event that Kafka has not acknowledged, so a restart loses none (`SubmittedRecords`).
     fn flush(&mut self, ctx: &mut Ctx) {
         self.flush_alarm
             .arm(ctx.now() + self.flush_interval_us, AppTimer::Flush, ctx);
@@ -236,8 +243,8 @@ impl Connect {
             ConnectWrite::Position(_) => None,
         });
         let position = oldest.unwrap_or(self.next);
-        // Store only a position beyond both the stored one and `first`, where the task began to read. A position comes
-        // with a record, so a snapshot without rows leaves none.
+        // Store only a position that has advanced, beyond the stored one and beyond `first`, where the task began to
+        // read. Connect gets positions only with records, so a task that has sent none stores nothing.
         if position > self.stored.max(self.first.unwrap_or(0)) && !self.writer.is_full() {
             // The only output topic is `connect-offsets`. The record carries the position as its sequence number.
             let to = (Destination::Output(0), Partitioning::Index(0));

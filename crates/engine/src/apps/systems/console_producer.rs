@@ -78,6 +78,7 @@ impl ConsoleProducer {
 
     /// Sends a record to the given partition, or else to the one that the partitioner chooses.
     pub(crate) fn send(&mut self, record: Record, partition: Option<u16>, ctx: &mut Ctx) {
+        // `Partitioning::Available(n)` takes the nth available partition, modulo their number.
         let to = match (partition, record.key) {
             (Some(index), _) => Partitioning::Index(index),
             (None, _) if let Some(turn) = self.round_robin => {
@@ -93,9 +94,10 @@ impl ConsoleProducer {
                 Partitioning::Available(*choice)
             }
         };
-        // The record has no timestamp of its own. It is passed a second time as the tag that comes back with the
-        // result.
-        self.writer.send_to((Destination::Main, to), record, None, record, ctx);
+        let timestamp = None;
+        // The record is also the context that comes back with the result, so that a failure can name it.
+        self.writer
+            .send_to((Destination::Main, to), record, timestamp, record, ctx);
     }
 
     /// Fences the other producers with this transactional id by calling `initTransactions()`, which is all that

@@ -57,7 +57,8 @@ impl Database {
                 }
             }
             WorkMessage::TakeSnapshot => {
-                // The outbox table's rows are deleted, so the snapshot is empty, and only says where the log ends.
+                // Connect asks for a snapshot only if the outbox rows are deleted. So it is empty, and only says where
+                // the log ends.
                 self.snapshot_end = self.log.len() as u32;
                 ctx.work(from, WorkMessage::SnapshotTaken(self.snapshot_end));
             }

@@ -64,8 +64,9 @@ pub(crate) enum SystemNode {
 impl SystemNode {
     /// Handles one input.
     pub(crate) fn on(&mut self, input: Input, ctx: &mut AppCtx) {
-        // Starting and stopping are handled here, except for the systems in the first arm.
+        // First trace a start, or exit on a shutdown.
         match (&*self, &input) {
+            // These get their start and shutdown like any other input.
             (Self::Link | Self::OtherBroker(_) | Self::Console(_), _) => {}
             // These two stop gracefully, and exit by themselves.
             (Self::Connect(_) | Self::Mirror(_), Input::Command(NodeCommand::ShutDown)) => {}

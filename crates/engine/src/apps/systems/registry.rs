@@ -40,18 +40,19 @@ impl Registry {
         *self = Self::new(self.client.clone(), self.compatibility, self.keys.clone());
     }
 
-    /// Handles an input. While `loader` is still reading `_schemas`, requests get no response.
+    /// Handles an input of the schema registry. After a start, `loader` reads the known schemas from `_schemas`. Until
+    /// it is done, requests get no response.
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Message {
                 from: NodeId::Broker(from),
                 message,
             } if TopicReader::owns(&message) => {
-                let read = self
+                let fetched = self
                     .loader
                     .as_mut()
                     .map(|loader| loader.receive(BrokerId(from), message, ctx.now()));
-                for read in read.unwrap_or_default() {
+                for read in fetched.unwrap_or_default() {
                     // A record's key identifies its schema, because `keys` is in the order of `Schema::ALL`.
                     let index = self.keys.iter().position(|key| *key == read.record.subject);
                     if let Some(index) = index {
@@ -85,7 +86,7 @@ impl Registry {
                     // Now that the schema is known, this responds with its id.
                     self.register(from, schema, ctx);
                 }
-                // The record may have been stored despite the error, so the ids in memory are no longer certain.
+                // The record may have been stored despite the error, so the schemas are loaded again from the topic.
                 Some((_, Err(_))) => {
                     self.schemas.clear();
                     self.loader = Some(self.client.loader(SCHEMAS_TOPIC));
@@ -94,6 +95,7 @@ impl Registry {
             },
         }
 
+        // Drop the loader once it has read the whole topic.
         self.loader.take_if(|loader| loader.is_done());
         if let Some(loader) = &mut self.loader {
             loader.poll(ctx);

@@ -58,6 +58,8 @@ impl Memory {
 }
 
 impl Service {
+    /// Creates the service that writes to Kafka, and perhaps to its database, for each request. A request is about one
+    /// of `keys`. `schema_values` has the record value that carries each schema id, and is empty without a registry.
     pub(crate) fn new(
         client: SystemClient,
         config: &SystemsConfig,
@@ -118,6 +120,7 @@ impl Service {
                 self.take_request(ctx);
             }
             Input::Timer(Timer::App(AppTimer::Registry)) if self.memory.registry_alarm.rang(ctx.now()) => {
+                // The events that wait for their schema id fail.
                 self.fail_unserialized("the registry does not answer", ctx);
             }
             Input::Message {
@@ -125,7 +128,8 @@ impl Service {
                 ..
             } => self.on_answer(message, ctx),
             input => match self.memory.writer.on(input, ctx) {
-                // Kafka has stored the event, so the row follows, unless the user has asked for a crash in between.
+                // Kafka has stored the event. If that was the request's first write, the database row follows, unless
+                // `dies` injects a crash between the two.
                 Some((item, Ok(_)))
                     if self.writes_at(item.sent_us) == ServiceWrites::KafkaFirst && !self.dies(item, ctx) =>
                 {
@@ -141,6 +145,8 @@ impl Service {
         }
     }
 
+    /// Begins a new request about a random key with its first write, to the database or to Kafka, as `service.writes`
+    /// says.
     fn take_request(&mut self, ctx: &mut Ctx) {
         if self.keys.is_empty() || self.rate == 0 {
             return;
@@ -170,11 +176,13 @@ impl Service {
             // The row was the request's first write. `dies` crashes the process here if the user has asked for that.
             WorkMessage::Inserted(item) if self.writes_at(item.sent_us) != ServiceWrites::KafkaFirst => {
                 let has_died = self.dies(item, ctx);
+                // With an outbox, Kafka Connect publishes the event instead.
                 if !has_died && self.writes_at(item.sent_us) == ServiceWrites::DatabaseFirst {
                     self.publish(item, ctx);
                 }
             }
             WorkMessage::Registered { schema, id } if schema == self.schema => {
+                // The answer cancels the timeout, and decides on the events that wait for the schema id.
                 self.memory.schema_id = id;
                 self.memory.registry_alarm = Alarm::default();
                 if id.is_none() {

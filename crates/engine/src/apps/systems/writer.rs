@@ -56,7 +56,8 @@ impl<T> SystemProducer<T> {
         self.send_to((Destination::Main, Partitioning::ByKey), record, None, about, ctx);
     }
 
-    /// Sends a record, and keeps `about` as its context while it is in flight. A ticket number links the two.
+    /// Sends a record to the topic `to`. `about` is the caller's context for it, which comes back with the result of
+    /// the send. A ticket number links the two.
     pub(super) fn send_to(
         &mut self,
         (to, partition): (Destination, Partitioning),

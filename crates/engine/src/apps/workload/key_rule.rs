@@ -123,14 +123,16 @@ impl KeyGenerator {
         }
     }
 
-    /// Creates the keys of these subjects.
+    /// Creates a generator with all keys that `rule` derives from these subjects, such as their salted keys, and adds
+    /// the keys to the dictionary.
     ///
     /// # Errors
     /// The number of keys needed, if that is too large ([`KeyRule::MAX_KEYS`], [`Dictionary::LIMIT`]).
     pub(crate) fn new(rule: &KeyRule, subjects: &[KeyId], dictionary: &mut Dictionary) -> Result<Self, u64> {
         let mut keying = Self::plain(rule.clone());
-        let each = rule.keys_per_subject();
-        if each == 0 {
+        let keys_per_subject = rule.keys_per_subject();
+        // The rule derives no keys, for example because the key is the subject itself.
+        if keys_per_subject == 0 {
             return Ok(keying);
         }
         let needed = rule.keys_of(subjects.len());
@@ -153,7 +155,7 @@ impl KeyGenerator {
             // The index of the subject's first key plus one, because 0 marks a subject to which the rule does not
             // apply.
             first[index] = u32::try_from(keys.len() + 1).map_err(|_| needed)?;
-            for number in 0..each {
+            for number in 0..keys_per_subject {
                 text.clear();
                 rule.write_key(&name, number, &mut text);
                 keys.push(dictionary.key_of_subject(&text, *subject).ok_or(needed)?);
@@ -164,7 +166,8 @@ impl KeyGenerator {
         if let KeyRule::Compound { distribution, .. } = rule
             && *distribution != KeyDistribution::Uniform
         {
-            keying.sampler = Some(Arc::new(AliasTable::new(&weights(each as usize, *distribution, &[]))));
+            let part_weights = weights(keys_per_subject as usize, *distribution, &[]);
+            keying.sampler = Some(Arc::new(AliasTable::new(&part_weights)));
         }
         keying.keys = Arc::new(keys);
         keying.first = Arc::new(first);

@@ -76,16 +76,18 @@ impl KeySampler {
         let producers = producers.max(1);
         let keys = &keys[..keys.len().min(Self::MAX_KEYS)];
         let weights = weights(keys.len(), distribution, given);
-        let whole: u64 = weights.iter().sum();
+        let total_weight: u64 = weights.iter().sum();
         if routing == SubjectRouting::All {
-            // A sampler's share of the rate is the sum of its weights divided by the last argument.
-            let even = Self::from_weights(keys.to_vec(), &weights, whole.saturating_mul(producers.into()));
+            // A sampler's share of the rate is the sum of its weights divided by that of all producers.
+            let weight_of_all = total_weight.saturating_mul(producers.into());
+            let even = Self::from_weights(keys.to_vec(), &weights, weight_of_all);
             return vec![even; producers.into()];
         }
+        // Each producer gets its own keys, and the share of the rate that their weights have.
         let dealt = |producer: usize| {
             let mine = || (0..keys.len()).filter(move |rank| Self::producer_of(keys[*rank], producers) == producer);
             let own: Vec<u64> = mine().map(|i| weights[i]).collect();
-            Self::from_weights(mine().map(|i| keys[i]).collect(), &own, whole)
+            Self::from_weights(mine().map(|i| keys[i]).collect(), &own, total_weight)
         };
         (0..usize::from(producers)).map(dealt).collect()
     }

@@ -12,7 +12,9 @@ pub(super) struct AliasTable {
 }
 
 impl AliasTable {
-    /// Splits the weights into slots of equal size, each with at most two indexes.
+    /// Builds the table for Vose's alias method, which draws a weighted index in constant time. It splits the weights
+    /// into one slot of equal size for each index. A draw below a slot's `threshold` selects its own index, and any
+    /// other its `alias`.
     pub(super) fn new(weights: &[u64]) -> Self {
         let count = weights.len() as u128;
         let total: u128 = weights.iter().map(|w| u128::from(*w)).sum::<u128>().max(1);
@@ -54,16 +56,18 @@ impl AliasTable {
 
 /// The weight of each of `count` keys. For [`KeyDistribution::Weights`] these are the `given` ones, and 0 beyond them.
 pub(super) fn weights(count: usize, distribution: KeyDistribution, given: &[u32]) -> Vec<u64> {
+    // The weights are in fixed point, with `ONE` for 1.
     const ONE: u64 = 1 << 36; // a million such weights times 100 still fit into 64 bits
     match distribution {
         KeyDistribution::Uniform => vec![ONE; count],
         KeyDistribution::Zipf(exponent) => (1..=count as u64)
-            // `ONE / rank^exponent`. The shift cancels the factor of 2^16 in `divisor`.
+            // `ONE / rank^exponent`. `divisor` returns `rank^exponent` times 2^16, which the shift cancels.
             .map(|rank| (u128::from(ONE) << 16) / u128::from(exponent.divisor(rank).max(1)))
             .map(|w| w as u64)
             .collect(),
         KeyDistribution::Hot { .. } if count == 1 => vec![ONE],
         KeyDistribution::Hot { percent } => {
+            // The first key gets `percent` of the records, and the others share the rest equally.
             let percent = u64::from(percent.min(100));
             let others = (count as u64).saturating_sub(1).max(1);
             let mut weights = vec![ONE * (100 - percent) / others; count];

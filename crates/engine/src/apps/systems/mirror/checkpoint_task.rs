@@ -73,9 +73,10 @@ impl CheckpointTask {
         }
     }
 
-    /// Handles a response from the source. The wait for the next round begins when this one ends, so the two timers
-    /// drift apart.
+    /// Handles a response from the source cluster, in a round that finds the group's coordinator and then fetches its
+    /// offsets. The next round is scheduled from the end of this one, not at a fixed rate.
     pub(super) fn on_source(&mut self, response: ResponseBody, task: &SourceTask, ctx: &mut Ctx) {
+        // The round has ended, so this response is late.
         if !self.reading.is_waiting() {
             return;
         }
@@ -85,7 +86,8 @@ impl CheckpointTask {
                 self.reading.send(found.coordinator, SOURCE_GROUP, request, ctx);
             }
             ResponseBody::OffsetFetch(source) if source.error == ErrorCode::None => {
-                // Offsets are translated only after the group is discovered, which is when it first has any.
+                // MirrorMaker discovers the group when it first has offsets, and starts the task only then. From then
+                // on, each round translates the offsets into those of the remote topic.
                 if self.is_found {
                     self.translate(&source.offsets, task);
                     self.reading.repeat_in(seconds(self.config.checkpoint_interval_s), ctx);
@@ -117,8 +119,9 @@ impl CheckpointTask {
         }
     }
 
-    /// Handles a response from the target. MirrorMaker never moves an offset back, and the coordinator refuses the
-    /// commit while the group has members (`syncGroupOffset`).
+    /// Handles a response from the target cluster, in a round that finds the group's coordinator, fetches its offsets,
+    /// and commits the translated ones that are ahead of them. MirrorMaker never moves an offset back, and the
+    /// coordinator refuses the commit while the group has members (`syncGroupOffset`).
     pub(super) fn on_target(&mut self, from: BrokerId, response: ResponseBody, task: &SourceTask, ctx: &mut Ctx) {
         if !self.committing.is_waiting() {
             return;

@@ -82,8 +82,9 @@ impl SourceConnector {
         }
     }
 
-    /// Compares the metadata of both clusters, and updates the target. At the end of a refresh, returns the number of
-    /// partitions to replicate and the id of the remote topic; otherwise `None`.
+    /// Ends a round with the metadata of the target cluster. A refresh creates the remote topic or its missing
+    /// partitions, and a config sync copies the settings. At the end of a refresh, returns the number of partitions to
+    /// replicate and the id of the remote topic; otherwise `None`.
     pub(super) fn on_target(&mut self, target: &MetadataImage, ctx: &mut Ctx) -> Option<(u16, TopicId)> {
         let source = self.source.take()?;
         // The round has ended, so this response is late.
@@ -95,7 +96,8 @@ impl SourceConnector {
         let original = source.topic(&self.config.topic);
         let remote = target.topic(&name);
         self.has_seen_topics |= original.is_some() && remote.is_some();
-        // The admin client does not wait here for the result of a change, so the round begins again.
+        // Schedule another round, which `end` below cancels. It remains after an early return, and then shows the
+        // result of a change, for which the admin client does not wait.
         self.describing.retry(ctx);
         // The run itself creates both topics at its start, so the connector waits until it has seen them.
         if !self.has_seen_topics {
@@ -105,6 +107,7 @@ impl SourceConnector {
         let mut found = None;
         match (original, remote) {
             (Some((_, original)), None) if self.is_refreshing => {
+                // The new topic gets the source's settings in the next round.
                 self.is_syncing_configs = true;
                 ctx.administer(AdminRequest::CreateTopic(Box::new(NewTopic {
                     name,
@@ -150,6 +153,7 @@ fn sync_configs(
     let [from, to] = [source_topic, remote_topic].map(|topic| format!("topics/{}", topic.name));
     let wanted = &source_image.configs;
     let present = &target_image.configs;
+    // List each setting that differs, except those that MirrorMaker never copies. An entry without a value deletes it.
     let only_in_remote = present.of(&to).filter(|(name, _)| wanted.get(&from, name).is_none());
     let entries: Vec<ConfigEntry> = (wanted.of(&from).chain(only_in_remote))
         .filter(|(name, _)| !EXCLUDED.contains(name) && wanted.get(&from, name) != present.get(&to, name))

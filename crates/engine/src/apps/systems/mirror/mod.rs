@@ -61,6 +61,7 @@ impl Mirror {
         }
     }
 
+    /// Handles one input, and then lets the source task, the connector and the checkpoint task do what is due.
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Start => {
@@ -83,7 +84,8 @@ impl Mirror {
             input => self.task.on_producer(input, ctx),
         }
 
-        // A graceful stop ends with the exit of the process after a shutdown, and otherwise with a restart of the task.
+        // A graceful stop waits for the records in flight, and then stores the task's position. After a shutdown the
+        // process exits. Otherwise the task restarts, to pick up a changed topic.
         if self.stop.is_over(self.task.is_drained(), ctx) {
             self.task.flush(ctx.now());
             if self.is_ending {
@@ -98,6 +100,8 @@ impl Mirror {
         self.checkpoints.poll(ctx);
     }
 
+    /// Routes a broker's message to the client whose connection it arrived on: the task's consumer, the admin client,
+    /// which uses the coordinator channel, or the task's producer.
     fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
         if TopicReader::owns(&message) {
             // A stopping task reads no more, and only waits for its records in flight.
@@ -119,6 +123,7 @@ impl Mirror {
         }
     }
 
+    /// Routes a response of the admin client to the checkpoint task or to the connector.
     fn on_admin_response(&mut self, from: BrokerId, response: Response, ctx: &mut Ctx) {
         // Each purpose has a fixed correlation id.
         match (response.correlation, response.body) {

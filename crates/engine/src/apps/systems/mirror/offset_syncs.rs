@@ -38,13 +38,14 @@ impl OffsetSyncWriter {
     /// Notes a replicated record. It gets an offset sync if it is the first of this task, if the source has skipped
     /// offsets, if the remote offset has moved back, or after `offset.lag.max` records.
     pub(super) fn on_replicated(&mut self, partition: u16, (source, remote): OffsetSync, lag_max: u64) {
-        let follows = |last: &&PartitionState| {
+        let is_continued = |last: &&PartitionState| {
             let (last_source, last_remote) = last.latest;
             source == last_source + 1 && remote >= last_remote
         };
-        // `synced` is the remote offset of the last sync. While it is recent enough, the sync for this record is
-        // delayed.
-        let synced = self.partitions.get(&partition).filter(follows).map(|last| last.synced);
+        // `synced` is the remote offset of the last sync. While at most `lag_max` records have followed it without a
+        // break, the sync for this record is delayed.
+        let last = self.partitions.get(&partition).filter(is_continued);
+        let synced = last.map(|last| last.synced);
         let recent_sync = synced.filter(|synced| remote < synced + 1 + lag_max);
         let state = PartitionState {
             latest: (source, remote),
@@ -101,25 +102,30 @@ pub struct OffsetSyncStore {
 impl OffsetSyncStore {
     /// Adds an offset sync: the offsets of one record in the source and in the remote topic. If the source offset has
     /// moved back, all older syncs are discarded.
+    ///
     /// The slots are sorted newest first, and slot `n` is at most `2^(n - 1)` source offsets older than the one before
-    /// it. The new sync takes slot 0, and each later slot that is then too far behind gets a newer sync.
+    /// it. So a fixed number of slots covers the whole log, most densely at its end. The new sync takes slot 0, and
+    /// each later slot that is then too far behind gets a newer sync.
     pub fn add(&mut self, source: Offset, remote: Offset) {
-        if self.syncs.first().is_none_or(|newest| source < newest.0) {
+        if self.syncs.first().is_none_or(|&(newest, _)| source < newest) {
             self.syncs = vec![(source, remote); SYNCS_PER_PARTITION];
             return;
         }
         let mut displaced = vec![std::mem::replace(&mut self.syncs[0], (source, remote))];
         for index in 1..SYNCS_PER_PARTITION {
             let newer = self.syncs[index - 1];
+            let (newer_source, _) = newer;
+            let (slot_source, _) = self.syncs[index];
             let reach = 1 << (index - 1);
-            if newer.0 - self.syncs[index].0 <= reach {
+            if newer_source - slot_source <= reach {
                 break;
             }
             // A displaced sync moves to this slot if it is within reach, and keeps some distance from both neighbours.
+            // If none does, the slot repeats the newer one.
             let older = self.syncs.get(index + 1);
-            let fits = |pair: &&OffsetSync| {
-                ((reach / 4).max(1)..=reach).contains(&newer.0.saturating_sub(pair.0))
-                    && older.is_none_or(|older| pair.0 - older.0 >= (reach / 2).max(1))
+            let fits = |&&(candidate, _): &&OffsetSync| {
+                ((reach / 4).max(1)..=reach).contains(&newer_source.saturating_sub(candidate))
+                    && older.is_none_or(|&(older_source, _)| candidate - older_source >= (reach / 2).max(1))
             };
             let moved = displaced.iter().find(fits).copied().unwrap_or(newer);
             displaced.push(std::mem::replace(&mut self.syncs[index], moved));

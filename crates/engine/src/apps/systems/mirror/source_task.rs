@@ -102,19 +102,20 @@ impl SourceTask {
     /// Handles a message for the task's consumer, and sends the fetched records to the remote topic, outside any
     /// transaction. Each record keeps its partition and timestamp, but gets a new offset.
     pub(super) fn replicate(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
-        let read = self.reader.receive(from, message, ctx.now());
+        let fetched = self.reader.receive(from, message, ctx.now());
         for (index, to) in self.reader.take_truncated() {
             if let Some(topic) = self.reader.topic_id() {
                 let partition = topic.partition_at(index);
                 ctx.record(Fact::LogTruncationDetected { partition, to });
             }
         }
-        if !read.is_empty() {
-            let records = read.len() as u32;
+        if !fetched.is_empty() {
+            let records = fetched.len() as u32;
             let region = self.config.region();
             ctx.record_as_cause(Fact::Mirrored { records, region });
         }
-        for read in read {
+        for read in fetched {
+            // This comes back with the acknowledgement, which pairs the source offset with the remote one.
             let source = SourceRecord {
                 partition: read.partition.index,
                 offset: read.offset,
@@ -126,14 +127,15 @@ impl SourceTask {
         }
     }
 
-    /// Handles an input for the producer.
+    /// Handles an input for the producer. An acknowledged record advances its partition's position, and may get an
+    /// offset sync. A failed write fails the task.
     pub(super) fn on_producer(&mut self, input: Input, ctx: &mut Ctx) {
         match self.writer.on(input, ctx) {
-            // The remote topic has acknowledged a record. `in_target` notes it for the metrics, once even if it is
-            // repeated.
             Some((source, Ok((remote_partition, offset)))) => {
                 self.set_target(remote_partition.topic);
-                self.in_target.apply(source.subject, source.sequence, true);
+                // The metrics count each record in the remote topic once, even if it is repeated.
+                let dedup = true;
+                self.in_target.apply(source.subject, source.sequence, dedup);
                 self.partitions[usize::from(source.partition)].to = source.offset + 1;
                 let source_and_remote = (source.offset, offset);
                 self.syncs

@@ -123,6 +123,7 @@ impl OtherBroker {
     pub(super) fn apply_fault(&mut self, index: usize, fault: ConsumerFault, ctx: &mut Ctx) {
         let now = ctx.now();
         let usual_us = self.processing_us;
+        // A consumer that is not known yet is added as one that does not run.
         let count = self.consumers.len().max(index + 1);
         self.consumers
             .resize(count, OtherConsumer::new(usual_us, Connection::Gone));
@@ -133,6 +134,7 @@ impl OtherBroker {
                 consumer.frozen_us = None;
                 consumer.is_stalled = false;
             }
+            // The new process wants to connect at once.
             ConsumerFault::Start => *consumer = OtherConsumer::new(consumer.processing_us, Connection::Wanted(now)),
             ConsumerFault::Crash => self.kill(index, now),
             // The process ends for good, so a later consumer with this index must not inherit its slowness.
@@ -168,7 +170,8 @@ impl OtherBroker {
         }
     }
 
-    /// Opens and closes the connections whose time has come.
+    /// Acts on each consumer whose connection deadline has passed: the broker drops a frozen one, and any other
+    /// subscribes.
     pub(super) fn keep_connections(&mut self, now: Micros) {
         for index in 0..self.consumers.len() {
             if self
@@ -184,8 +187,8 @@ impl OtherBroker {
                 name: &format!("c{}", index + 1),
                 prefetch: self.prefetch,
             };
-            // A frozen consumer has missed its keep-alive checks, so the broker drops it. It subscribes again as soon
-            // as it resumes. Any other consumer is due to subscribe, and retries if it is refused.
+            // A frozen consumer has missed its keep-alive checks. `Wanted` has the time from which a consumer tries to
+            // subscribe: as soon as it resumes, or after a backoff if it was refused.
             consumer.connection = if consumer.frozen_us.is_some() {
                 rules.disconnect(index, now);
                 Connection::Wanted(now)
@@ -197,7 +200,8 @@ impl OtherBroker {
         }
     }
 
-    /// Gives each idle consumer its next message. The consumers receive round robin, which matters for SQS.
+    /// Gives each idle consumer its next message. The consumers take turns to ask first, so that they share the
+    /// messages of SQS, where they all pull from one queue.
     pub(super) fn start_work(&mut self, ctx: &mut Ctx) {
         let count = self.consumers.len();
         let now = ctx.now();
@@ -208,7 +212,8 @@ impl OtherBroker {
                 && !consumer.is_stuck()
                 && let Some(delivery) = self.product.rules_mut().receive(index, now)
             {
-                // A message always takes some time. Otherwise one that is redelivered for ever would stop virtual time.
+                // A message always takes some time, or endless redeliveries would stop virtual time. After a failure,
+                // it takes at least the round trip to the broker.
                 let min_us = if consumer.has_failed {
                     ROUND_TRIP_US
                 } else {
@@ -238,16 +243,17 @@ impl OtherBroker {
             return;
         };
 
-        let (item, published) = delivery.body;
+        let (item, publish_event) = delivery.body;
         let outcome = attempt(&item, ctx);
         consumer.has_failed = matches!(outcome, AttemptOutcome::Failed(_));
         match outcome {
             AttemptOutcome::Done => {
                 let subject = item.subject;
                 let sequence = item.sequence;
+                // The trace numbers consumers from 1.
                 let consumer = index as u8 + 1;
                 // In the trace, the cause is the event that requeued the message, or else the one that published it.
-                ctx.set_cause(self.returns.remove(&(subject, sequence)).unwrap_or(published));
+                ctx.set_cause(self.returns.remove(&(subject, sequence)).unwrap_or(publish_event));
                 ctx.record_as_cause(Fact::MessageProcessed {
                     subject,
                     sequence,

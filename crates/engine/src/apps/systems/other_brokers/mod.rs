@@ -84,7 +84,10 @@ pub struct OtherBroker {
 }
 
 impl OtherBroker {
+    /// Creates the model of RabbitMQ, SQS or Pulsar, with an empty queue and no consumers. `processing_us` is the usual
+    /// time that a consumer takes for a message.
     pub(crate) fn new(product: System, config: &OtherBrokersConfig, processing_us: Micros, seed: u64) -> Self {
+        // The prefetch is how many messages a consumer may get ahead. An SQS consumer requests one at a time.
         let (product, prefetch) = match product {
             System::Sqs => (Product::Sqs(SqsQueue::new(config, Random::named(seed, "sqs"))), 1),
             System::Pulsar => (Product::Pulsar(PulsarTopic::new(config)), config.receiver_queue_size),
@@ -127,9 +130,11 @@ impl OtherBroker {
         self.make_progress(ctx);
     }
 
-    /// Ends the work that is due, and begins the next.
+    /// Finishes the messages whose processing is over, applies the timeouts that are due, and gives idle consumers
+    /// their next message.
     fn make_progress(&mut self, ctx: &mut AppCtx) {
         let now = ctx.now();
+        // Clear the alarm if it is due, so that it can be set again below.
         self.alarm.rang(now);
         // A notice reports what the broker has done, such as requeuing a message. Notices are traced after each step,
         // so that the trace keeps the order of events.
@@ -143,14 +148,18 @@ impl OtherBroker {
         self.record_notices(ctx);
         self.start_work(ctx);
 
+        // One timer serves the next deadline of any kind, whether of a connection or of the broker.
         let connections = self.consumers.iter().filter_map(|one| self.connection_deadline(one));
         if let Some(at) = connections.chain(self.product.rules().deadline()).min() {
             self.alarm.arm(at, AppTimer::Visibility, ctx);
         }
     }
 
+    /// Publishes a producer's message with its subject as the key. Drops it if the queue has reached the simulation's
+    /// size limit.
     fn publish(&mut self, item: WorkItem, ctx: &mut Ctx) {
         self.metrics.published += 1;
+        // The message carries the event that sent it, which the trace later names as the cause of its processing.
         let body = (item, ctx.cause());
         if self.product.rules().waiting() >= MAX_MESSAGES {
             return self.record(BrokerNotice::Dropped(body, "the model is full"), ctx);
@@ -171,6 +180,8 @@ impl OtherBroker {
         }
     }
 
+    /// Traces and counts what the broker reports: a message that was requeued, dead-lettered or dropped, or a step in
+    /// Pulsar's recovery from an outage.
     fn record(&mut self, notice: BrokerNotice<Body>, ctx: &mut Ctx) {
         match notice {
             BrokerNotice::Returned((WorkItem { subject, sequence, .. }, _), why) => {

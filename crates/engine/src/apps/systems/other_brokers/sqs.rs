@@ -98,6 +98,8 @@ impl<T: Copy> SqsQueue<T> {
 }
 
 impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
+    /// Queues a message, which becomes visible after its delivery delay. A FIFO queue drops the messages beyond its
+    /// rate limit, and uses the key as the message group.
     fn publish(&mut self, message: Publication<T>, now: Micros) {
         let second = now / 1_000_000;
         if second != self.second {
@@ -110,6 +112,8 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
             return self.notices.push(BrokerNotice::Dropped(message.body, why));
         }
 
+        // Every message passes through `delayed`, which is sorted by time. Without a delay, `advance` releases it at
+        // once.
         self.arrivals += 1;
         let visible_us = now + message.delay_us;
         let index = self.delayed.partition_point(|other| other.visible_us <= visible_us);
@@ -132,6 +136,8 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
     /// The message of a dead consumer stays hidden.
     fn disconnect(&mut self, _: usize, _: Micros) {}
 
+    /// Delivers a visible message to any consumer, and hides it for the visibility timeout. `None` if none can be
+    /// delivered.
     fn receive(&mut self, _: usize, now: Micros) -> Option<Delivery<T>> {
         let chosen = self.choose()?;
         let mut message = self.ready.remove(chosen)?;
@@ -158,8 +164,10 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
     /// A message that fails stays hidden.
     fn nack(&mut self, _: usize, _: DeliveryTag, _: Micros) {}
 
+    /// Makes messages visible whose visibility timeout or delivery delay is over. One that was received
+    /// `max_receive_count` times becomes a dead letter instead, unless that limit is 0.
     fn advance(&mut self, now: Micros) {
-        // All messages have the same timeout, so the lowest tag expires first.
+        // Tags rise with each delivery, and all have the same timeout. So the lowest tag expires first.
         while let Some((&tag, _)) = self.hidden.first_key_value().filter(|(_, one)| one.visible_us <= now)
             && let Some(message) = self.unhide(tag)
         {

@@ -28,11 +28,13 @@ impl<T: Copy> PulsarTopic<T> {
             // The broker keeps the redelivery counts only while there is a consumer.
             self.redeliveries.clear();
         }
-        // Partition 0 goes to the first consumer by name (`AbstractDispatcherSingleActiveConsumer`).
+        // With one active consumer, the topic's only partition goes to the first consumer by name
+        // (`AbstractDispatcherSingleActiveConsumer`).
         let first = self.consumers.iter().min_by_key(|one| &one.name).map(|one| one.id);
         match self.subscription {
             PulsarSubscription::Shared => {}
             PulsarSubscription::KeyShared => {
+                // Keys may have new owners, so the messages that their old owners could not take are tried again.
                 self.ring = HashRing::new(self.consumers.iter().map(|one| (one.id, one.name.as_str())));
                 self.retry_skipped();
             }
@@ -135,6 +137,7 @@ impl<T: Copy> PulsarTopic<T> {
         consumer.receiver_queue.push_back(Delivery {
             body: entry.body,
             tag: id,
+            // Only RabbitMQ has this flag. Pulsar reports a redelivery count instead.
             is_redelivered: false,
             count: self.redeliveries.get(&id).copied().unwrap_or(0),
         });
@@ -144,6 +147,8 @@ impl<T: Copy> PulsarTopic<T> {
     pub(super) fn release(&mut self, id: MessageId) -> Option<T> {
         self.pending.remove(&id)?;
         let entry = *self.ledgers.unacked.get(&id)?;
+        // With `key_shared`, a consumer holds a key while it has unacknowledged messages of it, even if the ring has
+        // given the key to another consumer.
         if let Some((holder, count)) = self.holders.get_mut(&entry.hash) {
             *count -= 1;
             if *count == 0 {

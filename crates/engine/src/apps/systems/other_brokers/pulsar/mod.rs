@@ -187,7 +187,8 @@ impl<T: Copy> PulsarTopic<T> {
         self.unsent.first().map(|(sent_us, _)| sent_us + SEND_TIMEOUT_US)
     }
 
-    /// Applies what is due during an outage: sends time out, the next broker takes over, and the clients reconnect.
+    /// Applies what is due while the topic's broker is down: the producer's sends time out, the next broker takes over,
+    /// and the clients reconnect and send what has waited.
     fn advance_outage(&mut self, now: Micros) {
         // When the oldest waiting message times out, all that wait fail with it.
         if self.send_deadline().is_some_and(|deadline| deadline <= now) {
@@ -198,6 +199,7 @@ impl<T: Copy> PulsarTopic<T> {
         if let Some(outage) = &mut self.outage
             && outage.takeover_us.take_if(|at| *at <= now).is_some()
         {
+            // Pulsar stores a topic as a series of ledgers. The next broker closes the open one.
             self.ledgers.close_ledger(now);
             self.notices.push(BrokerNotice::TakenOver);
         }
@@ -272,14 +274,17 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
         }
     }
 
+    /// Applies the outage, failover, redeliveries and delays that are due, and then delivers the ready messages.
     fn advance(&mut self, now: Micros) {
         self.advance_outage(now);
-        // Delivery pauses until `rewinds_us`, and then begins again at the oldest unacknowledged message.
+        // After a failover or a reconnect, delivery pauses until `rewinds_us`. Then the unacknowledged messages of all
+        // consumers (`None`) are requeued.
         if self.rewinds_us.take_if(|at| *at <= now).is_some() {
             // The consumer that was active keeps its receiver queue. So both may process a message.
             self.take_back_all(None, "another consumer is active now");
         }
         for index in 0..self.consumers.len() {
+            // A negatively acknowledged message is redelivered after its delay.
             while let Some((_, id)) = self.consumers[index].nacks.pop_front_if(|(due, _)| *due <= now) {
                 self.redeliver(index, id);
             }

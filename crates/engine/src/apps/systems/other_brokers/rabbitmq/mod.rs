@@ -61,6 +61,7 @@ impl<T: Copy> RabbitMqQueue<T> {
         Self {
             is_quorum,
             binding_key: config.binding_key.clone(),
+            // Only a quorum queue limits the deliveries of a message.
             delivery_limit: if is_quorum { config.delivery_limit.0 } else { None },
             ready: if is_quorum {
                 ReadyMessages::quorum()
@@ -152,6 +153,7 @@ impl<T: Copy> RabbitMqQueue<T> {
                 body: message.body,
                 tag: self.last_tag,
                 is_redelivered: message.returns > 0,
+                // `returns` is how often the message was requeued. Only a quorum queue reports it (`x-delivery-count`).
                 count: if self.is_quorum { message.returns } else { 0 },
             });
             // A classic queue notices a full consumer only at its next turn.
@@ -173,6 +175,8 @@ impl<T: Copy> DeliveryRules<T> for RabbitMqQueue<T> {
         }
     }
 
+    /// Opens a channel for the consumer, in place of any earlier one, and starts to deliver. RabbitMQ refuses no
+    /// consumer.
     fn subscribe(&mut self, subscriber: Subscriber, now: Micros) -> Result<(), ConsumerBusy> {
         self.disconnect(subscriber.id, now);
         let channel = ConsumerChannel {

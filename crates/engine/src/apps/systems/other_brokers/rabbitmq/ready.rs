@@ -74,9 +74,10 @@ impl<T> ReadyMessages<T> {
     pub(super) fn pop(&mut self) -> Option<QueuedMessage<T>> {
         match self {
             Self::Classic { messages, .. } => messages.pop_first().map(|(_, message)| message),
+            // A quorum queue delivers requeued messages first.
             Self::Quorum { returned, .. } if !returned.is_empty() => returned.pop_front(),
             Self::Quorum { high, normal, turn, .. } => {
-                // High priority goes first, except in the last turn of each round, which takes the older message. So
+                // High priority goes first, except for every `ROUND`th delivery, which takes the older message. So
                 // normal messages do not starve.
                 let is_high = match (high.front(), normal.front()) {
                     (None, None) => return None,
