@@ -62,7 +62,8 @@ pub(super) struct Extras {
 }
 
 impl Extras {
-    /// Whether all fields but `timestamps` and `coordinator_records` are empty.
+    /// Whether all fields are empty, except `timestamps` and `coordinator_records`, which the compact form of a log can
+    /// store.
     pub(super) fn has_only_packable_fields(&self) -> bool {
         // The pattern names each field, so a new one cannot be forgotten here.
         matches!(self, Self {
@@ -129,6 +130,7 @@ impl Batch {
         let extras = Extras {
             is_control: true,
             marker: Some(marker),
+            // The marker takes one offset, although the batch lists no record.
             offsets: Some(1),
             ..Extras::default()
         };
@@ -364,9 +366,9 @@ impl Batch {
         Rc::new(batch)
     }
 
-    /// Returns the batch after compaction, with only the records at these indexes
-    /// (`MemoryRecords.buildRetainedRecordsInto`). Timestamps are stored relative to the delete horizon, so setting one
-    /// can make the batch larger.
+    /// Returns the batch after compaction, with only the records at these indexes, and with its transaction marker only
+    /// if `has_marker` (`MemoryRecords.buildRetainedRecordsInto`). Timestamps are stored relative to the delete
+    /// horizon, so setting one can make the batch larger.
     pub(super) fn cleaned(
         &self,
         indexes: &[usize],
@@ -393,10 +395,11 @@ impl Batch {
         let delta_ms = |timestamp: Timestamp| (timestamp - delete_horizon.unwrap_or(first_timestamp)) / 1000;
         let mut plain_bytes = RECORD_BATCH_OVERHEAD;
         if has_marker {
-            // The key of a marker has 4 bytes, and its value 6.
+            // A marker is a record at offset delta 0, with a key of 4 bytes and a value of 6.
             plain_bytes += record_bytes(0, delta_ms(first_timestamp), Some(4), Some(6), NO_HEADER_BYTES);
         }
 
+        // Copy what belongs to each kept record, and add up the new uncompressed size.
         for &index in indexes {
             let record = &self.records[index];
             let headers = self.headers().get(index);

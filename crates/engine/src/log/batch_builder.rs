@@ -104,7 +104,8 @@ impl BatchBuilder {
         let has_timestamps = timestamp.is_some() || !extras.timestamps.is_empty();
         let timestamp = timestamp.unwrap_or(now.cast_signed());
         let base = self.base_timestamp_us.cast_signed();
-        // A record's size depends on how far its timestamp is from that of the first record.
+        // A record's size depends on how far its timestamp is from that of the first record. That is the first in the
+        // list, or else this record's if the batch is empty, or else the time of the first `send()`.
         let first = extras.timestamps.first().copied();
         let first = first.unwrap_or(if self.records.is_empty() { timestamp } else { base });
         let header_bytes = headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes);

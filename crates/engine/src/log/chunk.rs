@@ -97,10 +97,12 @@ impl Chunk {
         }
     }
 
-    /// Packs a plain chunk. A packed one drops its cache, unless it was read since the previous call.
+    /// Saves memory by converting plain entries to their compact form. A chunk that is packed already drops its cache
+    /// of unpacked entries instead, unless that was read since the previous call.
     pub(super) fn pack(&mut self) {
         match &mut self.storage {
             Storage::Plain(plain) => {
+                // Replicas and snapshots share the plain entries, so the first one packs them for all.
                 let packed = plain
                     .packed
                     .get_or_init(|| Rc::new(PackedEntries::pack(&plain.entries)));

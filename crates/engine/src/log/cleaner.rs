@@ -56,6 +56,7 @@ impl Log {
         let clean_bytes = bytes(&self.segments[..clean_segments]);
         let dirty_bytes = bytes(&self.segments[dirty_from..dirty_until]);
 
+        // Compaction is due after `max.compaction.lag.ms`, or above `min.cleanable.dirty.ratio`.
         let oldest = dirty.iter().filter_map(|segment| segment.first_timestamp).min();
         let exceeds_max_lag = oldest
             .zip(config.max_compaction_lag.0)
@@ -131,6 +132,7 @@ impl Log {
             "compaction keeps the order of batches"
         );
 
+        // Put the cleaned segments in place of the old ones, and move the cleaner's checkpoint.
         self.entries.replace_before(end, kept);
         self.remove_segments(segments_to_clean, now);
         segments.append(&mut self.segments);
@@ -245,6 +247,7 @@ impl Pass<'_> {
             return None;
         }
 
+        // The delete horizon starts for a tombstone, and for a marker whose transaction is gone. It is set only once.
         let needs_horizon =
             (keeps_marker && can_discard) || kept_indexes.iter().any(|index| batch.records()[*index].is_tombstone());
         let new_horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
@@ -330,6 +333,7 @@ impl<'a> CleanedTransactionMetadata<'a> {
         }
         // A control batch whose marker an earlier pass has removed ends no transaction.
         let has_batches = batch.marker().is_some() && self.with_batches.remove(&id);
+        // Readers still need the aborted transaction in the index, to skip the batches that it has in the log.
         if has_batches {
             self.still_needed.extend(aborted);
         }

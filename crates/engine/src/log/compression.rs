@@ -42,8 +42,8 @@ table! {
 }
 
 impl Content {
-    /// The measured sizes in bytes of batches built by the Java client 4.4.0: one row per batch, ascending, and one
-    /// column per [`Codec`].
+    /// The measured sizes in bytes of batches with this content, built by the Java client 4.4.0. Each inner array is
+    /// one batch, from small to large, with its size under each [`Codec`]: none, gzip, snappy, lz4 and zstd.
     #[rustfmt::skip]
     fn measured(self) -> &'static [[u32; 5]] {
         match self {

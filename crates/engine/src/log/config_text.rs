@@ -7,6 +7,8 @@ use crate::base::Micros;
 const LONG_MAX: &str = "9223372036854775807";
 /// Longer times count as no limit, so that sums of times cannot overflow.
 const CENTURY_MS: u64 = 100 * 365 * 86_400_000;
+/// The smallest value of `segment.bytes`.
+const MIN_SEGMENT_BYTES: u32 = 1 << 20;
 
 impl LogConfig {
     /// Kafka's names of the simulated settings, with their values.
@@ -15,6 +17,7 @@ impl LogConfig {
         let ms = |us: Micros| (us / 1_000).to_string();
         let ms_or = |limit: MaxMillis, unlimited: &str| limit.0.map_or(unlimited.to_owned(), ms);
         let bytes = |limit: MaxBytes| limit.0.map_or("-1".to_owned(), |bytes| bytes.to_string());
+        // The ratio is stored in thousandths.
         let ratio = format!(
             "{}.{:03}",
             self.min_dirty_ratio.0 / 1_000,
@@ -93,7 +96,8 @@ impl LogConfig {
         let text = value.unwrap_or(&default);
         // -1, which means no limit, gives `None`.
         let number: Option<u64> = text.parse().ok();
-        // The text is parsed as each type of value, and the setting picks its own. A century or more is no limit.
+        // The text is parsed as each type of value, and the setting picks its own. A century or more counts as no
+        // limit, so that sums of times cannot overflow.
         let limit = MaxMillis(number.filter(|ms| *ms < CENTURY_MS).map(|ms| ms * 1_000));
         let time = limit.0.unwrap_or(CENTURY_MS * 1_000);
         let size = number.map_or(u32::MAX, |bytes| bytes.min(i32::MAX as u64) as u32);
@@ -132,7 +136,7 @@ impl LogConfig {
             "remote.storage.enable" => self.is_tiered = is_on,
             "retention.bytes" => self.retention_bytes = MaxBytes(number),
             "retention.ms" => self.retention = limit,
-            "segment.bytes" => self.segment_bytes = size.max(1 << 20),
+            "segment.bytes" => self.segment_bytes = size.max(MIN_SEGMENT_BYTES),
             // With less than two time index entries of 12 bytes, even an empty index would count as full.
             "segment.index.bytes" => self.index_bytes = size.max(24),
             // Of the names in `texts`, only `segment.ms` is left.

@@ -85,6 +85,7 @@ impl CoordinatorKey {
 impl CoordinatorRecord {
     /// Returns the key by which the record is compacted. A tombstone has the key of the record that it deletes.
     pub(super) fn key(&self) -> CoordinatorKey {
+        // A key names a group or a transactional id, perhaps a member, and the part of its state that the record holds.
         let (id, member, part) = match self {
             Self::Offset { group, partition, .. } | Self::OffsetTombstone { group, partition } => {
                 (group, None, Part::Offset(*partition))

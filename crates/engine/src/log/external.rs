@@ -86,6 +86,7 @@ impl ExternalKey {
         // Text that begins with `0x` could equal the hexadecimal form of another key.
         let is_plain = |text: &&str| !text.starts_with("0x") && !text.contains(char::is_control);
         let plain = str::from_utf8(key).ok().filter(is_plain);
+        // The bytes in this range, as text or in hexadecimal.
         let part = |from: usize, to: usize| match plain {
             Some(text) => text[text.floor_char_boundary(from)..text.floor_char_boundary(to)].to_owned(),
             None => {
@@ -175,8 +176,8 @@ impl ExternalBatch {
         let mut other_keys = Vec::new();
         for (record, timestamp) in self.records.iter().zip(&timestamps) {
             let identity = identify(record.key.as_ref());
-            // The dictionary had no room for this key, so its subject is a placeholder. Compaction tells it apart by
-            // its hash.
+            // The table of known keys had no room for this one, so its subject is a placeholder. Compaction tells such
+            // keys apart by their hashes, which `other_keys` has by record index. It stays empty if there are none.
             if identity.is_other_key
                 && let Some(key) = &record.key
             {
@@ -199,6 +200,7 @@ impl ExternalBatch {
             });
         }
 
+        // The engine does not store the client's bytes, only an id for them and a digest.
         let payload = Payload {
             id: self.payload,
             digest: self.digest(),

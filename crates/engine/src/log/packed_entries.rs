@@ -24,6 +24,8 @@ pub(super) struct PackedEntries {
 }
 
 impl PackedEntries {
+    /// Delta-encodes log entries to save memory. Each starts with its position: its offset, its leader epoch, an index
+    /// into `batches`, and its number of packed records.
     pub(super) fn pack(entries: &[LogEntry]) -> Self {
         let mut codec = EntryCodec::new();
         let mut bytes = Vec::new();
@@ -148,6 +150,8 @@ impl EntryCodec {
         self.positions.write(row, bytes);
     }
 
+    /// Encodes what a batch does not share with its template: its header fields, records, timestamps and offset
+    /// commits. Each kind of row has its own codec, which writes only the changes from the previous row.
     fn write_batch(&mut self, batch: &Batch, bytes: &mut Vec<u8>) {
         // Fields that usually change together are stored as their difference, which then takes no space.
         let row = [
@@ -211,6 +215,7 @@ impl EntryCodec {
         }
     }
 
+    /// Decodes a batch of `count` records that `write_batch` has encoded. `template` supplies the other fields.
     fn read_batch(&mut self, template: &Batch, count: usize, bytes: &mut &[u8]) -> Batch {
         // Two fields are stored as differences: `sequence_lag` from the ordinal, and `saved_bytes` from the plain size.
         let [

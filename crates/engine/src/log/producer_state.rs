@@ -221,6 +221,7 @@ impl ProducerStates {
                 lowest_sequence: sequence.base,
                 supports_epoch_bump,
             });
+        // Track the earliest batch that waits for the verification, so that no later one is appended before it.
         let is_new_lowest = sequence.epoch == pending.epoch && sequence.base < pending.lowest_sequence;
         if sequence.epoch > pending.epoch || is_new_lowest {
             pending.epoch = sequence.epoch;
@@ -299,13 +300,15 @@ impl ProducerStates {
     /// marker ends it.
     #[inline(never)]
     fn note_transactional(&mut self, batch: &Batch, sequence: BatchSequence, offset: Offset, timestamp_us: Micros) {
+        // Any pending verification is over: the transaction is now open in this partition, or has ended.
         self.verifications.remove(&sequence.producer_id);
         let state = self.in_epoch(sequence, timestamp_us);
         let Some(marker) = batch.marker() else {
             // A control batch whose marker compaction has removed opens no transaction.
             if state.open_from.is_none() && !batch.is_control() {
                 state.open_from = Some(offset);
-                self.unstable.push((offset, None));
+                let marker_offset = None;
+                self.unstable.push((offset, marker_offset));
             }
             return;
         };

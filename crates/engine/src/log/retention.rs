@@ -49,7 +49,7 @@ impl Log {
         let is_due = |(index, segment): &(usize, &Segment)| {
             let is_active = index + 1 == self.segments.len();
             let end = self.segment_end(*index);
-            let has_passed = match breach {
+            let exceeds_limit = match breach {
                 Breach::StartOffset => !is_active && end <= self.start,
                 _ if !config.cleanup.delete => false,
                 Breach::Size => {
@@ -58,7 +58,8 @@ impl Log {
                 }
                 Breach::Time => self.expires_at(segment).is_some_and(|at| now > at),
             };
-            has_passed && end <= high_watermark && !(is_active && segment.bytes == 0)
+            // An empty active segment would only be replaced by another one.
+            exceeds_limit && end <= high_watermark && !(is_active && segment.bytes == 0)
         };
         self.segments.iter().enumerate().take_while(is_due).count()
     }
@@ -94,6 +95,7 @@ impl Log {
         for entry in &entries {
             self.snapshot.note(&entry.batch, entry.base_offset);
         }
+        // The caller needs to know which batches were aborted, and the log is about to forget those transactions.
         let are_aborted = entries.iter().map(|entry| self.is_aborted(entry)).collect();
 
         // Drop the batches, then their segments, and then move the log start offset.

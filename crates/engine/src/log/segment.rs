@@ -62,6 +62,7 @@ impl Segment {
             segment.add(&entry, config);
             // `add` only counts the index entries. If a count has grown, this batch is the one that gets the entry.
             if indexes.offsets.len() < segment.offset_entries as usize {
+                // The offset index maps a batch's last offset to its byte position.
                 indexes.offsets.push((entry.end_offset() - 1, position));
             }
             if indexes.times.len() < segment.time_entries as usize {
@@ -86,6 +87,7 @@ impl Segment {
         let timestamp = entry.batch.max_timestamp();
         let bytes = entry.batch.size_bytes();
         self.first_timestamp.get_or_insert(timestamp);
+        // `largest` is the largest timestamp, with the last offset of the batch that has it.
         if self.largest.is_none_or(|(largest, _)| timestamp > largest) {
             self.largest = Some((timestamp, entry.end_offset() - 1));
         }

@@ -34,6 +34,7 @@ pub(crate) fn first_body_bytes(key_len: Option<u32>, value_len: u32) -> u32 {
     narrow(body_bytes(0, 0, key_len, Some(value_len), NO_HEADER_BYTES))
 }
 
+/// Size of a record in message format v2, without its length prefix. A length of `None` is a null key or value.
 #[inline(always)]
 fn body_bytes(
     offset_delta: u32,
@@ -42,8 +43,8 @@ fn body_bytes(
     value_len: Option<u32>,
     header_bytes: u32,
 ) -> u64 {
-    let attributes = 1;
-    attributes
+    let attribute_bytes = 1;
+    attribute_bytes
         + varint_bytes(zig_zag(timestamp_delta_ms))
         + varint_bytes(zig_zag(i64::from(offset_delta)))
         + nullable_bytes(key_len)

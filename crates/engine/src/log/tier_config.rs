@@ -85,6 +85,7 @@ impl LogConfig {
         let total = self.total_limits()[index];
         let local = self.local_limits()[index];
         let lag = [self.copy_lag_ms.0, self.copy_lag_bytes.0][index];
+        // The total limit is `retention.*`. A `local.retention.*` of -2 means the same as that.
         let effective = if local == AS_TOTAL { total } else { local };
 
         let invalid_local =

@@ -101,12 +101,12 @@ impl Log {
         now: Micros,
     ) -> usize {
         let due = self.deletable(breach, high_watermark, now.cast_signed());
-        // While nothing is copied, nothing may be deleted.
+        // The offset up to which the remote store (`stored`) has the log. Without a copy, nothing may be deleted.
         let copied_end = self.copied_end(stored).unwrap_or(0);
         // A closed segment ends where its successor begins.
         let successors = self.segments[1..].iter().take(due);
         let count = successors.take_while(|next| next.base <= copied_end).count();
-        // The active segment is due, and all before it can go. Only a closed segment can be copied.
+        // If only the active segment is left and it is due too, close it, so that it can be copied and deleted later.
         if due == self.segments.len() && count + 1 == due {
             self.roll();
         }
@@ -180,9 +180,9 @@ impl Log {
         remote.end <= self.start || remote.epoch_at(remote.end - 1) < first_epoch
     }
 
-    /// Drops all records, and restarts the log at `local_start` with an empty disk. Rebuilds the leader epochs and
-    /// producer state from the remote store, where `last` is the segment with the record before that offset
-    /// (`TierStateMachine.buildRemoteLogAuxState`).
+    /// Drops all records, and restarts the log at `local_start` with an empty disk. `start` is the leader's log start
+    /// offset. Rebuilds the leader epochs and producer state from the remote store (`stored`), where `last` is the
+    /// segment with the record before `local_start` (`TierStateMachine.buildRemoteLogAuxState`).
     pub(crate) fn restart_after(
         &mut self,
         last: &RemoteSegment,

@@ -50,7 +50,8 @@ impl LogConfig {
         if u64::from(batch.size_bytes()) > max_bytes {
             return Err(ErrorCode::MessageTooLarge);
         }
-        // Otherwise no record can be invalid: none needs a key, and the time of a `send()` is never in the future.
+        // Check each record only if one can be invalid: compaction requires a key, and a timestamp can be out of range
+        // only if the application has set it, or if its age is limited.
         if self.cleanup.compact || batch.has_own_timestamps() || self.timestamp_before_max.0.is_some() {
             let errors = (0..batch.len() as usize).filter_map(|index| self.refuses(&batch, index, now));
             // `INVALID_TIMESTAMP` has the lower code, and wins as in Kafka.

@@ -23,7 +23,7 @@ pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), Conf
     let is_replica = |one: &str| {
         one.trim()
             .split_once(':')
-            .is_some_and(|(a, b)| a.parse::<u32>().is_ok() && b.parse::<u32>().is_ok())
+            .is_some_and(|(partition, broker)| partition.parse::<u32>().is_ok() && broker.parse::<u32>().is_ok())
     };
     let wrong_list = configs.iter().find(|(name, list)| {
         name.ends_with("throttled.replicas") && *list != "*" && !list.split_terminator(',').all(is_replica)
@@ -36,7 +36,8 @@ pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), Conf
         return Err(ConfigError::invalid_value(name, format!("[{list}]"), &reason));
     }
 
-    let value = |wanted: &str| Some(configs.iter().rfind(|(name, _)| *name == wanted)?.1);
+    // If a config is given twice, the last value counts.
+    let value = |wanted: &str| configs.iter().rfind(|(name, _)| *name == wanted).map(|&(_, text)| text);
     let number = |name: &str| value(name)?.parse::<u64>().ok();
     match (number("min.compaction.lag.ms"), number("max.compaction.lag.ms")) {
         (Some(min), Some(max)) if min > max => Err(ConfigError::Other(format!(

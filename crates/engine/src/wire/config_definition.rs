@@ -151,7 +151,7 @@ impl ConfigDefinition {
     }
 
     /// Parses a table with one definition per line: `name TYPE default valid synonym`. A `_` is an empty field, and
-    /// fields at the end may be left out.
+    /// fields at the end may be left out. `MAX` stands for Java's `Long.MAX_VALUE`.
     pub fn all(table: &'static str) -> impl Iterator<Item = Self> {
         table.lines().map(|line| {
             let mut fields = line.split(' ').map(|field| match field {
@@ -195,12 +195,14 @@ impl ConfigDefinition {
         // `valid` is a range or a comma-separated list of words. A missing bound is empty, and so never parses below.
         let (min, max) = self.bounds().unwrap_or_default();
         let value = value.trim();
+        // A double such as `1.5E7` is checked in its plain form.
         if self.kind == "DOUBLE"
             && let Some(plain) = without_exponent(value)
         {
             return self.check(name, &plain);
         }
 
+        // Parse a numeric type, to check its range below. Any other type is checked here, and returns.
         let number = match self.kind {
             // The range -1..9 of this config has a gap at 0.
             "INT" if self.name == "compression.gzip.level" && value == "0" => {
@@ -223,6 +225,7 @@ impl ConfigDefinition {
                     wrong(&value, "Expected value to be either true or false")
                 };
             }
+            // A string, or each item of a list, must be one of the valid words, if the config names any.
             _ => {
                 let items: Vec<&str> = if self.kind == "LIST" {
                     value.split_terminator(',').map(str::trim).collect()

@@ -132,9 +132,11 @@ impl DynamicConfigs {
         topic: &str,
         node_id: Option<u32>,
     ) -> Arc<LogConfig> {
-        if self.0.is_empty() {
+        let Self(dynamic_configs) = self;
+        if dynamic_configs.is_empty() {
             return own;
         }
+        // `ALL_BROKERS` is the resource of the cluster-wide defaults. With an id appended, it is that of one broker.
         let of_broker = node_id.map(|id| format!("{ALL_BROKERS}{id}")).unwrap_or_default();
         let resource = format!("topics/{topic}");
         let mut config = own.clone();

@@ -31,7 +31,8 @@ impl InjectedError {
         let Some(topic) = self.topic.as_deref() else {
             return request.gets_response() && !matches!(request, ExternalRequest::ApiVersions);
         };
-        // The closure of `to_body` converts batches, which only a write has.
+        // A write is checked directly. `to_body` would need a closure to convert its batches, and no other request
+        // calls that closure.
         let body: RequestBody = match request {
             ExternalRequest::Produce(produce) => {
                 let mut partitions = produce.batches.iter().map(|(partition, _)| *partition);
@@ -40,7 +41,7 @@ impl InjectedError {
             other => other.to_body(|_| unreachable!("invariant only-a-write-has-batches")),
         };
         // A request names the topic by its partitions, or in a permission that it needs.
-        let partitions = body.partitions().map(|(_, all)| all).unwrap_or_default();
+        let partitions = body.partitions().map(|(_operation, all)| all).unwrap_or_default();
         partitions.into_iter().any(|id| self.is_for_partition(id, image))
             || body
                 .needs()

@@ -27,7 +27,7 @@ pub fn check_new_partitions(
         return Err(AdminRefusal::new(ErrorCode::InvalidPartitions, message));
     }
 
-    let Some(lists) = manual_replica_counts else {
+    let Some(replica_counts) = manual_replica_counts else {
         return Ok(());
     };
     let replication_factor = image
@@ -35,10 +35,10 @@ pub fn check_new_partitions(
         .next()
         .map_or(0, |(_, first)| first.replicas.len());
     let wanted = count - before;
-    let given = lists.len() as i64;
+    let given = replica_counts.len() as i64;
     let message = if given != wanted {
         format!("Attempted to add {wanted} additional partition(s), but only {given} assignment(s) were specified.")
-    } else if let Some(other) = lists.iter().find(|given| **given != replication_factor) {
+    } else if let Some(other) = replica_counts.iter().find(|replicas| **replicas != replication_factor) {
         format!(
             "The manual partition assignment includes a partition with {other} replica(s), but this is not consistent \
              with previous partitions, which have {replication_factor} replica(s)."
@@ -112,6 +112,7 @@ pub fn check_thread_count(name: &str, wanted: &str, current: &str) -> Result<(),
         return Ok(());
     }
 
+    // A `wanted` value that is no positive number passes here: that is for the check of the config's type and range.
     let current: u64 = current.parse().unwrap_or(1);
     let rule = match wanted.trim().parse::<u64>() {
         Ok(wanted) if wanted > current.saturating_mul(2) => "should not be greater than double",

@@ -34,6 +34,7 @@ pub fn check_new_topic(name: &str, image: &MetadataImage) -> Result<(), AdminRef
     }
     let invalid = |message| AdminRefusal::new(ErrorCode::InvalidTopicException, message);
     check_topic_name(name).map_err(|why| invalid(format!("Topic name is invalid: {why}")))?;
+    // Kafka's metric names do not tell `.` from `_`, so neither may be the only difference between two topics.
     let unified = |byte| if byte == b'.' { b'_' } else { byte };
     let mut names = image.topics.values().map(|topic| &*topic.name);
     match names.find(|other| other.bytes().map(unified).eq(name.bytes().map(unified))) {

@@ -14,6 +14,14 @@ const FRAME: u32 = 40;
 const ELEMENT: u32 = 28;
 /// The assumed size in bytes of the entry of a member, broker or topic, with its strings.
 const NAMED: u32 = 64;
+/// The size in bytes of a partition's index in a list.
+const PARTITION_INDEX: u32 = 4;
+/// The size in bytes of a topic id.
+const TOPIC_ID: u32 = 16;
+/// The assumed size in bytes of a range of offsets that a share consumer acquires or acknowledges.
+const OFFSET_RANGE: u32 = 20;
+/// The assumed size in bytes of a result that is little more than an error code.
+const SHORT_RESULT: u32 = 8;
 
 impl Message {
     /// Bytes on the wire.
@@ -57,10 +65,11 @@ fn elements(count: usize, each: u32) -> u32 {
 
 /// Returns the size in bytes of a group member with its metadata: a fixed size, plus four bytes per owned partition.
 fn named_bytes(metadata: &Subscription) -> u32 {
-    NAMED + elements(metadata.owned.len(), 4)
+    NAMED + elements(metadata.owned.len(), PARTITION_INDEX)
 }
 
-/// Estimates the size of a request's body. `elements` multiplies a count by the assumed bytes of each element.
+/// Estimates the size of a request's body. `elements` multiplies a count by the assumed bytes of each element:
+/// `ELEMENT` for the entry of a partition, and `NAMED` for one with strings, such as a member or a topic.
 fn request_bytes(body: &RequestBody) -> u32 {
     match body {
         RequestBody::SaslAuthenticate => 0,
@@ -68,7 +77,8 @@ fn request_bytes(body: &RequestBody) -> u32 {
         RequestBody::Fetch(r) => elements(r.partitions.len(), ELEMENT),
         RequestBody::ListOffsets(r) => elements(r.partitions.len(), ELEMENT),
         RequestBody::ShareFetch(r) => {
-            let partition_bytes = |p: &SharePartitionRequest| ELEMENT + elements(p.acknowledgements.len(), 20);
+            let partition_bytes =
+                |p: &SharePartitionRequest| ELEMENT + elements(p.acknowledgements.len(), OFFSET_RANGE);
             NAMED + r.partitions.iter().map(partition_bytes).sum::<u32>()
         }
         RequestBody::AlterShareGroupOffsets(r) | RequestBody::DeleteShareGroupOffsets(r) => {
@@ -82,13 +92,13 @@ fn request_bytes(body: &RequestBody) -> u32 {
             NAMED
                 + r.assignments
                     .iter()
-                    .map(|a| NAMED + elements(a.assignment.partitions.len(), 4))
+                    .map(|a| NAMED + elements(a.assignment.partitions.len(), PARTITION_INDEX))
                     .sum::<u32>()
         }
         RequestBody::JoinGroup(r) => r.protocols.iter().map(|p| named_bytes(&p.metadata)).sum(),
-        RequestBody::AddPartitionsToTxn(r) => NAMED + elements(r.partitions.len(), 4),
+        RequestBody::AddPartitionsToTxn(r) => NAMED + elements(r.partitions.len(), PARTITION_INDEX),
         RequestBody::TxnOffsetCommit(r) => 2 * NAMED + elements(r.commit.offsets.len(), ELEMENT),
-        RequestBody::WriteTxnMarkers(r) => ELEMENT + elements(r.partitions.len(), 4),
+        RequestBody::WriteTxnMarkers(r) => ELEMENT + elements(r.partitions.len(), PARTITION_INDEX),
         RequestBody::Heartbeat(_)
         | RequestBody::FindTransactionCoordinator(_)
         | RequestBody::InitTransactions(_)
@@ -105,7 +115,7 @@ fn request_bytes(body: &RequestBody) -> u32 {
         RequestBody::ConsumerGroupHeartbeat(r) => {
             let topics = r.subscription.as_ref().map_or(0, |topics| topics.len());
             let owned = r.owned.as_ref().map_or(0, |owned| owned.len());
-            NAMED + elements(topics, 16) + elements(owned, 4)
+            NAMED + elements(topics, TOPIC_ID) + elements(owned, PARTITION_INDEX)
         }
         RequestBody::Metadata
         | RequestBody::ApiVersions
@@ -121,7 +131,8 @@ fn request_bytes(body: &RequestBody) -> u32 {
     }
 }
 
-/// Estimates the size of a response's body. `elements` multiplies a count by the assumed bytes of each element.
+/// Estimates the size of a response's body. `elements` multiplies a count by the assumed bytes of each element:
+/// `ELEMENT` for the entry of a partition, and `NAMED` for one with strings, such as a member or a topic.
 fn response_bytes(body: &ResponseBody) -> u32 {
     match body {
         ResponseBody::SaslAuthenticate(_) => 60,
@@ -129,10 +140,10 @@ fn response_bytes(body: &ResponseBody) -> u32 {
         ResponseBody::Fetch(r) => fetched_bytes(r),
         ResponseBody::ShareFetch(r) => {
             let entries = |p: &SharePartitionResponse| p.entries.iter().map(|e| e.batch.size_bytes()).sum::<u32>();
-            let part = |p: &SharePartitionResponse| ELEMENT + entries(p) + elements(p.acquired.len(), 20);
+            let part = |p: &SharePartitionResponse| ELEMENT + entries(p) + elements(p.acquired.len(), OFFSET_RANGE);
             r.partitions.iter().map(part).sum()
         }
-        ResponseBody::ShareGroupHeartbeat(r) => ELEMENT + elements(r.assignment.len(), 4),
+        ResponseBody::ShareGroupHeartbeat(r) => ELEMENT + elements(r.assignment.len(), PARTITION_INDEX),
         ResponseBody::ListOffsets(r) => elements(r.partitions.len(), ELEMENT),
         ResponseBody::OffsetForLeaderEpoch(r) => elements(r.len(), ELEMENT),
         ResponseBody::ListGroups(r) => elements(r.len(), NAMED),
@@ -142,15 +153,16 @@ fn response_bytes(body: &ResponseBody) -> u32 {
             elements(image.brokers.len() + image.topics.len(), NAMED) + elements(image.partitions.len(), ELEMENT)
         }
         ResponseBody::JoinGroup(r) => NAMED + r.members.iter().map(|m| named_bytes(&m.metadata)).sum::<u32>(),
-        ResponseBody::SyncGroup(r) => elements(r.assignment.partitions.len(), 4),
+        ResponseBody::SyncGroup(r) => elements(r.assignment.partitions.len(), PARTITION_INDEX),
         ResponseBody::OffsetFetch(r) => elements(r.offsets.len(), ELEMENT),
         ResponseBody::ConsumerGroupHeartbeat(r) => {
-            NAMED + elements(r.assignment.as_ref().map_or(0, |assigned| assigned.len()), 4)
+            let assigned = r.assignment.as_ref().map_or(0, |assigned| assigned.len());
+            NAMED + elements(assigned, PARTITION_INDEX)
         }
         ResponseBody::FetchMetadataLog(r) => ELEMENT + elements(r.records.len(), NAMED),
         ResponseBody::AlterPartition(r) => elements(r.partitions.len(), NAMED),
         ResponseBody::FindCoordinator(_) | ResponseBody::FindTransactionCoordinator(_) => NAMED,
-        ResponseBody::WriteTxnMarkers(r) => elements(r.len(), 8),
+        ResponseBody::WriteTxnMarkers(r) => elements(r.len(), SHORT_RESULT),
         ResponseBody::Heartbeat(_)
         | ResponseBody::InitTransactions(_)
         | ResponseBody::AddPartitionsToTxn(_)
@@ -170,6 +182,6 @@ fn response_bytes(body: &ResponseBody) -> u32 {
         | ResponseBody::AllocateProducerIds(_)
         | ResponseBody::Vote(_)
         | ResponseBody::BeginQuorumEpoch(_)
-        | ResponseBody::EndQuorumEpoch(_) => 8,
+        | ResponseBody::EndQuorumEpoch(_) => SHORT_RESULT,
     }
 }

@@ -186,7 +186,7 @@ impl Log {
         let mut asked = self.latest_epoch();
         let mut end = self.end;
         while let Some(epoch) = asked {
-            // The leader does not know a later epoch yet.
+            // The epoch is newer than any that the leader knows, so there is nothing to compare with.
             let Some(theirs) = leader.end_offset_for(epoch) else {
                 return end;
             };
@@ -196,6 +196,7 @@ impl Log {
             // The leader has answered with an earlier epoch. Cut to where that ends in this log, and ask again.
             let ours = self.end_offset_for(theirs.epoch);
             end = end.min(ours.map_or(theirs.end_offset, |ours| ours.end_offset));
+            // Only an earlier epoch is asked next, so the loop ends.
             asked = ours.map(|ours| ours.epoch).filter(|ours| *ours < epoch);
         }
         end
@@ -248,6 +249,7 @@ impl Log {
             self.page_cache.flush(first);
         }
 
+        // All batches go into one segment, so their total size and latest timestamp decide whether to roll.
         let mut bytes = 0u32;
         let mut timestamp = Timestamp::MIN;
         for entry in &entries {
@@ -338,13 +340,13 @@ impl Log {
 
     /// Rebuilds the producer state as Kafka does: loads the latest snapshot, and replays the log from there.
     fn rebuild_producers(&mut self) {
-        // Kafka writes a snapshot at each roll and each truncation. Only the one from the start of the first segment is
-        // stored here, so the latest is recomputed from it.
-        let rolled = self.segments[self.segments.len() - 1].base;
+        // Kafka writes a snapshot at each roll and each truncation (`snapshot_offsets`). Only the one from the start of
+        // the first segment is stored here, so the latest is recomputed from it.
+        let last_roll = self.segments[self.segments.len() - 1].base;
         let latest = self
             .snapshot_offsets
             .last()
-            .map_or(rolled, |offset| rolled.max(*offset));
+            .map_or(last_roll, |offset| last_roll.max(*offset));
         let mut producers = self.snapshot.clone();
         for entry in self.scan_between(0, latest) {
             producers.note(&entry.batch, entry.base_offset);
@@ -354,7 +356,7 @@ impl Log {
         for entry in self.scan_from(latest) {
             producers.note(&entry.batch, entry.base_offset);
         }
-        // As in Kafka, a truncation does not update this offset.
+        // As in Kafka, a truncation does not update the first unstable offset.
         producers.first_unstable = self.producers.first_unstable;
         self.producers = producers;
     }
@@ -394,8 +396,10 @@ impl Log {
         let active = self.segment_of(offset);
         self.segments.truncate(active + 1);
         // Rebuild the segment from the batches that are left in it.
-        self.segments[active] = self.reread_segment(active).0;
+        let (rebuilt, _indexes) = self.reread_segment(active);
+        self.segments[active] = rebuilt;
 
+        // No offset that the log keeps may lie past its new end. The cleaner never covers the active segment.
         self.cleaned_to = self.cleaned_to.min(self.segments[active].base);
         self.gaps_before = self.gaps_before.min(offset);
         self.tiered_end = self.tiered_end.min(offset);
@@ -468,6 +472,7 @@ impl Log {
         let mut bytes = 0u64;
         for entry in self.entries_from(from) {
             let size = u64::from(entry.batch.size_bytes());
+            // The first batch decides which segment is read.
             if taken.is_empty() && self.segments.len() > 1 {
                 up_to = up_to.min(self.segment_end(self.segment_of(entry.base_offset)));
             }

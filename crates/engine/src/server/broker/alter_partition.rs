@@ -80,12 +80,14 @@ impl Broker {
         self.send_proposals(ctx);
     }
 
+    /// Sends all waiting ISR proposals in one AlterPartition request, unless one is in flight already.
     fn send_proposals(&mut self, ctx: &mut Ctx) {
         if self.proposals.in_flight.is_some() || self.proposals.waiting.is_empty() {
             return;
         }
         let waiting = &self.proposals.waiting;
-        let because = waiting.values().map(|proposed| proposed.cause).min().unwrap_or(0);
+        // In the trace, the oldest proposal is the cause of the request.
+        let oldest_proposal = waiting.values().map(|proposed| proposed.cause).min().unwrap_or(0);
         let request = AlterPartitionRequest {
             broker: self.id,
             // A broker has no epoch while it registers again. The controller then refuses, and the request is retried.
@@ -97,7 +99,7 @@ impl Broker {
         };
         self.proposals.in_flight = Some(waiting.keys().copied().collect());
         let cause = ctx.cause();
-        ctx.set_cause(because);
+        ctx.set_cause(oldest_proposal);
         self.ask_controller(RequestBody::AlterPartition(request), ctx);
         ctx.set_cause(cause);
     }
@@ -108,6 +110,8 @@ impl Broker {
         }
     }
 
+    /// Applies the controller's answer to each ISR proposal of the request. Then sends the proposals that still wait,
+    /// after a backoff if any has to be retried.
     #[inline(never)]
     pub(super) fn on_alter_partition(&mut self, response: &AlterPartitionResponse, ctx: &mut Ctx) {
         let Some(sent) = self.proposals.in_flight.take() else {

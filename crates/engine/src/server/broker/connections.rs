@@ -49,8 +49,8 @@ impl State {
 }
 
 impl Connections {
-    /// Returns the request with its return address if it may be handled now, and mutes the connection. Queues it if the
-    /// connection is already muted.
+    /// Returns the request with its return address if it may be handled now, and mutes the connection until the
+    /// response is sent. Queues the request if the connection is already muted: each has one request handled at a time.
     pub(super) fn receive(
         &mut self,
         from: NodeId,

@@ -63,6 +63,7 @@ impl Broker {
         }: InternalTopicSize,
         ctx: &mut Ctx,
     ) -> FindCoordinatorResponse {
+        // `None` until the topic exists. The client then gets `COORDINATOR_NOT_AVAILABLE`, and asks again.
         let partition = partition_of(id, topic, &self.image);
         if partition.is_none() && !self.controller.is_creating_topic {
             self.controller.is_creating_topic = true;
@@ -108,6 +109,7 @@ impl Broker {
             let event = CoordinatorEvent::Elected {
                 partition,
                 log: &mut entries,
+                // The coordinator loads the whole log. Its responses wait until all of that is committed.
                 uncommitted_end: (log_end > replica.high_watermark).then_some(log_end),
             };
             self.coordinator.on(event, &self.image, ctx)

@@ -51,6 +51,7 @@ pub fn log_dir(id: impl std::fmt::Display) -> String {
 }
 
 impl Capacity {
+    /// Returns the broker's throughput limits. A configured rate of 0 means no limit.
     fn from_config(config: &BrokerConfig) -> Self {
         // With TLS a real broker needed 1.3 times the processor time for the same records
         // (`tests/measured/tls-cost.sh`).
@@ -272,6 +273,7 @@ impl Broker {
     /// Queues an append for the disk, or performs it at once if there is no throughput limit and none of its logs has
     /// `flush.messages`. Halts the broker if the disk is full.
     pub(super) fn write(&mut self, work: PendingAppend, ctx: &mut Ctx) {
+        // A `disk_bytes` of 0 means unlimited space.
         if self.config.disk_bytes > 0 {
             let (bytes, _) = work.size();
             let free_bytes = self.config.disk_bytes.saturating_sub(self.stored_bytes(ctx.now()));
@@ -280,7 +282,8 @@ impl Broker {
             }
         }
 
-        // `may_flush` spares the check on a broker where no log has ever had `flush.messages`.
+        // The number of flushes that this write triggers, or `None` if none of its logs has `flush.messages`.
+        // `may_flush` spares the check on a broker where no log has ever had that setting.
         let flushes = if self.may_flush { self.flushes(&work) } else { None };
         if !self.disk.is_slow() && flushes.is_none() {
             return self.perform_append(work, ctx);
@@ -288,7 +291,8 @@ impl Broker {
 
         let (bytes, records) = work.size();
         let records = records + self.recompression(&work);
-        // A fetch response without records writes nothing, so it does not halt the broker.
+        // A fault can also fill the disk, whatever its size. A fetch response without records writes nothing, so it
+        // does not halt the broker.
         if self.disk.is_full() && records > 0 {
             return self.fail_log_dir(ctx);
         }
@@ -333,6 +337,7 @@ impl Broker {
         ctx.crash();
     }
 
+    /// Finishes the write at the head of the disk queue, and starts the next one. Ignores a stale timer.
     pub(super) fn on_disk_timer(&mut self, ctx: &mut Ctx) {
         if !self.disk.alarm.rang(ctx.now()) {
             return;
@@ -345,6 +350,7 @@ impl Broker {
         if let Some(write) = self.disk.take_first() {
             self.disk.begin_first(ctx);
             self.written(write, ctx);
+            // The response to the write unmutes its connection, which may have requests waiting.
             self.drain_held(ctx);
         }
     }

@@ -35,7 +35,8 @@ impl Read {
         0
     }
 
-    /// Reads the batches below `up_to` that still fit into the response.
+    /// Reads the batches below `up_to` that still fit into the response, and puts them in `fetched`. `self.bytes` is
+    /// the size of the response so far.
     fn take_records(
         &self,
         replica: &Replica,
@@ -49,6 +50,7 @@ impl Read {
         // Only the first partition with data may exceed the limits (KIP-74).
         fetched.entries = replica.log.read(wanted.fetch_offset, up_to, limit, self.bytes == 0);
 
+        // The consumer drops aborted records itself, so it needs the aborted transactions among these batches.
         if request.isolation == IsolationLevel::ReadCommitted
             && let Some(last) = fetched.entries.last()
         {
@@ -75,7 +77,8 @@ impl Broker {
         request.max_bytes = self.fetch_max_bytes(to, &request);
         // A quota can have lowered `max_bytes`, and a fetch must not wait for more than it may return.
         request.min_bytes = request.min_bytes.min(request.max_bytes);
-        // Leaving out idle partitions only saves time. A run without this shortcut must give the same results.
+        // A response leaves out idle partitions, whose reader is caught up. That only saves time: tests turn the
+        // shortcut off, which makes every partition active, and expect the same results.
         if !ctx.shortcuts.take(Shortcut::IdlePartitions) {
             let active = |wanted: &FetchPartition| FetchPartition {
                 is_idle: false,
@@ -88,10 +91,11 @@ impl Broker {
 
         // There are no results from the remote store yet. If the read needs any, it sets `needs_store`.
         let mut read = self.read(to, &request, &[], ctx.bug);
-        let append_count = self.append_count;
+        let appends_at_read = self.append_count;
         self.note_follower(to, &request, &mut read, ctx);
         read.count_unchanged(&request);
 
+        // Answer at once if there is nothing to wait for. Otherwise park the request.
         let has_min_bytes = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
         let is_ready = has_min_bytes || read.must_respond || request.max_wait_us == 0 || request.partitions.is_empty();
         if is_ready && !read.needs_store {
@@ -108,7 +112,7 @@ impl Broker {
         };
         if read.needs_store {
             self.park_remote_fetch(parked, ctx);
-        } else if self.append_count != append_count && self.can_complete(&parked, ctx.bug) {
+        } else if self.append_count != appends_at_read && self.can_complete(&parked, ctx.bug) {
             // This fetch has committed a coordinator's record, and the coordinator has appended another since the
             // read. Kafka also checks again before it parks (`DelayedOperationPurgatory.tryCompleteElseWatch`).
             let read = self.read_parked(&parked, &[], ctx.bug);
@@ -131,6 +135,7 @@ impl Broker {
 
         for (_, wanted) in self.replicas.active(to, request) {
             let replica = self.replicas.get(wanted.partition);
+            // As in a fetch session (KIP-227), the response leaves out a partition in which the reader is up to date.
             if replica.is_some_and(|replica| self.has_no_news(replica, request, wanted, bug)) {
                 continue;
             }
@@ -149,7 +154,9 @@ impl Broker {
                         fetched.served_by = self.served_by(replica, readable, request, wanted);
                     }
                     match readable {
+                        // A consumer that is redirected to another replica gets no records, and is told at once.
                         _ if matches!(fetched.served_by, ServedBy::PreferredReplica(_)) => read.must_respond = true,
+                        // A follower does not replicate records that are only in the remote store.
                         Readable::UpTo(_) if follower.is_some() && replica.is_only_remote(wanted.fetch_offset) => {
                             fetched.error = ErrorCode::OffsetMovedToTieredStorage;
                             // The field carries the offset at which the follower must restart its log.
@@ -168,6 +175,7 @@ impl Broker {
                             );
                             read.take_records(replica, request, wanted, up_to, &mut fetched);
                         }
+                        // The reader has all records that it may read.
                         Readable::UpTo(_) => {}
                         Readable::Diverging(end) => fetched.diverging = Some(end),
                     }
@@ -215,16 +223,19 @@ impl Broker {
     fn note_follower(&mut self, to: ReplyTo, request: &FetchRequest, read: &mut Read, ctx: &mut Ctx) {
         let Some(follower) = request.replica else { return };
         let response = &mut read.response;
-        // The response has the partitions in the order of the request, but leaves out those without news.
-        let mut next = 0;
+        // The response has the partitions in the order of the request, but leaves out those without news. This index
+        // follows the loop through the response.
+        let mut next_in_response = 0;
 
-        // A partition can become active or idle in this loop.
+        // These are the partitions that the fetch session does not skip as idle. They are collected first, because the
+        // loop can change that.
         let active: Vec<(usize, &FetchPartition)> = self.replicas.active(to, request).collect();
         for (index, wanted) in active {
             let partition = wanted.partition;
-            let fetched = response.partitions.get_mut(next).filter(|p| p.partition == partition);
+            let next = response.partitions.get_mut(next_in_response);
+            let fetched = next.filter(|fetched| fetched.partition == partition);
             if let Some(fetched) = &fetched {
-                next += 1;
+                next_in_response += 1;
                 if fetched.error != ErrorCode::None || fetched.diverging.is_some() {
                     continue;
                 }
@@ -236,6 +247,7 @@ impl Broker {
             };
             match replica.note_fetch(follower, wanted.fetch_offset, ctx.cause(), &context) {
                 Ok(has_log_end_moved) => {
+                    // The leader needs this only to choose a preferred read replica.
                     if self.config.is_rack_aware {
                         replica.note_log_start(follower.broker, wanted.log_start);
                     }
@@ -250,12 +262,13 @@ impl Broker {
                     }
                 }
                 Err(error) => {
+                    // The error replaces the partition's entry in the response, or is inserted if it has none.
                     let refused = FetchedPartition::without_records(partition, error);
                     if let Some(fetched) = fetched {
                         *fetched = refused;
                     } else {
-                        response.partitions.insert(next, refused);
-                        next += 1;
+                        response.partitions.insert(next_in_response, refused);
+                        next_in_response += 1;
                     }
                     read.must_respond = true;
                 }
@@ -263,8 +276,8 @@ impl Broker {
         }
     }
 
-    /// Whether a follower's fetches of a partition have no effect until the leader's replica changes. A follower outside
-    /// the ISR is never idle, because each of its fetches may propose to add it.
+    /// Whether a follower's fetches of a partition have no effect until the leader's replica changes. A follower
+    /// outside the ISR is never idle, because each of its fetches may propose to add it.
     fn is_idle(&self, wanted: &FetchPartition, follower: BrokerId) -> bool {
         self.replicas.get(wanted.partition).is_some_and(|replica| {
             replica.log.end() == wanted.fetch_offset
@@ -320,9 +333,11 @@ impl Broker {
     /// Whether a parked fetch has an error or `min_bytes` now. `changed` is the partition that has just changed.
     fn has_enough(&self, parked: &ParkedFetch, changed: &FetchPartition, bug: Option<Bug>) -> bool {
         let request = &parked.request;
+        // Even with a `min_bytes` of 0, the fetch waits for a record.
         let enough = u64::from(request.min_bytes.max(1));
         let follower = request.replica.map(|replica| replica.broker);
-        // An error or a divergence counts as enough, because it is reported at once.
+        // The bytes that one partition would add to the response. An error or a divergence counts as enough, because it
+        // is reported at once.
         let available = |wanted: &FetchPartition| {
             let Some(replica) = self.replicas.get(wanted.partition) else {
                 return enough;
@@ -334,14 +349,14 @@ impl Broker {
             let bytes = replica.log.bytes_between(wanted.fetch_offset, up_to, enough);
             bytes.min(u64::from(wanted.max_bytes.max(1)))
         };
-        let all = || {
+        let of_each_partition = || {
             self.replicas
                 .active(parked.to, request)
                 .map(|(_, wanted)| available(wanted))
         };
         // The other partitions matter only if the changed one adds something, but not enough.
-        let added = available(changed);
-        added >= enough || (added > 0 && all().sum::<u64>() >= enough)
+        let of_changed = available(changed);
+        of_changed >= enough || (of_changed > 0 && of_each_partition().sum::<u64>() >= enough)
     }
 
     pub(super) fn on_fetch_timeout(&mut self, ctx: &mut Ctx) {

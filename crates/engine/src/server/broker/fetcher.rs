@@ -121,6 +121,7 @@ impl Broker {
         }
         let epochs_known = replica.log.latest_epoch().is_some();
         let high_watermark = replica.high_watermark;
+        // Without epochs, the leader cannot detect a divergence. Only the committed records are sure to match its log.
         if !epochs_known || ctx.has_bug(Bug::TruncateToHighWatermark) {
             self.truncate(partition, high_watermark, ctx);
         }
@@ -135,6 +136,7 @@ impl Broker {
             because: ctx.cause(),
         };
         fetcher.partitions.insert(partition, following);
+        // An incremental fetch repeats the last list of partitions, which lacks this one.
         fetcher.is_incremental = false;
     }
 
@@ -155,6 +157,7 @@ impl Broker {
         };
         let now = ctx.now();
         let mut partitions = Vec::with_capacity(fetcher.partitions.len());
+        // The earliest time at which one of the waiting partitions may be fetched.
         let mut next_due: Option<Micros> = None;
         let mut is_throttled = false;
         for (&partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.has_failed) {
@@ -186,6 +189,7 @@ impl Broker {
             _ => return,
         };
 
+        // An incremental fetch (KIP-227) reuses `fetcher.requested`. A full one lists the partitions again.
         if !is_incremental {
             self.list_partitions(leader, ctx);
         }
@@ -241,6 +245,7 @@ impl Broker {
             return;
         }
         match fetcher.in_flight {
+            // A fetch whose response has arrived stays in flight until it is written to disk, but cannot time out.
             Some(in_flight) if !in_flight.answered && in_flight.deadline_us <= ctx.now() => {
                 self.on_leader_lost(leader, ctx);
             }
@@ -260,7 +265,8 @@ impl Broker {
         let Some(fetcher) = self.fetchers.get_mut(&leader) else {
             return;
         };
-        // A response that has arrived is still written, and the next fetch follows that.
+        // Nothing is lost unless a response is outstanding. One that has arrived is still written to disk, and the next
+        // fetch follows that.
         if fetcher.in_flight.is_none_or(|in_flight| in_flight.answered) {
             return;
         }
@@ -273,6 +279,7 @@ impl Broker {
         for asked in std::mem::take(&mut fetcher.requested).iter() {
             fetcher.delay(asked.partition, until);
         }
+        // This fetches any partitions that are not delayed, or else sets the timer for the retry.
         self.send_fetch(leader, ctx);
         ctx.set_cause(cause);
     }
@@ -335,7 +342,8 @@ impl Broker {
         }
     }
 
-    /// Handles the response for the partition that has this index in the last request.
+    /// Handles one partition of a fetch response: appends its records, truncates a diverged log, or reacts to its
+    /// error. `index` is the partition's index in the last request.
     fn take_fetched(&mut self, leader: BrokerId, index: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
         let retry_us = ctx.now() + self.config.replica_fetch_backoff_us;
         let Some(fetcher) = self.fetchers.get_mut(&leader) else {
@@ -345,7 +353,8 @@ impl Broker {
             return;
         };
 
-        // Anything but an append is rare, and a full fetch follows it.
+        // An incremental fetch is kept up to date only for appends. After an error or a divergence, the next fetch is a
+        // full one.
         fetcher.is_incremental &= fetched.error == ErrorCode::None && fetched.diverging.is_none();
         match fetched.error {
             ErrorCode::None => {
@@ -374,6 +383,7 @@ impl Broker {
             ErrorCode::OffsetOutOfRange if fetched.log_end < fetched.fetch_offset => {
                 self.truncate(fetched.partition, fetched.log_end, ctx);
             }
+            // The leader has deleted the records that the follower needs next.
             ErrorCode::OffsetOutOfRange if fetched.log_start > fetched.fetch_offset => {
                 self.restart_log(fetched.partition, fetched.log_start, ctx);
             }
@@ -409,6 +419,9 @@ impl Broker {
 
     /// Truncates a diverged log to the last offset that it may share with the leader's, so that the next fetch starts
     /// there. The leader's high watermark is only adopted with the next response.
+    ///
+    /// `leader` is the last epoch that both logs can share, and where it ends on the leader. `answered_before` is
+    /// whether the leader has already responded in this leader epoch, which matters only to an injected bug.
     fn on_diverging(&mut self, partition: PartitionId, leader: EpochEnd, answered_before: bool, ctx: &mut Ctx) {
         let Some(replica) = self.replicas.get(partition) else {
             return;
@@ -419,7 +432,8 @@ impl Broker {
             epoch: leader.epoch,
             end_offset: leader.end_offset,
         });
-        // Before KIP-279 the leader reported only an offset, and the follower relied on the first response.
+        // The injected bug emulates Kafka before KIP-279: the leader reported only an offset, and the follower relied
+        // on the first response.
         let trusts_offset = ctx.has_bug(Bug::SingleEpochLookup) && !answered_before;
         let to = if trusts_offset {
             leader.end_offset.min(replica.log.end())
@@ -445,6 +459,7 @@ impl Broker {
         }
     }
 
+    /// Truncates a follower's log to the offset `to`, and records that in the trace if anything was removed.
     fn truncate(&mut self, partition: PartitionId, to: Offset, ctx: &mut Ctx) {
         debug_assert!(
             self.replicas.get(partition).is_some_and(|replica| !replica.is_leader()),
@@ -453,18 +468,21 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
-        let before = replica.high_watermark;
+        let old_high_watermark = replica.high_watermark;
         let Some(records) = replica.truncate_to(to, ctx.now()) else {
             return;
         };
-        let after = replica.high_watermark;
+        let high_watermark = replica.high_watermark;
         ctx.record(Fact::Truncated {
             partition,
             to,
             records: u32::try_from(records).unwrap_or(u32::MAX),
         });
-        if after != before {
-            ctx.record(Fact::HighWatermarkMoved { partition, to: after });
+        if high_watermark != old_high_watermark {
+            ctx.record(Fact::HighWatermarkMoved {
+                partition,
+                to: high_watermark,
+            });
         }
     }
 

@@ -95,6 +95,7 @@ impl Broker {
             return;
         }
         self.log_tasks.flusher.arm(now + every_us, BrokerTimer::LogFlusher, ctx);
+        // A topic without `flush.ms` uses `log.flush.interval.ms`, or else the interval of this timer.
         let default_us = self.config.log_flush_interval.0.unwrap_or(every_us);
         for Replica { log, .. } in self.replicas.values_mut() {
             if now - log.flushed_us() >= log.config().flush_interval.0.unwrap_or(default_us) {

@@ -43,9 +43,11 @@ impl Replica {
         Some(reached)
     }
 
-    /// Returns the smallest log end offset in the maximal ISR, or `None` if this replica is not the leader. A
-    /// caught-up, eligible replica counts even before it joins, so that the high watermark cannot pass it while the ISR
-    /// change is pending.
+    /// Returns the offset up to which the high watermark may advance: the smallest log end offset in the maximal ISR,
+    /// which is the ISR and the replicas proposed for it. `None` if this replica is not the leader.
+    ///
+    /// A caught-up, eligible replica counts even before it joins, so that the high watermark cannot pass it while the
+    /// ISR change is pending.
     fn reached(&self, context: &ReplicaContext) -> Option<Offset> {
         let leading = self.leading()?;
         let end = self.log.end();

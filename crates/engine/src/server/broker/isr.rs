@@ -243,8 +243,10 @@ impl Replica {
             return Err(ErrorCode::NotLeaderOrFollower);
         };
         let follower = leading.followers.iter_mut().find(|f| f.broker == by.broker);
+        // An unknown follower was added by a reassignment whose metadata has not arrived here yet.
         let follower = follower.ok_or(ErrorCode::UnknownLeaderEpoch)?;
-        // Looked up only when the epoch has changed: followers fetch very often.
+        // A broker gets a higher epoch when it registers again. Its registration is looked up only when the epoch has
+        // changed, because followers fetch very often.
         let is_same_incarnation = follower.epoch == Some(by.epoch);
         if !is_same_incarnation && context.brokers.get(&by.broker).is_some_and(|b| b.epoch > by.epoch) {
             return Err(ErrorCode::NotLeaderOrFollower);
@@ -320,6 +322,8 @@ impl Replica {
         }
     }
 
+    /// Builds the proposal to make `members` the ISR, and notes it as pending until the controller answers. Each member
+    /// is listed with its broker epoch, so that the controller can refuse one that has restarted since (KIP-903).
     fn propose(&mut self, mut members: Vec<BrokerId>, context: &ReplicaContext) -> IsrProposal {
         debug_assert!(
             self.leading().is_some_and(|leading| leading.pending.is_none()),
@@ -360,6 +364,7 @@ impl Replica {
         }
 
         match answer.error {
+            // The answer is stale: newer metadata has arrived meanwhile.
             ErrorCode::None if answer.leader_epoch != leader_epoch || answer.partition_epoch < partition_epoch => {
                 ProposalOutcome::Unchanged
             }

@@ -57,8 +57,8 @@ impl Broker {
         ctx.exit();
     }
 
-    /// Resets the broker to what is on disk, after its process was killed or has exited (`clean`). The next input is
-    /// [`crate::node::Input::Start`].
+    /// Resets the broker to what is on disk, after its process has ended. `clean` is whether it shut down, as opposed
+    /// to being killed. The next input is [`crate::node::Input::Start`].
     ///
     /// The logs stay complete, because the page cache survives a killed process. The high watermarks are those of the
     /// last checkpoint.

@@ -42,6 +42,7 @@ impl Broker {
     /// Returns the log config of a topic. Internal topics are compacted.
     pub(super) fn log_config(&self, topic: TopicId) -> Arc<LogConfig> {
         let configs = &self.image.configs;
+        // The broker's `node.id` selects its own dynamic configs, which are defaults for its logs.
         let node_id = Some(self.throttle.node_id);
         match self.image.topics.get(&topic) {
             Some(state) if is_internal_topic(&state.name) => {
@@ -51,7 +52,7 @@ impl Broker {
                     ..LogConfig::default()
                 });
                 let mut config = configs.with_broker_defaults(topic_config, &state.name, node_id);
-                // These topics have a `compression.type` of their own.
+                // These topics have a `compression.type` of their own, so the broker's default does not apply.
                 Arc::make_mut(&mut config).compression = None;
                 config
             }
@@ -107,7 +108,7 @@ impl Broker {
         }
 
         let mut now = ctx.now();
-        // A deliberate bug, to test that the invariants notice it.
+        // An injected bug deletes a second too early, to test that the invariants notice it.
         if ctx.has_bug(Bug::RetentionTooEarly) {
             now += 1_000_000;
         }
@@ -145,6 +146,7 @@ impl Broker {
             return;
         }
 
+        // The active segment is never cleaned, so a log needs at least one other.
         let has_closed_segments =
             |(partition, replica): (_, &Replica)| (replica.log.segments().len() > 1).then_some(partition);
         for partition in self.replicas().filter_map(has_closed_segments).collect::<Vec<_>>() {
@@ -155,6 +157,7 @@ impl Broker {
                 .producers_mut()
                 .expire(now, self.config.producer_id_expiration_us);
 
+            // The range of the log that may be compacted, and whether a pass is due.
             let mut cleanable = replica.log.cleanable(replica.high_watermark, now.cast_signed());
             // Deliberate bugs, to test that the invariants notice them.
             if ctx.has_bug(Bug::CleanerPassesOpenTransactions) {

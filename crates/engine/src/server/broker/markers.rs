@@ -27,7 +27,8 @@ pub(super) struct SentMarkers {
 }
 
 impl Broker {
-    /// Sends the markers that are due. The coordinator tries until every partition has its marker or is deleted.
+    /// Sends the commit or abort markers of the decided transactions to the leaders of their partitions. The
+    /// coordinator tries until every partition has its marker or is deleted.
     pub(super) fn send_markers(&mut self, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let now = ctx.now();
@@ -35,13 +36,16 @@ impl Broker {
         let mut deleted = Vec::new();
 
         for decided in self.coordinator.transactions.decided() {
-            // A deposed broker fails its parked writes before the coordinator resigns. Its replica then has the
+            // Send only while this broker leads the transaction's partition of `__transaction_state`. This can run
+            // between the loss of that leadership and the coordinator's resignation. The replica then has the
             // successor's epoch already, and a marker with that epoch would not be fenced.
             let replica = self.replicas.get(decided.partition);
             let Some(leading) = replica.filter(|replica| replica.is_leader()) else {
                 continue;
             };
 
+            // Group the partitions by leader, except those whose marker is in flight or waits for a retry. A decision
+            // is identified by its trace event.
             let is_sent = |partition: &PartitionId| {
                 let mut of_decision = peers.markers.iter().filter(|sent| sent.decision == decided.event);
                 of_decision.any(|sent| sent.partitions.contains(partition))
@@ -82,7 +86,7 @@ impl Broker {
                     bumps_epoch: decided.metadata.bumps_epoch,
                     partitions: partitions.clone(),
                 };
-                // The 0 is the round by which a consumer recognises stale responses. A broker has no use for it.
+                // Responses are matched by their correlation id alone, so the `round` argument is always 0.
                 peers.markers.push(SentMarkers {
                     correlation: Some(peers.client.send(leader, 0, RequestBody::WriteTxnMarkers(request), ctx)),
                     retry_at_us: 0,
@@ -94,8 +98,8 @@ impl Broker {
         }
         ctx.set_cause(cause);
 
-        // A deleted partition needs no marker, and must not hold up its transaction. `coordinate` calls this function
-        // again, which takes the next one.
+        // A deleted partition needs no marker, so it is reported as done. One at a time is enough: `coordinate` calls
+        // this function again, which takes the next one.
         if let Some((id, decision, partition)) = deleted.pop() {
             self.coordinate(CoordinatorEvent::Marked(id, decision, vec![partition]), ctx);
         }
@@ -111,6 +115,7 @@ impl Broker {
         let done: Vec<PartitionId> = results.iter().filter(is_done).map(|result| result.partition).collect();
         sent.partitions.retain(|partition| !done.contains(partition));
         let marked = CoordinatorEvent::Marked(sent.id.clone(), sent.decision, done);
+        // The other partitions wait for a backoff, after which `send_markers` sends their markers again.
         if !sent.partitions.is_empty() {
             sent.correlation = None;
             sent.retry_at_us = ctx.now() + RETRY_US;
@@ -199,6 +204,7 @@ impl Broker {
                 coordinator_epoch: state.coordinator_epoch.unwrap_or(0),
             })
         });
+        // The marker keeps the producer's current epoch.
         let bumps_epoch = false;
         if let Err(error) = marker.and_then(|marker| self.append_marker(partition, marker, bumps_epoch, ctx)) {
             ctx.record(Fact::AdminRefused { error });

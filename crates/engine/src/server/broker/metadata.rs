@@ -43,6 +43,7 @@ impl Broker {
             self.reconfigure_logs();
         }
 
+        // A restarted broker has skipped all changes so far. Once it has caught up, every partition counts as changed.
         if !self.has_caught_up {
             if !self.is_own_registration_applied() {
                 return;
@@ -62,6 +63,7 @@ impl Broker {
         if self.config.has_remote_store && (has_new_configs || !changed.is_empty()) {
             self.wake_remote_log_task(ctx);
         }
+        // As in Kafka, a new `min.insync.replicas` takes effect only after the replicas are updated.
         self.refresh_min_isr();
     }
 
@@ -118,9 +120,11 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// Applies a partition's new state to the local replica. The recorded change remains the cause of later events.
+    /// Applies a partition's new state to the local replica, which may become leader or follower. The trace event of
+    /// that change stays the current cause, so that the caller can attribute further effects to it.
     fn apply_partition(&mut self, partition: PartitionId, state: &PartitionState, ctx: &mut Ctx) {
         let config = self.log_config(partition.topic);
+        // Writes check for flushes only once some log has had `flush.messages`.
         self.may_flush |= config.flush_messages.0.is_some();
         let context = replica_context!(self, partition, ctx);
         let replica = self.replicas.or_default(partition);
@@ -136,6 +140,7 @@ impl Broker {
                 // A command to fall behind applies only to a follower.
                 self.behind.remove(&partition);
                 self.unfollow(partition);
+                // The leader of a partition of an internal topic is the coordinator of its groups or transactions.
                 if !was_leader {
                     self.load_coordinator(partition, ctx);
                 }
@@ -149,6 +154,7 @@ impl Broker {
                     },
                     None => Fact::BecameLeaderless { partition, epoch },
                 });
+                // Switch from the previous leader to the new one.
                 self.unfollow(partition);
                 self.start_following(partition, ctx);
             }

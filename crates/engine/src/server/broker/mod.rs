@@ -185,6 +185,7 @@ impl Broker {
     #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
+            // The broker crashes at once if its Kafka version does not support the cluster's feature levels.
             Input::Start if ctx.crash_if_too_old(self.version(), self.features()) => {}
             Input::Start if self.disk.is_full() => self.fail_log_dir(ctx),
             Input::Start => {
@@ -245,6 +246,7 @@ impl Broker {
         }
     }
 
+    /// Passes a request to the handler of its API. A request with a login is first authenticated and authorized.
     fn handle(&mut self, to: ReplyTo, request: Request, ctx: &mut Ctx) {
         let Request {
             login,
@@ -254,6 +256,7 @@ impl Broker {
         } = request;
         self.note_client_id(to, client_id);
         if let Some(login) = login {
+            // This removes the parts that the user is denied. If nothing is left, the client has been refused already.
             let Some(admitted) = self.admitted(to, &login, body, ctx) else {
                 return;
             };
@@ -285,6 +288,7 @@ impl Broker {
             }
             RequestBody::TopicMetadata(names) => self.metadata_of_topics(to, &names, ctx),
             RequestBody::ApiVersions => {
+                // The feature levels come with the metadata offset at which they hold.
                 let features = (self.image.offset, self.features());
                 self.answer(to, ResponseBody::ApiVersions(features), ctx);
             }
@@ -343,6 +347,7 @@ impl Broker {
         ctx.disconnect(to.node, to.channel);
     }
 
+    /// Passes the response to one of this broker's own requests to its handler.
     fn on_response(&mut self, from: NodeId, response: Response, ctx: &mut Ctx) {
         let correlation = response.correlation;
         let body = match from {
@@ -377,9 +382,12 @@ impl Broker {
         self.connections.close(from, channel);
         self.controller.forget_client(from, channel);
         match from {
+            // Followers fetch on the data channel. The other channels between brokers are for transactions and dead
+            // letters.
             NodeId::Broker(leader) if channel == Channel::Data => self.on_leader_lost(BrokerId(leader), ctx),
             NodeId::Broker(peer) => self.on_peer_disconnect(BrokerId(peer), channel, ctx),
             NodeId::Controller(_) => self.on_controller_disconnect(from, ctx),
+            // A real client, outside the simulation.
             NodeId::External(_) => {
                 self.quotas.forget_socket(from, channel);
                 self.end_share_sessions(from, channel, ctx);

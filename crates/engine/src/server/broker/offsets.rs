@@ -59,7 +59,8 @@ impl Replica {
             wanted.spec,
             OffsetSpec::Timestamp(_) | OffsetSpec::Since(_) | OffsetSpec::ByDuration(_) | OffsetSpec::MaxTimestamp
         );
-        // The log still has locally deleted batches, but a broker could search them only in the remote store.
+        // A broker could search the batches that it has deleted locally only in the remote store. The simulated log
+        // still has them, so this read serves only to show in the trace, and to fail if the store does.
         if is_by_time && self.is_only_remote(offset) {
             let has_timed_out = false;
             self.read_remote(wanted.partition, offset, has_timed_out, ctx)?;
@@ -73,6 +74,8 @@ impl Replica {
             }),
             _ => None,
         };
+        // The epoch is that of the batch that was found. The latest offset, and one without a batch, get the current
+        // epoch.
         let leader_epoch = match entry {
             _ if offset == UNKNOWN_OFFSET => None,
             Some(entry) if wanted.spec != OffsetSpec::Latest => Some(entry.leader_epoch),
@@ -98,6 +101,7 @@ impl Replica {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let end = self.readable_end(isolation);
+        // A search of the log returns an offset and a timestamp. Only an offset that the client may read counts.
         let readable = |found: Option<(Offset, _)>| found.map(|(offset, _)| offset).filter(|offset| *offset < end);
         let since = |timestamp| readable(self.log.offset_for_timestamp(timestamp));
         let found = match spec {
@@ -106,6 +110,7 @@ impl Replica {
             // A new leader's high watermark can be behind that of the previous one, and all lookups below depend on it.
             _ if !self.knows_latest_offset() => return Err(ErrorCode::OffsetNotAvailable),
             OffsetSpec::Latest => Some(end),
+            // Unlike `Since`, this falls back to the latest offset, as `--to-datetime` does.
             OffsetSpec::Timestamp(from_us) => since(from_us.cast_signed()).or(Some(end)),
             OffsetSpec::Since(timestamp) => since(timestamp),
             OffsetSpec::ByDuration(us) => since(now.cast_signed().saturating_sub_unsigned(us)),

@@ -21,17 +21,19 @@ pub(super) struct Peers {
 }
 
 impl Peers {
+    /// Creates the network client with which a broker sends requests to other brokers.
     pub(super) fn new(config: &BrokerConfig) -> Self {
         // A broker reconnects as a consumer does: by sending its next request.
         let kind = ClientKind::Consumer;
+        let constant_backoff_us = 50_000;
         let client = ClientConfig {
             kind,
             login: None,
             max_in_flight: usize::MAX,
             // Used instead of the broker's `request.timeout.ms`, which has the same default.
             request_timeout_us: config.replica_socket_timeout_us,
-            retry: Backoff::new(kind, 50_000, 50_000),
-            reconnect: Backoff::new(kind, 50_000, 50_000),
+            retry: Backoff::new(kind, constant_backoff_us, constant_backoff_us),
+            reconnect: Backoff::new(kind, constant_backoff_us, constant_backoff_us),
         };
         Self {
             client: NetworkClient::new(client),
@@ -51,7 +53,8 @@ impl Broker {
     /// Handles the response to a request sent to another broker. `body` is `None` if the request was lost.
     pub(super) fn on_peer_response(&mut self, correlation: u32, body: Option<ResponseBody>, ctx: &mut Ctx) {
         let peers = &mut self.peers;
-        // The client only has to stop tracking the request. What it was for is looked up below.
+        // The network client only has to stop tracking the request. The correlation id then tells what it was for: the
+        // verification of a transactional write, transaction markers, or else dead letters.
         peers.client.take(correlation);
         let correlation = Some(correlation);
         if let Some(index) = peers.verifying.iter().position(|open| open.correlation == correlation) {
@@ -86,13 +89,15 @@ impl Broker {
             Timer::Client(ClientTimer::RequestTimeout) => lost = peers.client.close_overdue(ctx),
             Timer::Client(ClientTimer::Reconnect) => _ = peers.client.on_reconnect_timer(ctx),
             _ if peers.alarm.rang(now) => {
-                // Once its backoff is over, a marker counts as not sent, so `send_markers` sends it again.
+                // An entry without a correlation id is not in flight, but waits for its retry. Once the backoff of a
+                // marker is over, its entry is dropped, so that `send_markers` sends it again.
                 peers
                     .markers
                     .retain(|sent| sent.correlation.is_some() || sent.retry_at_us > now);
                 let is_due = |open: &mut PendingVerification| open.correlation.is_none() && open.retry_at_us <= now;
                 let due: Vec<PendingVerification> = peers.verifying.extract_if(.., is_due).collect();
 
+                // Set the alarm for the next retry that is not due yet.
                 let markers = peers.markers.iter().map(|sent| sent.retry_at_us);
                 let later = markers.chain(peers.verifying.iter().map(|open| open.retry_at_us));
                 if let Some(next) = later.filter(|at| *at > now).min() {

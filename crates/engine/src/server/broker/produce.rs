@@ -14,15 +14,18 @@ use std::rc::Rc;
 impl Broker {
     /// Validates and appends the batches of a produce request after its simulated disk write, then responds as `acks`
     /// requires (`ReplicaManager.appendRecords`).
+    ///
+    /// `guards` has, for each batch of a transactional write, the result of verifying its transaction with the
+    /// coordinator. It is empty for other writes.
     pub(super) fn append_produced(&mut self, to: ReplyTo, request: ProduceRequest, guards: &Guards, ctx: &mut Ctx) {
         let bytes = request.wire_bytes();
         let mut partitions = Vec::with_capacity(request.batches.len());
+        // For acks=all: the offset that the high watermark of each partition has to reach.
         let mut waits = Vec::with_capacity(request.batches.len());
         let mut record_errors = Vec::new();
         for (index, (partition, batch)) in request.batches.into_iter().enumerate() {
             let records = u64::from(batch.len());
-            // Only a transactional write has guards. Its transaction was verified on arrival, but a marker may have
-            // ended it since.
+            // The transaction was verified when the request arrived, but a marker may have ended it since.
             let verified = match (guards.get(index), batch.sequence()) {
                 (Some(guard), Some(sequence)) if !ctx.has_bug(Bug::ProducerNotFenced) => {
                     self.check_verified(partition, sequence, *guard)
@@ -58,6 +61,7 @@ impl Broker {
             // acks=0 has no response. After an error the broker closes the connection instead
             // (`KafkaApis.sendResponseCallback`).
             Acks::None if response.partitions.iter().any(|p| p.error != ErrorCode::None) => self.hang_up(to, ctx),
+            // Partitions that authorization has denied are errors too, but were removed from the request before.
             Acks::None if self.config.is_secured && self.has_refused_part(to) => self.hang_up(to, ctx),
             Acks::None => self.release_unanswered(to, bytes, ctx),
             Acks::Leader => self.answer_produce(to, response, bytes, ctx),
@@ -66,6 +70,7 @@ impl Broker {
                 self.park_produce(waits, request.timeout_us, completion, ctx);
             }
         }
+        // Wake the requests that waited for these appends, such as the fetches of followers.
         self.complete_delayed(ctx);
     }
 
@@ -100,6 +105,7 @@ impl Broker {
         let max_bytes = self.config.message_max_bytes;
         let now = ctx.now();
         let config = self.leader_of(partition)?.log.config();
+        // A compressed record above `max.decompressed.message.bytes` fails the batch, and is not named in the response.
         if config.has_oversized_record(batch, ctx.dictionary()) {
             return Err(ErrorCode::InvalidRecord);
         }
@@ -123,9 +129,10 @@ impl Broker {
             }
             self.complete_fetches(append.partition, ctx);
         }
-        // A completed request may have appended again, and then its entries must stay.
+        // Put the emptied vector back, to reuse its allocation. But a completed request may have appended again, and
+        // then the new entries must stay.
         if self.appended.is_empty() {
-            self.appended = appended; // keeps its capacity
+            self.appended = appended;
         }
         ctx.set_cause(cause);
     }
@@ -149,6 +156,7 @@ impl Broker {
             "leader epochs in a log never fall"
         );
 
+        // The retry of a batch that is already in the log gets the offset of the original.
         if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
             // A duplicate stores nothing, but the high watermark is recomputed as after any append. A follower outside
             // the ISR may have held it back, and no longer count as caught up.
@@ -190,6 +198,7 @@ impl Broker {
                 as_leader: true,
             },
         });
+        // A fetch in progress notices from this count that its read is stale.
         self.append_count += 1;
         let is_committed = self.move_high_watermark(partition, ctx).is_some();
         self.appended.push(Appended {
@@ -305,10 +314,11 @@ impl Replica {
         expiration_us: Micros,
         ctx: &mut Ctx,
     ) -> Result<Option<Offset>, ErrorCode> {
-        // Markers and a coordinator's records have no sequence numbers.
+        // A broker's own batches, such as markers, have no sequence numbers. An injected bug can skip the check too.
         if matches!(batch.producer, NodeId::Broker(_)) || self.has_sequence_bug(batch, ctx) {
             return Ok(None);
         }
+        // Nor have those of a producer that is not idempotent.
         let Some(sequence) = batch.sequence() else {
             return Ok(None);
         };

@@ -46,6 +46,7 @@ impl Broker {
     /// `COORDINATOR_LOAD_IN_PROGRESS`, which clients retry.
     pub(super) fn init_producer_id(&mut self, to: ReplyTo, ctx: &mut Ctx) {
         let id = self.producer_ids.take();
+        // The controller hands out ids in blocks. The next block is requested before this one runs out.
         if self.producer_ids.is_short() {
             self.ask_for_producer_ids(ctx);
         }
@@ -72,6 +73,8 @@ impl Broker {
         }
     }
 
+    /// Asks the controller for a block of producer ids. Does nothing while the broker is not registered, a request is
+    /// in flight, or the backoff after a refusal lasts.
     fn ask_for_producer_ids(&mut self, ctx: &mut Ctx) {
         let Some(broker_epoch) = self.controller.broker_epoch() else {
             return;

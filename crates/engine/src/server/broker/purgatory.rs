@@ -29,7 +29,10 @@ pub(super) struct ParkedProduce {
 }
 
 impl ParkedProduce {
-    /// Stops waiting for each partition for which the callback returns a result, and records any error in the response.
+    /// Stops waiting for the partitions that have a result, and records any error in the response.
+    ///
+    /// `result_of` gets a partition and the offset that its high watermark has to reach. It returns `None` while the
+    /// write still waits, and `ErrorCode::None` for success.
     pub(super) fn settle(&mut self, mut result_of: impl FnMut(PartitionId, Offset) -> Option<ErrorCode>) {
         let completion = &mut self.completion;
         let first_error = &mut self.error;
@@ -46,6 +49,7 @@ impl ParkedProduce {
             let results = match completion {
                 Completion::Produce(_, response, _) => &mut response.partitions[..],
                 Completion::Markers(_, _, results) => results,
+                // A coordinator's own write has no result per partition, only `first_error`.
                 Completion::Stored(_) => &mut [],
             };
             for result in results.iter_mut().filter(|result| result.partition == *partition) {

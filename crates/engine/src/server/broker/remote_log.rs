@@ -47,6 +47,7 @@ impl Broker {
             .unwrap_or(0);
         while let Some(remote_segment) = replica.log.next_remote_segment(from, replica.high_watermark, now) {
             from = remote_segment.end;
+            // If the store refuses, the next run of the task tries this segment again.
             let Some([first, last]) = call_store(StoreCall::Write, partition, &remote_segment, ctx) else {
                 break;
             };
@@ -63,8 +64,9 @@ impl Broker {
         let log = &replica.log;
         let stored = ctx.remote_store.segments(partition);
         let start = log.start();
-        let available = log.first_available(stored);
+        let first_available = log.first_available(stored);
 
+        // The offset below which records have expired. With tiering switched off, that is all that is not on disk.
         let expired_end = if log.config().is_tiered {
             log.expired_end(stored, replica.high_watermark, ctx.now().cast_signed())
         } else {
@@ -74,13 +76,14 @@ impl Broker {
             replica.report_deleted(partition, end, ctx);
         }
 
-        // The log start also skips records that neither tier has, which end at `available`. They are lost, unless an
-        // earlier leader has deleted them. The expired ones were reported above, so that they do not count as lost.
-        let to = available.max(expired_end.unwrap_or(0));
+        // The log start also skips the records before `first_available`, which neither tier has. They are lost, unless
+        // an earlier leader has deleted them. The expired ones were reported above, so that they do not count as lost.
+        let to = first_available.max(expired_end.unwrap_or(0));
         let cause = ctx.cause();
         if to > start {
             replica.log.delete_records_before(to);
             ctx.record_as_cause(Fact::LogStartMoved { partition, to });
+            // A parked fetch may now be out of range.
             self.complete_fetches(partition, ctx);
         }
 
@@ -93,8 +96,8 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// Deletes local segments that are already in the remote store, according to `local.retention.*`. Each replica does
-    /// this for its own disk.
+    /// Deletes local segments that are already in the remote store, according to `local.retention.*`. `breach` says
+    /// which limit is applied: size or time. Each replica does this for its own disk.
     pub(super) fn free_copied_segments(&mut self, partition: PartitionId, breach: Breach, ctx: &mut Ctx) {
         let replica = self.replicas.or_default(partition);
         let stored = ctx.remote_store.segments(partition);

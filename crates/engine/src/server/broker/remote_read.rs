@@ -36,8 +36,8 @@ impl RemoteReads {
 }
 
 impl Replica {
-    /// Reads the remote segment that contains `offset`, and returns its end offset. If the read has timed out
-    /// (`is_late`), returns `offset` itself.
+    /// Reads the remote segment that contains `offset`, and returns the offset up to which records may be served: the
+    /// segment's end, or `offset` itself if the read has timed out (`is_late`).
     ///
     /// # Errors
     /// `OFFSET_OUT_OF_RANGE` if the store has no such segment, and `UNKNOWN_SERVER_ERROR` if it refuses.
@@ -49,13 +49,13 @@ impl Replica {
         ctx: &mut Ctx,
     ) -> Result<Offset, ErrorCode> {
         // Compaction can have emptied a segment before it was copied. The read then continues in the next one.
-        let first = self
+        let next_record = self
             .log
             .entries_from(offset)
             .next()
             .map(|entry| entry.base_offset.max(offset));
-        let first = first.filter(|first| self.is_only_remote(*first)).unwrap_or(offset);
-        let remote = ctx.remote_store.find(partition, first, self.log.epochs().at(first));
+        let from = next_record.filter(|next| self.is_only_remote(*next)).unwrap_or(offset);
+        let remote = ctx.remote_store.find(partition, from, self.log.epochs().at(from));
         let remote = remote.ok_or(ErrorCode::OffsetOutOfRange)?;
         let [first, last] =
             call_store(StoreCall::Read, partition, &remote, ctx).ok_or(ErrorCode::UnknownServerError)?;
@@ -109,6 +109,8 @@ impl Broker {
             match read {
                 RemoteRead::Fetch(parked, is_late) => self.finish_remote_fetch(&parked, is_late, ctx),
                 RemoteRead::Follower(partition, epoch, remote) => {
+                    // The retry is stale if the leadership has changed since. If it succeeds, the follower fetches
+                    // again.
                     let follows = |replica: &Replica| replica.leader_epoch == epoch && !replica.is_leader();
                     if self.replicas.get(partition).is_some_and(follows) && self.read_state(partition, remote, ctx) {
                         self.start_following(partition, ctx);
@@ -154,6 +156,7 @@ impl Broker {
             && is_follower_empty
             && let Some(pending) = replica.log.earliest_pending_upload()
         {
+            // `pending` is the first offset that is not uploaded yet. The follower must not skip uncommitted records.
             end_offset = end_offset.max(pending.min(replica.high_watermark));
         }
         // The follower finds the remote segment before its new start by the epoch of the last record there.
@@ -170,17 +173,18 @@ impl Broker {
         let Some(EpochEnd { epoch, end_offset }) = fetched.diverging else {
             return false;
         };
-        let Some(last) = ctx.remote_store.find(partition, end_offset - 1, Some(epoch)) else {
+        let Some(last_segment) = ctx.remote_store.find(partition, end_offset - 1, Some(epoch)) else {
             return false;
         };
         let replica = self.replicas.or_default(partition);
         let stored = ctx.remote_store.segments(partition);
         replica
             .log
-            .restart_after(&last, stored, [fetched.log_start, end_offset], ctx.now());
+            .restart_after(&last_segment, stored, [fetched.log_start, end_offset], ctx.now());
+        // Only committed records are uploaded, so everything before the new start is committed.
         replica.high_watermark = end_offset;
         // If the store fails, fetch nothing until a retry has read the leader epochs and the producer state.
-        if !self.read_state(partition, last, ctx) {
+        if !self.read_state(partition, last_segment, ctx) {
             self.unfollow(partition);
         }
         true

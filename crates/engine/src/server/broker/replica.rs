@@ -193,6 +193,7 @@ impl Replica {
     /// Applies a new partition state. A larger leader epoch changes the leadership; a larger partition epoch alone
     /// changes only the ISR (`Partition.makeLeader`, `Partition.makeFollower`).
     pub fn apply(&mut self, state: &PartitionState, context: &ReplicaContext) -> ReplicaChange {
+        // A replica that waits for its first metadata accepts any state. Otherwise an older state is ignored.
         let is_known = !matches!(self.role, ReplicaRole::Waiting);
         if is_known && state.partition_epoch < self.partition_epoch {
             return ReplicaChange::None;
@@ -237,6 +238,7 @@ impl Replica {
         };
         leading.followers = others.map(known).collect();
 
+        // A new epoch starts at the log end. Followers in the ISR get `replica.lag.time.max.ms` to catch up.
         if is_new_epoch {
             let epoch_start = self.log.end();
             self.log.assign_epoch(state.leader_epoch);
@@ -270,7 +272,8 @@ pub enum Readable {
 
 impl Replica {
     /// Returns the part of the log that a fetch may read: committed records for consumers, the whole log for followers
-    /// (`Partition.fetchRecords`, `Partition.readRecords`). `bug` is the injected bug, if any.
+    /// (`Partition.fetchRecords`, `Partition.readRecords`). `follower` is the broker that fetches, or `None` for a
+    /// consumer. `bug` is the injected bug, if any.
     ///
     /// # Errors
     /// `FENCED_LEADER_EPOCH`, `UNKNOWN_LEADER_EPOCH` (KIP-320), `NOT_LEADER_OR_FOLLOWER`, `OFFSET_OUT_OF_RANGE`.
@@ -287,7 +290,8 @@ impl Replica {
 
         let Some(leading) = self.leading() else {
             return match self.role {
-                // Reading from followers came after KIP-320, and relies on it.
+                // A follower serves only consumers (KIP-392). The injected bug emulates Kafka before KIP-320, which had
+                // no reads from followers yet.
                 ReplicaRole::Follower { .. } if follower.is_none() && bug != Some(Bug::NoFetchFencing) => {
                     self.readable_at_follower(wanted)
                 }

@@ -112,6 +112,7 @@ impl Replicas {
         partition: PartitionId,
     ) -> Option<&'r FetchPartition> {
         let is_partition = |wanted: &&FetchPartition| wanted.partition == partition;
+        // The session lists the indexes of its partitions that are not idle. Without a session, all count as active.
         match self.active_indexes(to, request) {
             Some(active) => active
                 .iter()

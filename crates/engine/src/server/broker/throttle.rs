@@ -24,11 +24,13 @@ impl Throttle {
     /// Returns the rate limit of broker `me` for this partition, in bytes per second. `None` if the replica is in the
     /// ISR or is not configured as throttled.
     pub(super) fn rate(&self, partition: PartitionId, me: BrokerId, image: &MetadataImage) -> Option<u64> {
+        // A throttle is a dynamic config. If there are none at all, the lookups below can be skipped.
         if image.configs.all().is_empty() || image.partitions.get(&partition)?.isr.contains(&me) {
             return None;
         }
         let topic = format!("topics/{}", image.topics.get(&partition.topic)?.name);
         let listed = image.configs.get(&topic, "follower.replication.throttled.replicas")?;
+        // The config lists `partition:broker` pairs, or is `*` for all replicas.
         let replica = format!("{}:{}", partition.index, self.node_id);
         let is_listed = listed.split(',').map(str::trim).any(|one| one == replica || one == "*");
         if !is_listed {
@@ -37,6 +39,7 @@ impl Throttle {
 
         let broker_override = image.configs.get(&format!("brokers/{}", self.node_id), RATE);
         let rate: u64 = broker_override.or(image.configs.get(ALL_BROKERS, RATE))?.parse().ok()?;
+        // Callers divide by the rate.
         Some(rate.max(1))
     }
 

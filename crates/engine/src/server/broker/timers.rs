@@ -20,6 +20,7 @@ impl Broker {
         }
     }
 
+    /// Passes one of the broker's own timers to its handler.
     #[inline(never)]
     fn on_own_timer(&mut self, timer: BrokerTimer, ctx: &mut Ctx) {
         match timer {

@@ -39,6 +39,8 @@ impl Broker {
     /// Handles a transactional Produce or TxnOffsetCommit: verifies it with the transaction coordinator if needed, then
     /// writes it.
     pub(super) fn verify(&mut self, to: ReplyTo, body: RequestBody, ctx: &mut Ctx) {
+        // Find the partitions that the request writes to, each with the producer id, epoch and sequence of its batch.
+        // An offset commit writes to the group's partition of `__consumer_offsets`.
         let (producer, writes): (_, Vec<(PartitionId, BatchSequence)>) = match &body {
             RequestBody::Produce(request) if let Some(producer) = &request.transaction => {
                 let sequence = |of_batch: Option<BatchSequence>| of_batch.unwrap_or(producer.without_sequence());
@@ -65,9 +67,9 @@ impl Broker {
         let mut guards = Guards::new();
         for (partition, sequence) in &writes {
             self.peers.last_guard += 1;
-            let fresh = self.peers.last_guard;
+            let guard = self.peers.last_guard;
             let producers = self.leader_of(*partition).map(|replica| replica.log.producers_mut());
-            guards.push(producers.and_then(|known| known.start_verification(*sequence, producer.bumps_epoch, fresh)));
+            guards.push(producers.and_then(|known| known.start_verification(*sequence, producer.bumps_epoch, guard)));
         }
 
         let verifying = PendingVerification {
@@ -86,6 +88,8 @@ impl Broker {
 
     /// Sends AddPartitionsToTxn for the partitions that need verification, or writes at once if none does.
     pub(super) fn ask_transaction_coordinator(&mut self, mut verifying: PendingVerification, ctx: &mut Ctx) {
+        // A partition needs verification if it has issued a guard. `Ok(None)` means that the transaction is open there
+        // already, and an error that the write is refused anyway.
         let guarded = verifying
             .writes
             .iter()
@@ -109,7 +113,7 @@ impl Broker {
             verify_only: !verifying.producer.bumps_epoch,
         };
         ctx.set_cause(verifying.cause);
-        // Responses are matched by their correlation id alone, so the round is always 0.
+        // Responses are matched by their correlation id alone, so the `round` argument is always 0.
         verifying.correlation = Some(client.send(coordinator, 0, RequestBody::AddPartitionsToTxn(request), ctx));
         self.peers.verifying.push(verifying);
     }
@@ -120,7 +124,8 @@ impl Broker {
         // The producer bumps its epoch with each transaction if it uses `transaction.version` 2.
         let bumps_epoch = verifying.producer.bumps_epoch;
         let error = match error {
-            // The coordinator is still writing this producer's state, or the markers of its previous transaction.
+            // The coordinator is still writing this producer's state, or the markers of its previous transaction. The
+            // broker retries for a while, and then leaves that to the client.
             ErrorCode::ConcurrentTransactions if bumps_epoch && ctx.now() < verifying.since_us + RETRIES_FOR_US => {
                 verifying.correlation = None;
                 verifying.retry_at_us = ctx.now() + RETRY_US;
@@ -129,6 +134,7 @@ impl Broker {
             }
             ErrorCode::ConcurrentTransactions if bumps_epoch => error,
             ErrorCode::ProducerFenced => ErrorCode::InvalidProducerEpoch,
+            // A producer does not expect a coordinator's errors here, so it gets one that it retries.
             error if error.is_retriable() => ErrorCode::NotEnoughReplicas,
             error => error,
         };

@@ -29,7 +29,8 @@ impl Broker {
             let difference_max_us =
                 topic_config(REMOVED_TIMESTAMP_LIMIT).and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
             let config = Arc::make_mut(&mut config);
-            // The limit for both directions applies only where no limit for one direction is set.
+            // The limit for both directions applies only where no limit for one direction is set. For the future it
+            // replaces the default of later versions even if it is `None`, which means no limit.
             if config.timestamp_after_max == LogConfig::default().timestamp_after_max
                 && topic_config("message.timestamp.after.max.ms").is_none()
             {

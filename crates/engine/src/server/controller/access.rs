@@ -21,6 +21,7 @@ impl Controller {
     /// # Errors
     /// `POLICY_VIOLATION` if there would be more than [`Acl::MAX`] ACLs.
     pub(super) fn alter_acl(&mut self, acl: &Acl, is_added: bool, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        // The ACL to add exists already, or the one to remove does not.
         if self.image.acls.contains(acl) == is_added {
             return Ok(());
         }

@@ -34,6 +34,7 @@ impl Controller {
                 self.create_partitions(topic, *count, replicas, ctx)
             }
             AdminRequest::ElectSomeLeaders { partitions, unclean } => {
+                // An empty list means all partitions. The request succeeds even if no leader changes.
                 let is_listed = |id| partitions.is_empty() || partitions.contains(&id);
                 _ = self.elect_among(&is_listed, *unclean, ctx);
                 Ok(())
@@ -84,7 +85,8 @@ impl Controller {
         self.elect_among(&|id| id.topic == topic, unclean, ctx)
     }
 
-    /// Holds the election of [`Self::elect_leaders`] in the partitions that `is_selected` accepts.
+    /// Holds a preferred or an `unclean` election in the selected partitions that need it: those that are not led by
+    /// their first replica, or have no leader. Succeeds if at least one partition changes.
     pub(super) fn elect_among(
         &mut self,
         is_selected: &dyn Fn(PartitionId) -> bool,
@@ -131,6 +133,7 @@ impl Controller {
             return Err(ErrorCode::InvalidReplicaAssignment);
         }
         let change = PartitionChange::new(before, rules).reassign(replicas);
+        // `None` means that nothing would change, which is not an error.
         if let Some(changed) = change.build(|broker| self.is_active_broker(broker)) {
             ctx.record_as_cause(Fact::ReassignmentStarted {
                 partition,
@@ -198,6 +201,8 @@ impl Controller {
         Ok(())
     }
 
+    /// Changes a topic's log config. Fails with `INVALID_CONFIG` if the compaction lags then conflict, or the settings
+    /// of tiered storage are invalid.
     fn alter_log_config(&mut self, topic: &str, change: &LogChange, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let topic = self.topic_named(topic)?;
         let known = self.image.topics.get(&topic).and_then(|known| known.log.clone());

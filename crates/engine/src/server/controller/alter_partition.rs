@@ -25,6 +25,8 @@ impl Controller {
         self.answer_when_committed(to, ResponseBody::AlterPartition(response), ctx);
     }
 
+    /// Applies the ISR that the leader `sender` proposes for one partition, if it is valid. Returns the partition's
+    /// entry of the AlterPartition response, with its state afterwards.
     fn alter_one(&mut self, sender: BrokerId, proposal: &AlterPartition, ctx: &mut Ctx) -> AlteredPartition {
         let partition = proposal.partition;
         let mut error = self.check_proposal(sender, proposal, ctx);
@@ -72,6 +74,7 @@ impl Controller {
             return ErrorCode::InvalidRequest;
         }
         let mut members = proposal.new_isr.iter();
+        // Each member must be an active broker, in the broker epoch that the leader has seen.
         if members.all(|(broker, epoch)| self.may_be_in_sync(*broker, *epoch)) {
             ErrorCode::None
         } else {

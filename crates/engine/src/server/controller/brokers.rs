@@ -38,7 +38,8 @@ impl Controller {
                 self.answer_registration(to, ErrorCode::None, existing.epoch, ctx);
                 return;
             }
-            // Even a clean shutdown leaves the session open, so the broker retries until it has expired.
+            // Another process has this broker id, and its session is still valid. Even a clean shutdown leaves the
+            // session open, so a restarted broker retries until it has expired.
             let timeout_us = self.config.broker_session_timeout_us;
             if self
                 .active_state
@@ -75,6 +76,9 @@ impl Controller {
     /// `handleBrokerUncleanShutdown`). A controller without ELR does not detect clean shutdowns
     /// (`cleanShutdownDetectionEnabled`) and treats the broker as fenced. A broker that was not registered has no
     /// previous epoch, so its shutdown counts as unclean.
+    ///
+    /// `existing` is the previous registration. `clean_shutdown_of` is the epoch in which the broker says that it has
+    /// shut down cleanly.
     fn end_last_incarnation(
         &mut self,
         broker: BrokerId,
@@ -119,13 +123,15 @@ impl Controller {
             match next {
                 BrokerControlState::Unfenced => self.unfence(broker, ctx),
                 BrokerControlState::ShuttingDown => self.start_shutdown(broker, ctx),
+                // A broker that is fenced already needs no record.
                 BrokerControlState::Fenced => {}
                 BrokerControlState::ShutDownNow if current == BrokerControlState::Fenced => {}
                 BrokerControlState::ShutDownNow => self.fence(broker, FenceWhy::ShutDown, ctx),
             }
         }
 
-        // The log now includes the leader changes of a shutdown, which the other brokers must apply before it ends.
+        // The log now includes the leader changes of a controlled shutdown. `shut_down_at` keeps this offset from the
+        // first heartbeat of the shutdown, and the broker may stop once the others have applied the log up to there.
         let log_end = self.image.offset;
         ctx.set_cause(cause);
         self.extend_session(broker, request.broker_epoch, ctx);
@@ -157,7 +163,8 @@ impl Controller {
                 (BrokerControlState::ShuttingDown, next)
             }
             None if fenced => {
-                // The broker epoch is the offset of the registration record.
+                // A broker is unfenced once it has applied its own registration record, whose offset is the broker
+                // epoch.
                 let caught_up = request.metadata_offset > request.broker_epoch;
                 let next = match (request.want_shut_down, caught_up) {
                     (true, _) => BrokerControlState::ShutDownNow,
@@ -202,7 +209,7 @@ impl Controller {
         };
         self.write(record, ctx.cause());
         self.change_partitions(|_, state| state.leader.is_none(), PartitionChangeReason::Changed, ctx);
-        // A topic of the run may have waited for enough active brokers.
+        // A topic of the scenario may be waiting for enough active brokers to be created.
         self.create_wanted(ctx);
     }
 

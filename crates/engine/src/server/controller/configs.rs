@@ -19,8 +19,8 @@ impl Controller {
         // Only Kafka 3.9 supports this config, so there it bypasses the checks of the later versions.
         let is_of_3_9 =
             |entry: &&ConfigEntry| self.version() == KafkaVersion::V3_9 && *entry.name == *REMOVED_TIMESTAMP_LIMIT;
-        let (unchecked, entries): (Vec<&ConfigEntry>, Vec<&ConfigEntry>) = entries.iter().partition(is_of_3_9);
-        let mut entries = check_configs(&Vec::from_iter(entries.into_iter().cloned()))?;
+        let (unchecked, to_check): (Vec<&ConfigEntry>, Vec<&ConfigEntry>) = entries.iter().partition(is_of_3_9);
+        let mut entries = check_configs(&Vec::from_iter(to_check.into_iter().cloned()))?;
         entries.extend(unchecked.into_iter().cloned());
         let entries = &entries;
         let Some(first) = entries.first() else { return Ok(()) };
@@ -28,7 +28,8 @@ impl Controller {
             return Err(ErrorCode::PolicyViolation);
         }
 
-        // A resource is `topics/NAME`, one broker, or `ALL_BROKERS` for the defaults of the cluster.
+        // All entries have the same resource: `topics/NAME`, one broker, or `ALL_BROKERS` for the defaults of the
+        // cluster.
         let mut affected_topics = Vec::new();
         if let Some(name) = first.resource.strip_prefix("topics/") {
             let topic = self.topic_named(name)?;

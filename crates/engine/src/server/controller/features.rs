@@ -58,11 +58,13 @@ impl Controller {
     /// Checks whether a feature may be set to `level` (`FeatureControlManager.updateFeature`). Every registered broker
     /// must support the level, even one that is shut down.
     fn check_level(&self, update: &FeatureUpdate, feature: Feature, level: u8) -> Result<(), FeatureRefusal> {
+        // Find a node that does not support the level. `update.controllers` has the version of each controller, and
+        // they are numbered from 1.
         let own = (NodeId::Controller(self.number), self.version());
         let brokers = self.image.brokers.iter();
         let brokers = brokers.map(|(broker, state)| (NodeId::from(*broker), state.version));
-        let others = (1..).map(NodeId::Controller).zip(update.controllers.iter().copied());
-        let mut nodes = [own].into_iter().chain(brokers).chain(others);
+        let controllers = (1..).map(NodeId::Controller).zip(update.controllers.iter().copied());
+        let mut nodes = [own].into_iter().chain(brokers).chain(controllers);
         if let Some((node, version)) = nodes.find(|(_, version)| !version.supported(feature).contains(&level)) {
             return Err(FeatureRefusal::Unsupported(node, version));
         }
@@ -75,6 +77,7 @@ impl Controller {
         if level > current && !is_upgrade {
             return Err(FeatureRefusal::IsHigher);
         }
+        // Only Kafka 3.9 lets `kraft.version` be lowered.
         if feature == Feature::Kraft && level < current && self.version() != KafkaVersion::V3_9 {
             return Err(FeatureRefusal::IsFinal);
         }
@@ -83,7 +86,8 @@ impl Controller {
             return Err(FeatureRefusal::LosesMetadata(current));
         }
 
-        // The same update may raise `metadata.version`.
+        // A level can require a minimum `metadata.version`, which the same update may raise. If the update names a
+        // feature twice, the last level counts.
         let metadata = update.levels.iter().rfind(|(named, _)| *named == Feature::Metadata);
         let metadata = metadata.map_or(self.features().of(Feature::Metadata), |(_, level)| *level);
         match feature.required_metadata_level(level) {
@@ -115,7 +119,8 @@ impl Controller {
             }
         }
 
-        // An update of ELR alone has an event of its own, which is recorded even if the level stays the same.
+        // Record the changes in the trace. An update of ELR alone has an event of its own, which is recorded and
+        // written even if the level stays the same. Any other update that changes nothing ends here.
         if refused.is_empty()
             && let [(Feature::EligibleLeaders, level)] = &update.levels[..]
         {
@@ -145,6 +150,7 @@ impl Controller {
     /// values. If there is no cluster-level value, writes the one from the controller's own config file, which
     /// overrides the brokers' files (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
     fn take_over_minimum(&mut self, ctx: &mut Ctx) {
+        // `ALL_BROKERS` is `brokers/`, and the resource of a single broker has its id after that.
         let of_brokers = self.image.configs.all().iter().filter(|entry| {
             *entry.name == *MIN_INSYNC_REPLICAS
                 && entry.resource.starts_with(ALL_BROKERS)
@@ -152,6 +158,7 @@ impl Controller {
         });
         // Each change is a resource and its new value. `None` deletes the config.
         let mut changes: Vec<_> = of_brokers.map(|entry| (entry.resource.clone(), None)).collect();
+        // A cluster that was formatted with ELR has had a cluster-level value from the start, even without an entry.
         if self.image.configs.min_insync_replicas().is_none() && !self.config.formatted.bootstraps_min_isr() {
             let minimum = self.config.own_min_insync_replicas;
             ctx.record(Fact::MinimumTakenOver { minimum });

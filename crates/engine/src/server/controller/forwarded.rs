@@ -38,6 +38,7 @@ impl Controller {
             }
             ForwardedRequest::CreatePartitions { topic, count, replicas } => {
                 check_not_internal(topic)?;
+                // `count` is the new total. `replicas` is a manual assignment of the new partitions, or is empty.
                 let replica_counts: Vec<usize> = replicas.iter().map(Vec::len).collect();
                 let manual_counts = if replicas.is_empty() {
                     None
@@ -96,6 +97,7 @@ impl Controller {
     fn create_for_client(&mut self, topic: &CreatableTopic, ctx: &mut Ctx) -> Result<(), AdminRefusal> {
         check_new_topic(&topic.name, &self.image)?;
         check_not_internal(&topic.name)?;
+        // `replicas` is a manual assignment, which already determines the partition count and replication factor.
         if !topic.replicas.is_empty() && (topic.partitions.is_some() || topic.replication_factor.is_some()) {
             let field = if topic.replication_factor.is_some() {
                 "replication factor"
@@ -109,6 +111,7 @@ impl Controller {
             let message = "Replication factor must be larger than 0, or -1 to use the default value.";
             return Err(AdminRefusal::new(ErrorCode::InvalidReplicationFactor, message));
         }
+        // All partitions must have the same number of replicas.
         if topic.replicas.iter().any(|list| list.len() != topic.replicas[0].len()) {
             return Err(ErrorCode::InvalidReplicaAssignment.into());
         }
@@ -157,6 +160,7 @@ impl Controller {
             return Err(AdminRefusal::new(ErrorCode::UnknownTopicOrPartition, message));
         }
 
+        // An entry without a value deletes its config.
         let mut entries = Vec::new();
         if replaces_all {
             for (name, _) in self.image.configs.of(resource) {
@@ -178,7 +182,10 @@ impl Controller {
                 Some(entry) => check_min_isr_with_elr(broker, entry.value.is_none())?,
                 // The cluster always has a `min.insync.replicas`, even without an entry, so replacing all configs would
                 // delete it.
-                None if replaces_all && broker.is_empty() => check_min_isr_with_elr(broker, true)?,
+                None if replaces_all && broker.is_empty() => {
+                    let is_removed = true;
+                    check_min_isr_with_elr(broker, is_removed)?;
+                }
                 None => {}
             }
         }
@@ -211,14 +218,16 @@ impl Controller {
             ConfigChange::Append(items) => (items, true),
             ConfigChange::Subtract(items) => (items, false),
         };
-        let list = ConfigDefinition::of_topics()
+        // Only a config of type `LIST` can be appended to or subtracted from. A synonym is the name of the broker
+        // config that corresponds to a topic config.
+        let definition = ConfigDefinition::of_topics()
             .find(|definition| definition.kind == "LIST" && (definition.name == name || definition.synonym() == name))
             .ok_or_else(|| {
                 let verb = if adds { "APPEND" } else { "SUBTRACT" };
                 let message = format!("Can't {verb} to key {name} because its type is not LIST.");
                 AdminRefusal::new(ErrorCode::InvalidConfig, message)
             })?;
-        let before = self.image.configs.get(resource, name).unwrap_or(list.default);
+        let before = self.image.configs.get(resource, name).unwrap_or(definition.default);
         let mut all: Vec<&str> = before.split_terminator(',').collect();
         for item in items.split(',').map(str::trim) {
             match all.iter().position(|known| *known == item) {

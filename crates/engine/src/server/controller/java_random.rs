@@ -35,7 +35,8 @@ impl JavaRandom {
         loop {
             let bits = self.next_31_bits();
             let drawn = bits % bound;
-            // Draw again in the last, incomplete part of the range, which would favour small numbers.
+            // The 31 bits fall into blocks of `bound` values, and this one begins at `bits - drawn`. If its end
+            // overflows, it is the last, incomplete block, which would favour small numbers. Then draw again.
             if (bits - drawn).checked_add(bound - 1).is_some() {
                 return drawn;
             }

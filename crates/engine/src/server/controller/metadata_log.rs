@@ -100,6 +100,7 @@ impl Controller {
         self.image = MetadataImage::default();
         self.apply_committed();
         let cause = ctx.cause();
+        // In the trace, the cause of these responses is the event that ended the leadership.
         ctx.set_cause(self.quorum.since());
         for held in std::mem::take(&mut self.deferred_responses) {
             if let Some(body) = not_controller(held.body.api()) {
@@ -118,6 +119,8 @@ impl Controller {
         replay(&mut self.image, self.quorum.entries(), committed);
     }
 
+    /// Sends the deferred responses whose metadata records are now committed. A response waits until the high watermark
+    /// reaches its offset `after`.
     fn release_held(&mut self, ctx: &mut Ctx) {
         debug_assert!(
             self.deferred_responses.is_sorted_by_key(|held| held.after),

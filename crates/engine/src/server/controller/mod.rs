@@ -104,6 +104,8 @@ impl Controller {
         self.quorum.poll(ctx);
         self.follow_quorum(ctx);
         self.quorum.settle(ctx);
+        // New records may have raised the feature levels, so the version is checked again. Otherwise the process exits
+        // once a requested shutdown is complete.
         if !self.ends_as_too_old(ctx) && self.quorum.may_stop(ctx.now()) {
             ctx.exit();
         }
@@ -146,6 +148,8 @@ impl Controller {
         }
     }
 
+    /// Handles a request. Every controller serves those of the Raft quorum. All others need the active controller, and
+    /// a standby responds with `NOT_CONTROLLER`.
     fn on_request(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) {
         let to = ReplyTo {
             node: from,
@@ -168,6 +172,8 @@ impl Controller {
         }
     }
 
+    /// Passes a broker's request to its handler in the active controller. Ignores the APIs that controllers do not
+    /// serve.
     fn on_active_request(&mut self, to: ReplyTo, body: RequestBody, ctx: &mut Ctx) {
         match body {
             RequestBody::BrokerRegistration(request) => self.register(to, request, ctx),

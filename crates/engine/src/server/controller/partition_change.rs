@@ -82,6 +82,8 @@ impl<'a> PartitionChange<'a> {
         Self {
             before,
             rules,
+            // An `Online` election chooses only from the ISR or the ELR. An unclean one falls back to any active
+            // replica.
             scope: if rules.unclean {
                 ElectionScope::Unclean
             } else {
@@ -156,6 +158,8 @@ impl<'a> PartitionChange<'a> {
         let elected = self.elect(&is_active);
         let leader_changed = elected.leader != self.before.leader;
 
+        // Work out the ISR and the ELR. After an unclean election, the new leader is alone in the ISR and has to
+        // recover.
         let mut unclean_isr = None;
         let mut recovery = self.recovery;
         if leader_changed && let Some(leader) = elected.leader {
@@ -171,6 +175,7 @@ impl<'a> PartitionChange<'a> {
                 self.elr.retain(|member| *member != leader);
             }
         }
+        // After an unclean election the new leader's log counts, so the old ELR no longer guarantees anything.
         if unclean_isr.is_some() || !self.rules.elr {
             self.elr.clear();
         }
@@ -194,6 +199,7 @@ impl<'a> PartitionChange<'a> {
             leader_epoch: self.before.leader_epoch,
             partition_epoch: self.before.partition_epoch,
         };
+        // With ELR, the last leader is remembered when the ISR becomes empty, as a candidate for a later election.
         if self.rules.elr {
             remember_leader(self.before, &mut next);
         }
@@ -232,6 +238,8 @@ impl<'a> PartitionChange<'a> {
                 self.elr.push(*member);
             }
         }
+        // The ELR keeps only replicas outside the ISR, and none that may have lost records in an unclean shutdown.
+        //
         // Kafka 4.x keeps a replica in the ELR that a reassignment removes while the ISR is below the minimum. If a
         // later reassignment adds it again, it could lead with an empty log. Here it leaves the ELR
         // (`findings/removed-replica-stays-eligible.sh`).
@@ -274,6 +282,7 @@ impl<'a> PartitionChange<'a> {
         if let Some(leader) = current.or_else(|| self.replicas.iter().copied().find(eligible)) {
             return clean(leader, from);
         }
+        // The last known leader is a candidate only if the ISR and the ELR are empty. It may lack committed records.
         if let Some(last) = self.last_known().filter(|last| is_active(*last)) {
             return unclean(last, Election::LastKnown);
         }

@@ -56,7 +56,8 @@ impl Controller {
             .or(self.image.configs.min_insync_replicas())
             .unwrap_or(self.config.min_insync_replicas);
         let min_isr = usize::from(min_isr);
-        // Kafka takes the replication factor of the first partition (`getTopicEffectiveMinIsr`).
+        // The minimum is capped at the replication factor, which Kafka takes from the first partition
+        // (`getTopicEffectiveMinIsr`).
         let first = self.image.partitions.get(&topic.partition_at(0));
         ElectionRules {
             min_isr: first.map_or(min_isr, |first| effective_min_isr(min_isr, first.replicas.len())),
@@ -69,8 +70,9 @@ impl Controller {
         }
     }
 
-    /// Changes every partition that `concerns` selects (`generateLeaderAndIsrUpdates`). Returns the
-    /// number of changed partitions.
+    /// Changes every partition that `concerns` selects, and elects a leader where needed
+    /// (`generateLeaderAndIsrUpdates`). `reason` determines the change, and may exclude a broker from the elections.
+    /// Returns the number of changed partitions.
     pub(super) fn change_partitions(
         &mut self,
         concerns: impl Fn(PartitionId, &PartitionState) -> bool,
@@ -110,6 +112,7 @@ impl Controller {
             if ctx.bug.is_none() {
                 assert_legal_change(before, &state);
             }
+            // A reassignment that completes in the change that starts it shows only in the changed replicas.
             let is_reassigned = before.is_reassigning() || before.replicas != state.replicas;
             if is_reassigned && !state.is_reassigning() {
                 because = ctx.record(Fact::ReassignmentCompleted { partition });

@@ -94,6 +94,7 @@ pub fn place_with_rack_order(
     brokers: &[UsableBroker],
     rack_order: &[Option<&str>],
 ) -> Result<Vec<Vec<u32>>, PlacementError> {
+    // This draws random numbers even if a check below fails, so the order affects later placements.
     let mut racks = RackList::new(random, brokers, rack_order);
     if replication_factor == 0 {
         return Err(PlacementError::NotPositive);
@@ -249,7 +250,8 @@ impl RackList {
     /// The loops always end: a broker list returns `None` only after it was used up in this epoch, or was last used in
     /// an earlier epoch 0. The lists had enough brokers for the previous partition and start again for this one.
     fn place(&mut self, random: &mut JavaRandom, replication_factor: usize) -> Vec<u32> {
-        // All combinations of the stripes have been used. A single live broker has only one.
+        // After as many partitions as there are unfenced brokers, the pattern would repeat, so the lists are shuffled.
+        // A single broker has only one order.
         if self.epoch as usize == self.unfenced_brokers && self.unfenced_brokers > 1 {
             self.shuffle(random);
             self.epoch = 0;
@@ -259,6 +261,8 @@ impl RackList {
         }
         let mut replicas = Vec::with_capacity(replication_factor);
 
+        // The leader is the next unfenced broker of the first rack that has one, starting at `offset`. A rack is named
+        // by its index in `turns`, the round-robin order.
         let mut leader_rack = self.offset;
         loop {
             if let Some(broker) = self.racks[self.turns[leader_rack]].unfenced.next(self.epoch) {
@@ -268,12 +272,13 @@ impl RackList {
             leader_rack = (leader_rack + 1) % self.turns.len();
         }
 
-        // The followers start at `offset` again, not after the leader's rack. The leader's rack is skipped only once.
+        // The racks supply the followers in turn, starting at `offset` again. The leader's rack has supplied a replica
+        // already, so it is skipped once.
         let mut rack = self.offset;
-        let mut missed_turn = false;
+        let mut has_skipped_leader_rack = false;
         while replicas.len() < replication_factor {
-            if rack == leader_rack && !missed_turn {
-                missed_turn = true;
+            if rack == leader_rack && !has_skipped_leader_rack {
+                has_skipped_leader_rack = true;
             } else {
                 replicas.extend(self.racks[self.turns[rack]].next(self.epoch));
             }

@@ -100,6 +100,8 @@ impl Controller {
     /// Adds partitions to a topic, with the replication factor of its first partition (`createPartitions`). Existing
     /// records stay where they are, but keys may map to other partitions from now on.
     ///
+    /// `count` is the new total. `by_hand` is a manual assignment of the new partitions, or is empty.
+    ///
     /// # Errors
     /// `INVALID_PARTITIONS` if the count does not grow, `INVALID_REPLICATION_FACTOR` if no broker can lead.
     pub(super) fn create_partitions(
@@ -179,6 +181,8 @@ impl Controller {
                 epoch: state.leader_epoch,
                 how: Election::First,
             };
+            // The trace event to which brokers attribute their new role: the election, or else the partition's
+            // creation.
             let because = match state.leader {
                 Some(leader) => ctx.record(elected(leader)),
                 None => created,

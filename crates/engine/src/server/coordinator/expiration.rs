@@ -13,6 +13,7 @@ impl Group {
     /// its offset while it runs.
     pub(super) fn expire_offsets(&mut self, turn: &mut ShardContext) {
         let retention_us = u64::from(turn.config.offsets_retention_minutes) * 60_000_000;
+        // Nothing can expire while the run is younger than the retention.
         let Some(cutoff_us) = turn.ctx.now().checked_sub(retention_us) else {
             return;
         };

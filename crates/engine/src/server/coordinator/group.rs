@@ -89,6 +89,8 @@ pub(super) struct PendingMember {
 }
 
 impl Group {
+    /// Creates an empty classic group. Timers and writes name it by `number`, and `partition` is its partition of
+    /// `__consumer_offsets`.
     pub(super) fn new(id: GroupId, number: u32, partition: PartitionId) -> Self {
         Self {
             id,

@@ -45,8 +45,11 @@ impl Shard for GroupShard {
         }
     }
 
+    /// Finds or creates the group that a request names, and passes the request to it.
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut ShardContext) {
-        let Some((id, creates)) = group_of(&body) else { return };
+        let Some((id, may_create)) = group_of(&body) else {
+            return;
+        };
         // A group id may be empty only to commit or fetch offsets, or to describe or delete the group. Old clients rely
         // on this (`GroupCoordinatorService`).
         let may_be_empty = matches!(
@@ -62,14 +65,15 @@ impl Shard for GroupShard {
 
         let index = if let Some(index) = self.all.iter().position(|group| group.id == *id) {
             index
-        } else if creates && self.all.len() < MAX_GROUPS {
+        } else if may_create && self.all.len() < MAX_GROUPS {
             self.create(id, partition)
         } else {
             let error = match body {
                 // The request would create the group, but the coordinator is full.
-                _ if creates => ErrorCode::CoordinatorNotAvailable,
+                _ if may_create => ErrorCode::CoordinatorNotAvailable,
                 // A group that does not exist has no offsets, which is not an error.
                 RequestBody::OffsetFetch(_) => ErrorCode::None,
+                // This commit names a generation, or it could have created the group.
                 RequestBody::OffsetCommit(_) | RequestBody::TxnOffsetCommit(_) => ErrorCode::IllegalGeneration,
                 RequestBody::ConsumerGroupHeartbeat(_)
                 | RequestBody::DeleteGroups(_)
@@ -109,6 +113,7 @@ impl Shard for GroupShard {
         }
     }
 
+    /// Passes a timer to the group whose number it has, unless that group is gone. Ignores the timers of other shards.
     fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext) {
         let group = match timer {
             CoordinatorTimer::JoinPhase { group, .. } | CoordinatorTimer::SyncPhase { group, .. } => group,
@@ -131,6 +136,7 @@ impl Shard for GroupShard {
         }
     }
 
+    /// Restores the groups of a partition of `__consumer_offsets` by replaying its log.
     fn load(&mut self, partition: PartitionId, log: &mut dyn Iterator<Item = LogEntry>, turn: &mut ShardContext) {
         let found = if turn.ctx.has_bug(Bug::LastBatchNotLoaded) {
             let mut entries: Vec<LogEntry> = log.collect();
@@ -139,7 +145,7 @@ impl Shard for GroupShard {
         } else {
             replay(log)
         };
-        // Most of the fifty partitions have no group.
+        // Most partitions have no group, and their loading is left out of the trace.
         if found.is_empty() {
             return;
         }
@@ -170,7 +176,8 @@ impl Shard for GroupShard {
 
     /// Applies the `result` of a write to its group: finishes what waited for the write, or undoes its changes.
     fn stored(&mut self, write: &mut CoordinatorWriteEvent, result: Result<(), ErrorCode>, turn: &mut ShardContext) {
-        // The log commits in order, so this write also commits the earlier ones that had timed out.
+        // `self.late` has the offset commits that timed out, but are in the log. The log commits in order, so this
+        // write commits the earlier ones among them too.
         let is_committed = |late: &mut CoordinatorWriteEvent| {
             result.is_ok() && late.partition == write.partition && late.end <= write.end
         };
@@ -182,6 +189,7 @@ impl Shard for GroupShard {
 
         // A failed append is rolled back. A timed-out one is not, because its records are in the log.
         let is_undone = result.is_err_and(|error| error != ErrorCode::RequestTimedOut);
+        // `writer` is the number of the group that wrote. The group is `None` if it has been deleted since.
         match (&write.then, numbered(&mut self.all, write.writer)) {
             (
                 AfterWrite::Metadata {
@@ -194,12 +202,13 @@ impl Shard for GroupShard {
                 group.replacement_stored(*reply_to, former.clone(), result, turn);
             }
             (AfterWrite::Offsets(offsets), Some(group)) if result.is_ok() => group.apply_offsets(offsets, turn),
+            // The commit has timed out, and may still take effect.
             (AfterWrite::Offsets(_), Some(_)) if !is_undone => self.keep_late(write),
             (AfterWrite::Consumer { before, revision }, Some(group)) if is_undone => {
                 group.undo(before, *revision, turn);
             }
-            // Only an append that is refused immediately fails this way, so its pending offsets are the last in the
-            // list. Its `end` is still 0, because it never got into the log.
+            // Drop the offsets of a transactional commit that never got into the log, so that its `end` is still 0.
+            // Such an append is refused at once, so they are still the last in the list.
             (AfterWrite::PendingOffsets(count), Some(group)) if is_undone && write.end == 0 => {
                 group
                     .pending_offsets
@@ -324,7 +333,10 @@ fn group_of(body: &RequestBody) -> Option<(&GroupId, bool)> {
         RequestBody::OffsetCommit(request) => (&request.group, request.generation.is_none()),
         RequestBody::TxnOffsetCommit(request) => (&request.commit.group, request.commit.generation.is_none()),
         RequestBody::SyncGroup(request) => (&request.group, false),
-        RequestBody::OffsetDelete(request) => (&request.0, false),
+        RequestBody::OffsetDelete(request) => {
+            let (group, _partitions) = &**request;
+            (group, false)
+        }
         RequestBody::Heartbeat(request) => (&request.group, false),
         RequestBody::LeaveGroup(request) => (&request.group, false),
         RequestBody::OffsetFetch(group) | RequestBody::DeleteGroups(group) | RequestBody::DescribeGroups(group) => {

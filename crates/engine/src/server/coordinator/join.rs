@@ -90,6 +90,7 @@ impl Group {
             return false;
         }
         match self.state {
+            // No classic members exist in these states. The last two belong to the consumer protocol.
             GroupStateName::Empty | GroupStateName::Dead | GroupStateName::Assigning | GroupStateName::Reconciling => {
                 true
             }
@@ -132,6 +133,7 @@ impl Group {
             self.new_member_added = true;
         }
         self.protocol_type = request.protocol_type;
+        // `pending` has the id and number that the member was given. Its JoinGroup waits in `join` for the response.
         let mut member = ClassicGroupMember {
             number: pending.number,
             id: pending.id,
@@ -177,11 +179,12 @@ impl Group {
             }
         };
         if missed_the_response {
-            let came_back = false; // Only a restarted static member comes back.
-            let answer = self.join_answer(&request.member, came_back);
+            let is_restarted_static_member = false;
+            let answer = self.join_answer(&request.member, is_restarted_static_member);
             return turn.reply(reply_to, answer);
         }
 
+        // Otherwise the member joins a rebalance, and its response waits in `join` until the join phase ends.
         if let Some(member) = self.member(&request.member) {
             member.node = reply_to.node;
             member.session_timeout_us = request.session_timeout_us;

@@ -129,6 +129,7 @@ fn replay_record(
 impl Group {
     /// Restores the stored state (`GroupMetadataManager.replay`, `onLoaded`). Every member gets a full session timeout.
     pub(super) fn restore(&mut self, found: ReplayedGroup, turn: &mut ShardContext) {
+        // In the trace, the load is the cause of the state that the group starts in.
         self.state_event = turn.ctx.cause();
         self.pending_offsets = found.pending_offsets.into_iter().map(|(pending, _)| pending).collect();
         for (partition, (offset, at_us)) in found.offsets {
@@ -140,6 +141,7 @@ impl Group {
             self.consumer_protocol = Some(consumer_protocol);
         }
 
+        // The rest restores a classic group, from the record of its last generation.
         let Some(metadata) = found.metadata else { return };
         self.generation = metadata.generation;
         self.state_since_us = turn.ctx.now();
@@ -172,6 +174,7 @@ impl Group {
         if self.members.is_empty() {
             return;
         }
+        // Members are stored together with their assignments, so the group needs no rebalance.
         self.state = GroupStateName::Stable;
         self.previous_state = GroupStateName::Stable;
         if self.leader.is_none() {

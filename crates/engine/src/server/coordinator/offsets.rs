@@ -72,6 +72,7 @@ impl Group {
         } else if request.generation != Some(self.generation) {
             ErrorCode::IllegalGeneration
         } else if self.state == GroupStateName::CompletingRebalance {
+            // The member has joined this generation, but does not know its new assignment yet.
             ErrorCode::RebalanceInProgress
         } else {
             ErrorCode::None

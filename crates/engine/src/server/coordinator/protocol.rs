@@ -27,11 +27,13 @@ impl Group {
         }
     }
 
-    /// Returns the assignor with the most votes among those that all members support, or `None` in an empty group.
+    /// Returns the assignor with the most votes among those that all members support, or `None` in an empty group. Each
+    /// member votes for the first of these in its own list.
     ///
     /// On a tie Kafka takes the first in a Java `HashMap`. The order of its buckets is reproduced here.
     pub(super) fn select_protocol(&self) -> Option<Arc<str>> {
         let mut best: Option<(usize, &Arc<str>)> = None;
+        // An assignor that all support is in any member's list, so the first list will do.
         for candidate in self.members.first()?.protocols.iter() {
             let name = &candidate.name;
             if !self.is_known_to_all(name) {

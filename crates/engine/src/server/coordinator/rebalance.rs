@@ -48,6 +48,7 @@ impl Group {
         }
         if previous == GroupStateName::Empty {
             let delay_us = turn.config.initial_rebalance_delay_us;
+            // Members that join meanwhile extend the delay, by no more than `remaining_us` in all.
             let remaining_us = self.rebalance_timeout_us().saturating_sub(delay_us);
             self.wait_for_joins(delay_us, Some(InitialDelay { delay_us, remaining_us }), turn);
         } else if self.all_joined() {
@@ -120,6 +121,7 @@ impl Group {
             "only a rebalance has a join phase"
         );
         self.join_phase = None;
+        // A member has joined if its JoinGroup waits in `join`. Only a static member has an `instance`.
         self.remove_failed(|member| member.join.is_none() && member.instance.is_none(), turn);
         if !self.members.is_empty() && !self.elect_joined_leader() {
             // Only static members are left, and none has joined: wait for them until their sessions end (KIP-345).
@@ -143,9 +145,10 @@ impl Group {
         debug_assert!(self.protocol.is_some(), "the members have an assignor in common");
 
         self.transition(GroupStateName::CompletingRebalance, turn);
-        let came_back = false;
+        // Answer the waiting JoinGroups. Each member then owes a SyncGroup, within the rebalance timeout.
+        let is_restarted_static_member = false;
         for index in 0..self.members.len() {
-            let answer = self.join_answer(&self.members[index].id, came_back);
+            let answer = self.join_answer(&self.members[index].id, is_restarted_static_member);
             let member = &mut self.members[index];
             member.is_new = false;
             member.owes_sync = true;
@@ -153,6 +156,7 @@ impl Group {
             if let Some(reply_to) = member.join.take() {
                 turn.reply(reply_to, answer);
             } else {
+                // A static member that has not joined is still part of the generation.
                 turn.ctx.record(Fact::StaticMemberAwaited { consumer: member.node });
             }
         }

@@ -53,6 +53,7 @@ impl Group {
                 node: member.node,
                 session_timeout_us: member.session_timeout_us,
                 rebalance_timeout_us: member.rebalance_timeout_us,
+                // A member is left out if it has no subscription for the group's assignor, or none is chosen.
                 subscription: member.metadata(self.protocol.as_deref()?)?.clone(),
                 assignment: own.map(|own| own.assignment.clone()).unwrap_or_default(),
             })
@@ -69,7 +70,8 @@ impl Group {
     }
 
     /// Writes records, each given with its size in bytes, to the group's partition of `__consumer_offsets`. Once they
-    /// are committed, the action `then` runs and the response is sent.
+    /// are committed, the action `then` runs and the response is sent. Without records, this only waits for earlier
+    /// writes.
     pub(super) fn store(
         &self,
         records: Vec<(CoordinatorRecord, u32)>,
@@ -124,8 +126,8 @@ pub(super) fn batch_of(
         };
         batch.try_add(record, now, dictionary);
     }
-    // The records above only give the batch its size; their contents travel beside them. The ordinal is 0, because it
-    // counts only the records of producers.
+    // The records above are placeholders that give the batch its size. The real contents are attached unserialised. The
+    // ordinal is 0, because it counts only the records of producers.
     let records = records.into_iter().map(|(record, _)| record).collect();
     batch
         .with_coordinator_records(records)

@@ -111,7 +111,8 @@ impl Coordinator {
         }
     }
 
-    /// Handles one input. `image` is the broker's metadata.
+    /// Passes an event to the shard that it concerns: consumer groups, share groups or transactions. Returns what the
+    /// broker has to do, such as append or respond. `image` is the broker's metadata.
     ///
     /// # Panics
     /// On a request that no shard handles.
@@ -150,6 +151,8 @@ impl Coordinator {
 
         match event {
             CoordinatorEvent::Request(reply_to, body) => {
+                // The first shard that finds a group id or transactional id in the request handles it. This broker is
+                // the coordinator if it has loaded the partition of that key.
                 let Some((key, shard)) = shards.find_map(|shard| Some((shard.key(&body)?, shard))) else {
                     panic!("invariant a-shard-for-each-request is broken by {}", body.api().name());
                 };
@@ -179,6 +182,7 @@ impl Coordinator {
                 // The same leader in a new epoch does not load again (`CoordinatorRuntime.scheduleLoadOperation`).
                 if shards.peek().is_some() && !self.loaded.contains(&partition) {
                     self.loaded.push(partition);
+                    // The loaded state may be uncommitted, so responses wait until the high watermark reaches this.
                     if let Some(end) = uncommitted_end {
                         turn.writes.unsettled.insert(partition, end);
                     }
@@ -216,8 +220,8 @@ impl Coordinator {
             }
             RequestBody::ConsumerGroupHeartbeat(_) => (Feature::Group, ErrorCode::UnsupportedVersion),
             RequestBody::ShareGroupHeartbeat(_) => (Feature::Share, ErrorCode::UnsupportedVersion),
-            // With the feature disabled, the KIP-848 members have stopped. A classic member can join once their
-            // sessions have expired.
+            // A classic member may try to join a group that still has KIP-848 members. If their feature has been
+            // disabled, they have stopped, so it gets a retriable error until their sessions have expired.
             RequestBody::JoinGroup(request) if image.features.is_some() => {
                 let group = self.group(&request.group)?.consumer_protocol.as_ref();
                 if group.is_none_or(|group| group.is_empty()) {
@@ -236,6 +240,7 @@ impl Coordinator {
     /// converted to or from another type, not even while it is empty (KIP-932).
     fn wrong_group_type(&self, body: &RequestBody) -> Option<ErrorCode> {
         match body {
+            // `group` finds only classic and consumer groups.
             RequestBody::ShareGroupHeartbeat(request) => self.group(&request.group).map(|_| ErrorCode::GroupIdNotFound),
             RequestBody::AlterShareGroupOffsets(request) | RequestBody::DeleteShareGroupOffsets(request) => {
                 self.group(&request.group).map(|_| ErrorCode::GroupIdNotFound)
@@ -356,6 +361,7 @@ impl ShardContext<'_, '_> {
     /// Starts a write. Without a batch it only waits for earlier writes, because its response may depend on them
     /// (`CoordinatorContext.waitForPendingWrites`).
     pub(super) fn write(&mut self, mut write: CoordinatorWriteEvent, batch: Option<Rc<Batch>>) {
+        // The broker reports the result of the write with this token.
         let token = self.writes.last + 1;
         let partition = write.partition;
         if let Some(batch) = batch {

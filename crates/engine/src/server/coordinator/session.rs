@@ -62,7 +62,7 @@ impl ClassicGroupMember {
 }
 
 impl Group {
-    /// Handles a session timer, and removes the member if its session has expired
+    /// Handles the session timer of the member with this `number`, and removes the member if its session has expired
     /// (`GroupMetadataManager.expireClassicGroupMemberHeartbeat`).
     pub(super) fn session_alarm(&mut self, number: u32, turn: &mut ShardContext) {
         if self.uses_consumer_protocol() {
@@ -132,6 +132,7 @@ impl Group {
         let generation = self.generation;
         let number = self.number;
         let error = match self.member(&request.member) {
+            // `check_member` has already returned the error for an unknown member.
             None => error,
             Some(_) if error != ErrorCode::None => error,
             Some(_) if request.generation != generation => ErrorCode::IllegalGeneration,
@@ -162,6 +163,7 @@ impl Group {
             !self.uses_consumer_protocol(),
             "a consumer group handles its own LeaveGroup"
         );
+        // A pending member has got its id, but has not joined with it yet.
         if let Some(index) = self.pending.iter().position(|pending| pending.id == request.member) {
             self.pending.remove(index);
             turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::None));

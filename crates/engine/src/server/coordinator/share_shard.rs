@@ -50,10 +50,12 @@ impl ShareShard {
     /// Describes a share group for an administrator. The group must [exist](Self::has).
     pub(crate) fn describe(&self, id: &GroupId, image: &MetadataImage) -> GroupDescription {
         // A group that exists only through its share state is described as one without members.
-        let empty = ShareGroup::new(id.clone(), 0);
+        let adopts_until_us = 0;
+        let empty = ShareGroup::new(id.clone(), adopts_until_us);
         let group = self.get(id).unwrap_or(&empty);
         let member = |member: &ShareGroupMember| {
-            let topics = member.topics.iter().filter_map(|name| Some(image.topic(name)?.0));
+            let topics = member.topics.iter().filter_map(|name| image.topic(name));
+            let topics = topics.map(|(topic, _)| topic);
             MemberDescription {
                 member: member.id.clone(),
                 instance: None,
@@ -68,6 +70,7 @@ impl ShareShard {
             state: if group.members().is_empty() { "Empty" } else { "Stable" },
             protocol_type: "share".into(),
             assignor: Some("simple".into()),
+            // A group that no member has joined has epoch 0 here, and is described with epoch 1.
             generation: group.epoch().max(1).cast_unsigned(),
             assignment_epoch: Some(group.assignment_epoch()),
             members: group.members().iter().map(member).collect(),
@@ -75,7 +78,7 @@ impl ShareShard {
     }
 
     /// Returns the index of a share group, and creates the group if it is missing. Fails if there are already
-    /// `MAX_GROUPS` groups.
+    /// `MAX_GROUPS` groups. Until `adopts_until_us`, a new group accepts the members of a previous coordinator.
     fn find_or_create(
         &mut self,
         partition: PartitionId,
@@ -111,6 +114,7 @@ impl ShareShard {
                 // (`buildInitializeShareGroupStateRequest`).
                 let is_known = states.partitions_of(id).any(|known| known.topic == *topic);
                 let partitions = turn.image.partitions_of(*topic).map(|(partition, _)| partition);
+                // `initialize` returns whether the state existed already.
                 let ready: Vec<_> = partitions
                     .filter(|partition| states.initialize(*partition, id, is_known.then_some(0)))
                     .collect();
@@ -139,10 +143,11 @@ impl ShareShard {
             .get(id)
             .map_or(&self.defaults, |own| own)
             .clone();
-        let until = now + config.session_timeout_us;
+        let session_until_us = now + config.session_timeout_us;
 
-        // If the group is unknown here but has share state, its members may still come from the previous coordinator.
-        let adopts_until_us = if ready.is_empty() { 0 } else { until };
+        // Ready topics show that the group has share state. If the group is unknown here nevertheless, its members may
+        // come from the previous coordinator, and are accepted for one session timeout.
+        let adopts_until_us = if ready.is_empty() { 0 } else { session_until_us };
         let index = self.find_or_create(partition, id, adopts_until_us)?;
         let (_, group) = &mut self.groups[index];
         // A member leaves with a negative epoch.
@@ -155,7 +160,8 @@ impl ShareShard {
             record_change(group, turn);
         }
 
-        self.sessions.arm(until, CoordinatorTimer::ShareSession, turn.ctx);
+        self.sessions
+            .arm(session_until_us, CoordinatorTimer::ShareSession, turn.ctx);
         Ok(ResponseBody::ShareGroupHeartbeat(ShareGroupHeartbeatResponse {
             error: ErrorCode::None,
             epoch: group.assignment_epoch(),
@@ -207,6 +213,7 @@ impl ShareShard {
             }
             _ => {}
         }
+        // The responses to the other requests carry only an error code.
         Ok(ResponseBody::with_error(body.api(), ErrorCode::None))
     }
 }

@@ -123,7 +123,7 @@ impl Group {
             turn.reply(waiting, sync_error(ErrorCode::FencedInstanceId));
         }
 
-        // Kafka still waits for the SyncGroup of the old id, which cannot come.
+        // If the old id has not sent its SyncGroup, Kafka still waits for it, although it cannot come.
         self.lost_sync |= member.owes_sync;
         member.owes_sync = false;
         member.is_new = false;
@@ -169,8 +169,8 @@ impl Group {
         member.join = None;
         let Err(error) = result else {
             let id = member.id.clone();
-            let came_back = true;
-            let answer = self.join_answer(&id, came_back);
+            let is_restarted_static_member = true;
+            let answer = self.join_answer(&id, is_restarted_static_member);
             return turn.reply(reply_to, answer);
         };
         member.id = former.id;

@@ -39,6 +39,7 @@ impl Group {
             }
             GroupStateName::PreparingRebalance => turn.reply(reply_to, sync_error(ErrorCode::RebalanceInProgress)),
             GroupStateName::CompletingRebalance => {
+                // The response waits until the leader's SyncGroup has brought the assignment, and that is stored.
                 member.sync = Some(reply_to);
                 member.owes_sync = false;
                 if leader == Some(member.number) {
@@ -46,6 +47,7 @@ impl Group {
                 }
             }
             GroupStateName::Stable => {
+                // The assignment is stored already, so a late member gets its part at once.
                 member.owes_sync = false;
                 turn.reply(reply_to, assigned(member.assignment.clone()));
             }

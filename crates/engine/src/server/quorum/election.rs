@@ -100,6 +100,7 @@ impl Quorum {
 
     /// Responds to a vote or pre-vote request from another voter. A granted pre-vote binds nobody, and is not stored.
     pub(super) fn on_vote_request(&mut self, to: ReplyTo, request: &VoteRequest, ctx: &mut Ctx) {
+        // Only another voter may ask, and only for itself.
         if to.node != NodeId::Controller(request.candidate) || !self.peers.contains(request.candidate) {
             return;
         }
@@ -125,11 +126,12 @@ impl Quorum {
     fn would_vote(&self, request: &VoteRequest, ctx: &Ctx) -> bool {
         // The epoch of the last record decides which log is newer. The log end offset only breaks a tie.
         let up_to_date = (request.last_epoch, request.log_end) >= (self.log.last_epoch(), self.log.end());
-        let votes_for_all = ctx.has_bug(Bug::VoteForStaleLog);
-        let up_to_date = up_to_date || votes_for_all;
+        // Tests inject this bug to show that the invariants catch it.
+        let has_voting_bug = ctx.has_bug(Bug::VoteForStaleLog);
+        let up_to_date = up_to_date || has_voting_bug;
         match (&self.state, request.pre_vote) {
             (EpochState::Leader(_), _) | (EpochState::Follower(_), false) => false,
-            (EpochState::Follower(following), true) => (up_to_date && !following.has_fetched) || votes_for_all,
+            (EpochState::Follower(following), true) => (up_to_date && !following.has_fetched) || has_voting_bug,
             (_, true) => up_to_date,
             (_, false) => match self.voted_for {
                 Some(other) => other == request.candidate,

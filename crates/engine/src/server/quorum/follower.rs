@@ -10,6 +10,7 @@ use crate::wire::{
 };
 
 impl Quorum {
+    /// Follows `leader` in `epoch`, and starts the fetch timeout.
     pub(super) fn become_follower(&mut self, epoch: QuorumEpoch, leader: u8, ctx: &mut Ctx) {
         debug_assert!(
             epoch >= self.epoch && leader != self.me,
@@ -76,9 +77,11 @@ impl Quorum {
         if let Some((epoch, end)) = fetched.diverging {
             self.truncate(epoch, end);
         } else if fetched.from == self.log.end() {
+            // Keyframes share the log, so even an empty append would copy it.
             if !fetched.records.is_empty() {
                 self.log.extend(fetched.records);
             }
+            // The leader may have committed records that this log does not have yet.
             let known = fetched.high_watermark.min(self.log.end());
             self.high_watermark = self.high_watermark.max(known);
         }
@@ -102,12 +105,10 @@ impl Quorum {
     pub(super) fn on_end_epoch(&mut self, to: ReplyTo, request: QuorumEpochRequest, ctx: &mut Ctx) {
         // Validate the sender, and take over its epoch if that is newer.
         let error = self.hear_leader(to, request, ctx);
-        let deadline_us = ctx.now()
-            + successor_backoff(
-                request.successor_rank,
-                self.voters.saturating_sub(1),
-                self.config.election_backoff_max_us,
-            );
+        // The leader has ranked all other voters by the length of their logs.
+        let successors = self.voters.saturating_sub(1);
+        let backoff_us = successor_backoff(request.successor_rank, successors, self.config.election_backoff_max_us);
+        let deadline_us = ctx.now() + backoff_us;
         if error == ErrorCode::None
             && let EpochState::Follower(following) = &mut self.state
             && following.leader == request.leader

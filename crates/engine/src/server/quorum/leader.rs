@@ -190,7 +190,7 @@ impl Quorum {
             }
             self.advance_high_watermark();
         }
-        // The response is sent in `settle`, once all effects of this input are known.
+        // Every fetch is parked. `settle` answers it once all effects of this input are known.
         self.parked.park(to, request, ctx);
     }
 

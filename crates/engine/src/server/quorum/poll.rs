@@ -19,8 +19,8 @@ impl Quorum {
     pub(crate) fn poll(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         self.peers.expire(now);
-        // A single voter goes through a whole election in this loop. With several voters, the state changes at most
-        // once.
+        // Leave a state that has timed out. The next state starts a new timeout, so the limit of 4 only guards against
+        // an endless loop.
         for _ in 0..4 {
             if !self.give_up_waiting(now, ctx) {
                 break;
@@ -35,7 +35,8 @@ impl Quorum {
         }
     }
 
-    /// Leaves a state that has timed out. Returns whether the state has changed.
+    /// Leaves a state that has timed out. Returns whether the state has changed. In the trace, the cause of the change
+    /// is the event that the wait began with: by default `since`, which led to the state.
     fn give_up_waiting(&mut self, now: Micros, ctx: &mut Ctx) -> bool {
         if self.state_deadline().is_none_or(|deadline| deadline > now) {
             return false;
@@ -54,8 +55,9 @@ impl Quorum {
                 self.lose_pre_vote(ctx);
             }
             EpochState::Leader(leading) => {
-                if let Some((_, heard)) = leading.majority_heard(self.voters) {
-                    ctx.set_cause(heard);
+                // A majority has not fetched for too long, so this leader may be cut off.
+                if let Some((_, last_majority_fetch)) = leading.majority_heard(self.voters) {
+                    ctx.set_cause(last_majority_fetch);
                 }
                 self.resign(ctx);
             }

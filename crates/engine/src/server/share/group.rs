@@ -104,6 +104,7 @@ impl ShareGroup {
         let is_adopted = index.is_none() && request.epoch > 0;
         // Assignments are at least `assignment_interval_us` apart, except for the first member and for an adopted one.
         let needs_no_delay = self.members.is_empty() || is_adopted;
+        // A request has `topics` only if it states the subscription, which a joining member must do.
         match (index, &request.topics) {
             (Some(_), _) if request.epoch > self.assignment_epoch() => return Err(ErrorCode::FencedMemberEpoch),
             (Some(index), topics) => {
@@ -123,6 +124,7 @@ impl ShareGroup {
                     assignment: Arc::from([]),
                     session_until_us,
                 });
+                // The group must catch up with an adopted member, or it would fence its next heartbeat.
                 self.epoch = self.epoch.max(request.epoch);
                 self.raise_epoch();
             }

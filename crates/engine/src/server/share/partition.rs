@@ -147,11 +147,13 @@ impl SharePartition {
                     let new = (first.max(self.end()), end);
                     has_capacity = self.acquire_new(member, new, now, max_acquired, &mut acquired);
                 }
+                // Keep the ids of the records, because the log may lose them before they are finished.
                 self.identify(&acquired[before..], entry);
                 if !has_capacity {
                     return self.ranges(&acquired);
                 }
             }
+            // A batch can also end with offsets that have no record.
             self.archive_missing(scanned_to..entry.end_offset().min(limits.up_to));
             scanned_to = entry.end_offset();
         }
@@ -244,7 +246,8 @@ impl SharePartition {
         }
     }
 
-    /// Acquires new records, as far as the limits allow. Returns `false` if a limit was reached.
+    /// Acquires records from `first` to `end` that were never delivered, and adds their offsets to `acquired`. Returns
+    /// `false` if `max_acquired` or the limit on record locks has left some out.
     fn acquire_new(
         &mut self,
         member: ShareMember,
@@ -253,7 +256,8 @@ impl SharePartition {
         max_acquired: usize,
         acquired: &mut Vec<Offset>,
     ) -> bool {
-        // Offsets that are no longer in the log count as archived.
+        // Offsets before `first` that are no longer in the log are skipped, or filled with this archived record. The
+        // new records start as copies of it, and `lock` then marks them as acquired.
         let record = SharedRecord {
             state: RecordState::Archived,
             delivery_count: 0,
@@ -374,7 +378,8 @@ impl SharePartition {
         }
     }
 
-    /// Makes the record available again, or archives it at the delivery count limit.
+    /// Makes the record available again, or archives it at the delivery count limit. `step` says why it is released.
+    /// The release is added to `transitions` even if the record is then archived.
     fn give_back(&mut self, offset: Offset, step: ShareStep, transitions: &mut Vec<Transition>) {
         let limit = self.config.delivery_count_limit;
         let record = self.record_mut(offset);
@@ -383,10 +388,10 @@ impl SharePartition {
             RecordState::Acquired,
             "only an acquired record is released"
         );
-        let is_last = record.delivery_count >= limit;
+        let was_last_delivery = record.delivery_count >= limit;
         record.state = RecordState::Available;
         self.note(step, offset, transitions);
-        if is_last {
+        if was_last_delivery {
             self.give_up(offset);
             self.note(ShareStep::Archived, offset, transitions);
         }
@@ -457,9 +462,11 @@ impl SharePartition {
         }
     }
 
-    /// Adds the record to the last transition of the same kind if it directly follows, or else starts a new one.
+    /// Reports that `step` has happened to the record at `offset`. A transition covers consecutive records of one
+    /// member, so this extends the last one with the same step if it can, or else starts a new one.
     fn note(&self, step: ShareStep, offset: Offset, transitions: &mut Vec<Transition>) {
         let record = self.record(offset);
+        // A transition lists the ids of the records that will not be delivered again.
         let is_given_up = matches!(step, ShareStep::Rejected | ShareStep::Archived);
         let given_up = if is_given_up { record.id } else { None };
 

@@ -162,6 +162,7 @@ pub fn bounds(of: &str, broker: impl Fn(&str) -> Option<u64>) -> Option<(u64, u6
 }
 
 impl KafkaSetting {
+    /// Checks `value` against the valid values as Kafka documents them: a range or a list of choices, in brackets.
     fn check(&self, value: &str) -> Result<(), ConfigError> {
         let Some(valid) = self.valid else { return Ok(()) };
         let inner = valid.trim_matches(['[', ']']);

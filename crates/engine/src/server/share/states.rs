@@ -188,6 +188,7 @@ impl ShareStates {
                 continue;
             };
             let state = self.all.or_default(key);
+            // `began` is where the group first began to read, and `described_start` is what Kafka's tools show.
             state.began.get_or_insert(start);
             state.start = start;
             state.described_start = Some(start);

@@ -54,7 +54,8 @@ fn cluster(operation: AclOperation) -> Option<RequiredPermission<'static>> {
 impl RequestBody {
     /// The permissions that the request needs as a whole, in the order in which Kafka checks them.
     pub(crate) fn needs(&self) -> impl Iterator<Item = RequiredPermission<'_>> {
-        let second = match self {
+        // Offsets in a transaction need a permission on the group, after that on the transactional id.
+        let on_group = match self {
             Self::AddOffsetsToTxn(request) => group(Read, &request.group),
             Self::TxnOffsetCommit(request) => group(Read, &request.commit.group),
             _ => None,
@@ -67,7 +68,7 @@ impl RequestBody {
             .into_iter()
             .flatten()
             .filter_map(|name| topic(Describe, name));
-        self.first_need().into_iter().chain(second).chain(topics)
+        self.first_need().into_iter().chain(on_group).chain(topics)
     }
 
     /// The first permission that the request needs as a whole, or `None` if it needs none. The helpers name the
@@ -89,15 +90,20 @@ impl RequestBody {
             Self::AlterShareGroupOffsets(request) => Some(AdminApi::AlterGroupOffsets.need(&request.group)),
             Self::DeleteShareGroupOffsets(request) => Some(AdminApi::DeleteGroups.need(&request.group)),
             Self::DeleteGroups(id) => Some(AdminApi::DeleteGroups.need(id)),
-            Self::OffsetDelete(request) => Some(AdminApi::DeleteGroups.need(&request.0)),
+            Self::OffsetDelete(request) => {
+                let (group_id, _partitions) = &**request;
+                Some(AdminApi::DeleteGroups.need(group_id))
+            }
             Self::InitProducerId => cluster(IdempotentWrite),
             Self::FindTransactionCoordinator(id) => need(Describe, ResourceType::TransactionalId, id),
             Self::InitTransactions(request) => transaction(&request.id),
+            // Only a broker asks to verify that a partition is in a transaction.
             Self::AddPartitionsToTxn(request) if request.verify_only => cluster(ClusterAction),
             Self::AddPartitionsToTxn(request) => transaction(&request.producer.id),
             Self::AddOffsetsToTxn(request) => transaction(&request.producer.id),
             Self::TxnOffsetCommit(request) => transaction(&request.producer.id),
             Self::EndTxn(request) => transaction(&request.producer.id),
+            // This is a permission on the cluster, which has no name.
             Self::WriteTxnMarkers(_) => Some(AdminApi::AbortTransaction.need("")),
             Self::Envelope(envelope) => Some(envelope.request.need()),
             // These need permissions for their topics and groups only, or none.
@@ -134,7 +140,10 @@ impl RequestBody {
             Self::OffsetForLeaderEpoch(queries) => (Describe, queries.iter().map(|one| one.partition).collect()),
             Self::OffsetCommit(request) => (Read, partitions_of(&request.offsets)),
             Self::TxnOffsetCommit(request) => (Read, partitions_of(&request.commit.offsets)),
-            Self::OffsetDelete(request) => (Read, request.1.clone()),
+            Self::OffsetDelete(request) => {
+                let (_group, partitions) = &**request;
+                (Read, partitions.clone())
+            }
             Self::AddPartitionsToTxn(request) => (Write, request.partitions.clone()),
             Self::DeleteRecords((partition, _)) => (Delete, vec![*partition]),
             Self::ConsumerGroupHeartbeat(request) => {
@@ -163,7 +172,10 @@ impl RequestBody {
             Self::OffsetForLeaderEpoch(queries) => queries.retain(|one| !is_refused(one.partition)),
             Self::OffsetCommit(request) => request.offsets.retain(|(id, _)| !is_refused(*id)),
             Self::TxnOffsetCommit(request) => request.commit.offsets.retain(|(id, _)| !is_refused(*id)),
-            Self::OffsetDelete(request) => request.1.retain(|id| !is_refused(*id)),
+            Self::OffsetDelete(request) => {
+                let (_group, partitions) = &mut **request;
+                partitions.retain(|id| !is_refused(*id));
+            }
             _ => return false,
         }
         true
@@ -178,11 +190,12 @@ impl ForwardedRequest {
             Self::CreateTopic(new) => AdminApi::CreateTopics.need(&new.name),
             Self::DeleteTopic(name) => AdminApi::DeleteTopics.need(name),
             Self::CreatePartitions { topic, .. } => AdminApi::CreatePartitions.need(topic),
+            // The simulator carries a user's SCRAM credentials as configs, but Kafka has a separate API for them.
             Self::AlterConfigs { changes, .. } if changes.iter().any(|(name, _)| name.starts_with("SCRAM")) => {
                 AdminApi::AlterUserScramCredentials.need("")
             }
             Self::AlterConfigs { resource, .. } => {
-                let (_, alter, name) = AdminApi::for_configs(resource);
+                let (_describe, alter, name) = AdminApi::for_configs(resource);
                 alter.need(name)
             }
             Self::UpdateFeatures(_) => AdminApi::UpdateFeatures.need(""),

@@ -46,7 +46,7 @@ pub(super) struct Lifecycle {
 #[derive(Debug, Clone, Copy)]
 struct ShutDown {
     because: EventId,
-    by_us: Micros,
+    deadline_us: Micros,
     /// Whether the controller has responded to a heartbeat that requests the shutdown.
     answered: bool,
     /// Whether the broker has stopped waiting for the controller's permission.
@@ -206,23 +206,28 @@ impl Broker {
             return;
         }
         let lifecycle = &self.controller.lifecycle;
+        // A shutdown is `over` once the broker has stopped waiting for the controller's permission.
         if lifecycle
             .shut_down
-            .is_some_and(|shut_down| !shut_down.over && shut_down.by_us <= now)
+            .is_some_and(|shut_down| !shut_down.over && shut_down.deadline_us <= now)
         {
             self.stop_waiting(ctx);
             return;
         }
         self.communicate(ctx);
+
+        // A heartbeat that is still due is waiting for an active controller, so it needs no timer.
         let lifecycle = &mut self.controller.lifecycle;
         let shutting_down = lifecycle.shut_down.filter(|shut_down| !shut_down.over);
-        let by_us = shutting_down.map(|shut_down| shut_down.by_us);
-        let deadlines = [lifecycle.next_us.filter(|at| *at > now), by_us];
+        let deadline_us = shutting_down.map(|shut_down| shut_down.deadline_us);
+        let deadlines = [lifecycle.next_us.filter(|at| *at > now), deadline_us];
         if let Some(next) = deadlines.into_iter().flatten().min() {
             lifecycle.alarm.arm(next, BrokerTimer::BrokerHeartbeat, ctx);
         }
     }
 
+    /// Handles the controller's response to a registration: retries after an error, and otherwise takes the broker
+    /// epoch and sends the first heartbeat at once.
     pub(in crate::server::broker) fn on_registered(&mut self, response: BrokerRegistrationResponse, ctx: &mut Ctx) {
         match response.error {
             ErrorCode::None => {}
@@ -235,6 +240,7 @@ impl Broker {
         let lifecycle = &mut self.controller.lifecycle;
         lifecycle.failures = 0;
         lifecycle.registered_at = Some(response.broker_epoch);
+        // No heartbeat has reported yet that the broker has applied this registration from the metadata log.
         lifecycle.told_caught_up = false;
         self.communicate_now(ctx);
     }
@@ -276,7 +282,8 @@ impl Broker {
 
         match &mut lifecycle.shut_down {
             Some(_) if response.should_shut_down => self.stop_waiting(ctx),
-            // The controller may allow the shutdown soon, so the second heartbeat comes early.
+            // The controller may allow the shutdown soon, so the second heartbeat that asks for it comes early. While
+            // one is urgent, the first has yet to be sent: this response is to a heartbeat from before the shutdown.
             Some(shut_down) if !shut_down.answered && !lifecycle.is_heartbeat_urgent => {
                 shut_down.answered = true;
                 self.communicate_in(SECOND_SHUT_DOWN_HEARTBEAT_US, ctx);
@@ -295,8 +302,8 @@ impl Broker {
         }
     }
 
-    /// Handles SIGTERM. With `controlled.shutdown.enable` an unfenced broker keeps running until the controller has
-    /// moved its leaderships away. Any other broker stops at once.
+    /// Handles SIGTERM. With `controlled.shutdown.enable`, a broker that has ever been unfenced (`has_run`) keeps
+    /// running until the controller has moved its leaderships away. Any other broker stops at once.
     pub(in crate::server::broker) fn shut_down(&mut self, ctx: &mut Ctx) {
         if self.controller.is_shutting_down() {
             return;
@@ -305,17 +312,17 @@ impl Broker {
         if controlled {
             ctx.record_as_cause(Fact::ControlledShutdownStarted);
         }
-        let by_us = ctx.now() + SHUT_DOWN_US;
+        let deadline_us = ctx.now() + SHUT_DOWN_US;
         let lifecycle = &mut self.controller.lifecycle;
         lifecycle.shut_down = Some(ShutDown {
             because: ctx.cause(),
-            by_us,
+            deadline_us,
             answered: false,
             over: false,
         });
-        // Ask the controller for permission in a heartbeat, and wait for it until `by_us` at most.
+        // Ask the controller for permission in a heartbeat, and wait for it until `deadline_us` at most.
         if controlled {
-            lifecycle.alarm.arm(by_us, BrokerTimer::BrokerHeartbeat, ctx);
+            lifecycle.alarm.arm(deadline_us, BrokerTimer::BrokerHeartbeat, ctx);
             self.communicate_now(ctx);
         } else {
             self.stop_waiting(ctx);

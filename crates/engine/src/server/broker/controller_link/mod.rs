@@ -197,7 +197,7 @@ impl Broker {
         self.retry_controller_requests(|request| request.to == from, ctx);
     }
 
-    /// Handles timeouts and retries.
+    /// Handles the timeouts and retries of the broker's requests to the controllers, and sets the timer for the next.
     pub(super) fn on_controller_link_timer(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         // Ignore a stale timer.

@@ -85,29 +85,31 @@ impl Observer {
             .copied()
             .filter(|voter| Some(*voter) != self.asked)
             .collect();
-        let choice = if others.is_empty() { voters } else { &others };
-        match u32::try_from(choice.len()) {
-            Ok(1) | Err(_) => choice[0],
-            Ok(many) => choice[ctx.random().below(many) as usize],
+        let candidates = if others.is_empty() { voters } else { &others };
+        match u32::try_from(candidates.len()) {
+            // A single candidate needs no random draw.
+            Ok(1) | Err(_) => candidates[0],
+            Ok(count) => candidates[ctx.random().below(count) as usize],
         }
     }
 }
 
 impl Broker {
-    /// Fetches the next part of the metadata log (long poll).
+    /// Fetches the next part of the metadata log (long poll), unless a fetch is in flight or the backoff is not over.
     pub(super) fn fetch_metadata_log(&mut self, ctx: &mut Ctx) {
         let link = &mut self.controller;
         if link.observer.fetch.is_some() || link.observer.retry_us > ctx.now() {
             return;
         }
         let from = self.image.offset;
-        let (applied, epoch) = link.observer.applied;
+        let (applied_end, applied_epoch) = link.observer.applied;
         let request = FetchMetadataRequest {
             replica: self.id.into(),
             epoch: link.observer.epoch,
             from,
             // The remembered epoch is valid only for the offset at which it was noted.
-            last_fetched_epoch: if applied == from { epoch } else { 0 },
+            last_fetched_epoch: if applied_end == from { applied_epoch } else { 0 },
+            // The image has only committed records, so its end is the broker's high watermark.
             high_watermark: from,
         };
 
@@ -144,6 +146,7 @@ impl Broker {
         let observer = &mut self.controller.observer;
         let has_new_epoch_or_leader = observer.learn(fetched.epoch, fetched.leader);
         let served = fetched.error == ErrorCode::None && fetched.diverging.is_none();
+        // Fetch again at once after any progress, and otherwise after a backoff.
         if served || has_new_epoch_or_leader {
             observer.failures = 0;
             observer.retry_us = ctx.now();
@@ -170,6 +173,7 @@ impl Broker {
     /// did. The broker then fetches them again after the delay. This models a busy broker: Kafka applies metadata in a
     /// separate thread (`MetadataLoader`), and accepts writes meanwhile.
     fn delays_resignation(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) -> bool {
+        // `has_waited` means that these records come again after the delay, which must not start a second time.
         if self.config.resign_delay_us == 0 || std::mem::take(&mut self.controller.observer.has_waited) {
             return false;
         }
@@ -204,6 +208,8 @@ impl Broker {
             let offset = image.offset;
             self.controller.observer.applied = (offset, last.epoch);
             ctx.record_as_cause(Fact::MetadataApplied { offset });
+            // The broker remembers the last feature levels across restarts, and crashes if its version is too old for
+            // them.
             self.features = self.image.features.or(self.features);
             if ctx.crash_if_too_old(self.version(), self.features()) {
                 return;

@@ -65,11 +65,13 @@ impl Broker {
     }
 
     /// The default quota for all client ids, in bytes per second. Applies only if no more specific quota matches.
+    /// `Some(0)` means that the rate is measured but not limited, and `None` that it is not even measured.
     fn default_quota(&self, quota_type: QuotaType) -> Option<u64> {
         let configured = match quota_type {
             QuotaType::Produce => self.config.producer_byte_rate,
             QuotaType::Fetch => self.config.consumer_byte_rate,
         };
+        // A default that an administrator has set overrides the broker's config, in which 0 means no quota.
         if let Some(altered) = self.image.client_quotas.get(&quota_type) {
             Some(*altered)
         } else if configured > 0 {
@@ -152,6 +154,7 @@ impl Broker {
     /// connection is muted (`KafkaApis.handleFetchRequest`, `unrecordQuotaSensor`).
     pub(super) fn answer_fetch(&mut self, to: ReplyTo, is_follower: bool, mut response: FetchResponse, ctx: &mut Ctx) {
         let quota_type = QuotaType::Fetch;
+        // Client quotas do not apply to replication.
         if is_follower || self.quota(quota_type, to).is_none() {
             return self.answer(to, ResponseBody::Fetch(response), ctx);
         }
@@ -162,7 +165,8 @@ impl Broker {
             let window = Window::from_config(&self.config);
             let rate = self.rate(quota_type, to);
             let bytes = i64::try_from(bytes).unwrap_or(i64::MAX / 2);
-            rate.record(-bytes, window, ctx.now() / 1_000);
+            let now_ms = ctx.now() / 1_000;
+            rate.record(-bytes, window, now_ms);
             response = FetchResponse {
                 throttle_ms,
                 ..FetchResponse::default()

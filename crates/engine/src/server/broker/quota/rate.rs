@@ -75,8 +75,8 @@ impl Rate {
         current.last_event_ms = now_ms;
     }
 
-    /// The bytes in the window and its length in milliseconds. The length runs from the start of the oldest sample, but
-    /// is at least that of all full samples (`SampledStat.purgeObsoleteSamples`, `Rate.windowSize`).
+    /// Returns the bytes in the window and its length in milliseconds, and resets the samples that are too old
+    /// (`SampledStat.purgeObsoleteSamples`).
     fn measure(&mut self, window: Window, now_ms: u64) -> (u64, u64) {
         let max_age_ms = window.samples * window.size_ms;
         let mut bytes = 0;
@@ -88,6 +88,8 @@ impl Rate {
             bytes += sample.bytes;
             oldest_ms = oldest_ms.min(sample.start_ms);
         }
+        // The window runs from the start of the oldest sample. A shorter one is padded to all samples but the current
+        // one, so that the first bytes do not count as a very high rate (`Rate.windowSize`).
         let elapsed_ms = now_ms - oldest_ms;
         let missing_samples = (window.samples - 1).saturating_sub(elapsed_ms / window.size_ms);
         let window_ms = (elapsed_ms + missing_samples * window.size_ms).max(1);

@@ -12,6 +12,7 @@ impl Broker {
     /// Authenticates the client, unless the connection already has a valid session for this login. So changing a
     /// password or deleting a user does not affect an open connection. Returns `None` if the client is refused.
     pub(super) fn authenticate(&mut self, to: ReplyTo, login: &Arc<Login>, ctx: &mut Ctx) -> Option<()> {
+        // The connection's slot for a session, unless it is closed. An expired session, or another login's, is dropped.
         let session = self.connections.session(to)?;
         session.take_if(|session| session.login != *login || session.expires_us <= ctx.now());
         if session.is_some() {
@@ -26,6 +27,8 @@ impl Broker {
                 AuthenticationFailure::WRONG_PASSWORD,
                 Some(AuthenticationFailure::Password),
             ),
+            // The password is right, or the gateway or console has already authenticated the client. A maximum lifetime
+            // of 0 means no expiry.
             Proof::Password(_) | Proof::Checked => {
                 let expires_us = match self.config.max_reauth_us {
                     0 => Micros::MAX,

@@ -17,6 +17,7 @@ impl Broker {
         ctx: &mut Ctx,
     ) -> Option<RequestBody> {
         let permissions = self.authorizer().of_user(user);
+        // Records a denial in the trace, and returns its error code.
         let deny = |permission: Permission, ctx: &mut Ctx| {
             ctx.record_as_cause(Fact::Denied {
                 client: to.node,
@@ -32,8 +33,9 @@ impl Broker {
             deny(permission, ctx)
         });
 
+        // For a request without partitions, the operation is not used.
         let (operation, partitions) = body.partitions().unwrap_or((AclOperation::Describe, Vec::new()));
-        // A bug that tests can plant, to prove that the checks find it.
+        // An injected bug asks for too weak a permission, to test that the invariants notice it.
         let operation = if ctx.has_bug(Bug::DescribeIsEnough) {
             AclOperation::Describe
         } else {
@@ -41,7 +43,8 @@ impl Broker {
         };
         let mut refused: Vec<RefusedPartition> = Vec::new();
         for (index, &partition) in partitions.iter().enumerate() {
-            // Later partitions of a denied topic reuse its error, so that the denial is recorded only once.
+            // A denial of the whole request applies to each partition. Later partitions of a denied topic reuse its
+            // error, so that the denial is recorded only once.
             let same_topic = refused.iter().find(|before| before.partition.topic == partition.topic);
             let error = request_error.or(same_topic.map(|before| before.error)).or_else(|| {
                 // An unknown topic is left to the request handler to report.
@@ -82,7 +85,8 @@ impl Broker {
 
         let is_refused = |id: PartitionId| refused.iter().any(|one| one.partition == id);
         let error = request_error.or(refused.first().map(|first| first.error));
-        // `leave_out` removes the refused partitions. It returns `false` if the request can only fail as a whole.
+        // The request goes on if nothing is denied, or if some partitions remain. `leave_out` removes the refused ones,
+        // and returns `false` if the request can only fail as a whole.
         let has_rest = error.is_none() || (refused.len() < partitions.len() && body.leave_out(&is_refused));
         // The session keeps what was removed, so that the response can report it.
         let session = self.connections.session(to)?.as_mut()?;

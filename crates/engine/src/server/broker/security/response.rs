@@ -11,6 +11,7 @@ impl Broker {
     #[cold]
     #[inline(never)]
     pub(in crate::server::broker) fn complete_for_user(&mut self, to: ReplyTo, body: &mut ResponseBody) {
+        // There is nothing to do if the connection is closed, or has not authenticated.
         let Some(Some(session)) = self.connections.session(to) else {
             return;
         };
@@ -26,10 +27,10 @@ impl Broker {
         match body {
             ResponseBody::Metadata(image) | ResponseBody::TopicMetadata(image) => {
                 hide_topics(image, &user);
-                // Without the permission, a user does not learn that a topic is missing. With automatic creation, the
-                // refusal to create it is an authorization error too. Such a topic has no id.
-                let is_secret = |name: &&Arc<str>| self.config.auto_create_topics || !may_see(&user, name);
-                for name in withheld.iter().filter(is_secret) {
+                // A withheld topic is reported as unauthorized, and not as unknown, in two cases: the broker would have
+                // created it automatically, or the user may not learn whether it exists. It has no topic id.
+                let is_unauthorized = |name: &&Arc<str>| self.config.auto_create_topics || !may_see(&user, name);
+                for name in withheld.iter().filter(is_unauthorized) {
                     Arc::make_mut(image).unauthorized.push((name.clone(), None));
                 }
             }
@@ -41,6 +42,7 @@ impl Broker {
                 let hidden = response.offsets.extract_if(.., |(id, _)| is_hidden(*id));
                 response.unauthorized = hidden.map(|(id, _)| id).collect();
             }
+            // `Describe` on the cluster shows all groups. Otherwise it is needed on each group.
             ResponseBody::ListGroups(groups) if !user.allows_on_cluster(AclOperation::Describe) => {
                 groups.retain(|one| user.allows(AclOperation::Describe, ResourceType::Group, &one.group));
             }

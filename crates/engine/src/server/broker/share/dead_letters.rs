@@ -73,6 +73,7 @@ impl Broker {
             };
             let offsets = transition.first..transition.first + u64::from(transition.records);
 
+            // The statistics count these records by their ids, which the trace events do not carry.
             if let Some(counters) = ctx.share_counters(partition) {
                 for &id in &transition.given_up {
                     counters.add_given_up(group, id, has_dead_letters);
@@ -101,7 +102,8 @@ impl Broker {
         self.queue_dead_letters(group, partition, reason, ctx);
     }
 
-    /// Queues a dead letter for each archiving record for which `reason` returns one.
+    /// Queues dead letters for the records in the state `Archiving`, which the group has given up. `reason` selects
+    /// them: it says why a record was given up, or returns `None` to skip it.
     fn queue_dead_letters(
         &mut self,
         group: &GroupId,
@@ -132,6 +134,7 @@ impl Broker {
                 copied_from: None,
             };
             let letter = PendingLetter {
+                // Without a copy of the original, the dead letter has only its headers.
                 record: self.copy_original(&mut headers).unwrap_or(Record::empty(id)),
                 headers,
                 member: record.member,
@@ -198,6 +201,8 @@ impl Broker {
     /// Sends the dead letters that are due, with at most one request in flight to each leader. Then archives the
     /// records whose dead letters are done.
     pub(in crate::server::broker) fn send_dead_letters(&mut self, ctx: &mut Ctx) {
+        // Group the dead letters that are due by leader and partition. A failure leads to a backoff, until the attempts
+        // are used up.
         let mut letters = std::mem::take(&mut self.sharing.dead_letters);
         let mut due: ShortMap<BrokerId, ShortMap<PartitionId, Vec<&mut PendingLetter>>> = ShortMap::new();
         for letter in &mut letters {
@@ -210,6 +215,7 @@ impl Broker {
             };
             match self.image.leader(to) {
                 None => letter.state = LetterState::after_failure(&mut letter.failed_lookups, ctx),
+                // Keep waiting until the request in flight is answered.
                 Some(leader) if self.peers.client.in_flight_to(leader, Api::Produce) > 0 => {}
                 Some(leader) if self.peers.client.can_send(leader, Channel::DeadLetters, ctx.now()) => {
                     due.or_default(leader).or_default(to).push(letter);
@@ -221,7 +227,8 @@ impl Broker {
             self.produce_dead_letters(leader, by_partition, ctx);
         }
 
-        // A dead letter that is due and still waits goes out after the leader's next response.
+        // Wake up when a backoff ends. A dead letter that is due and still waits needs no timer: it goes out after the
+        // leader's next response.
         for letter in &letters {
             if let LetterState::Waiting { until_us } = letter.state
                 && until_us > ctx.now()
@@ -230,6 +237,7 @@ impl Broker {
             }
         }
 
+        // Archive the originals, with one write for each run of dead letters from the same share partition.
         let is_done = |letter: &mut PendingLetter| matches!(letter.state, LetterState::Written | LetterState::Failed);
         let done: Vec<_> = letters.extract_if(.., is_done).collect();
         self.sharing.dead_letters = letters;
@@ -252,7 +260,7 @@ impl Broker {
         for (to, letters) in by_partition.iter_mut() {
             let mut builder = BatchBuilder::new(ctx.now(), self.max_message_bytes(*to));
             letters.retain(|letter| builder.try_add_dead_letter(letter.record, &letter.headers, ctx.dictionary()));
-            // The batch has the ordinal 0 and no sequence number, because this producer is not idempotent.
+            // The batch needs neither an ordinal (0) nor a sequence number, because this producer is not idempotent.
             batches.push((*to, builder.build(ctx.me(), 0, None)));
         }
 
@@ -262,7 +270,7 @@ impl Broker {
             transaction: None,
             batches,
         });
-        // The round (0) serves to recognise stale responses, which the correlation id does here.
+        // Responses are matched by their correlation id alone, so the `round` argument is always 0.
         let correlation = self.peers.client.send_on(Channel::DeadLetters, leader, 0, request, ctx);
         for (to, letters) in by_partition {
             for letter in letters {
@@ -271,8 +279,9 @@ impl Broker {
         }
     }
 
-    /// Handles the result of a produce request; `body` is `None` if it was lost. Only that and a change of leader are
-    /// retried. Any other error loses the dead letters, even `NOT_ENOUGH_REPLICAS` (`handleProduceResponse`).
+    /// Handles the response to the produce request with the correlation id `request`; `body` is `None` if it was lost.
+    /// Only a lost request and `NOT_LEADER_OR_FOLLOWER` are retried. Any other error loses the dead letters, even
+    /// `NOT_ENOUGH_REPLICAS` (`handleProduceResponse`).
     pub(in crate::server::broker) fn on_dead_letters_produced(
         &mut self,
         request: Option<u32>,
@@ -327,7 +336,8 @@ impl Broker {
                 self.complete_share_fetches(partition, ctx);
             }
         } else if let Ok(Some(written)) = ctx.share_states().read(partition, group, last.leader_epoch) {
-            // The cache was dropped meanwhile, but no other leader has taken over the state.
+            // The broker has dropped its cached share partition meanwhile, so it changes the stored state. The read
+            // fails if another leader has taken that over.
             let mut shared = SharePartition::restored(self.share_config(group).clone(), last.leader_epoch, written);
             shared.archive(offsets);
             ctx.share_states().write(partition, group, &shared);

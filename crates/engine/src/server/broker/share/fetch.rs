@@ -31,6 +31,7 @@ impl Broker {
         ctx: &mut Ctx,
     ) {
         let acknowledged = self.apply_acknowledgements(&mut request, ctx);
+        // A member's last request closes its share session, which releases its records. Any other keeps it open.
         if request.is_final {
             self.end_share_session(request.member, ctx);
         } else {
@@ -44,9 +45,10 @@ impl Broker {
         let group = request.group.clone();
         self.acquire_or_park(to, request, acknowledged.clone(), ctx);
 
-        // Kafka fetches while the acknowledgements are still being written, and then wakes the parked fetches only if
-        // the start offset has moved (`SharePartition.rollbackOrProcessStateUpdates`). So on a quiet partition, a
-        // released record waits for `fetch.max.wait.ms`.
+        // Only now may the records that were just released be acquired again, because Kafka fetches while the
+        // acknowledgements are still being written. `complete_transitions` returns whether the start offset has moved,
+        // and only that wakes the parked fetches (`SharePartition.rollbackOrProcessStateUpdates`). So on a quiet
+        // partition, a released record waits for `fetch.max.wait.ms`.
         for (partition, _) in acknowledged {
             let shared = self.sharing.partitions.get_mut(&(partition, group.clone()));
             if shared.is_some_and(SharePartition::complete_transitions) {
@@ -136,7 +138,8 @@ impl Broker {
         ctx: &mut Ctx,
     ) -> Result<(), ErrorCode> {
         let now = ctx.now();
-        // Only a fetch loads the state, and a former leader has dropped it (`SharePartitionManager.acknowledge`).
+        // `shared` would load a state that is not cached, but only a fetch may do that. So a former leader, which has
+        // dropped the state, refuses (`SharePartitionManager.acknowledge`).
         let result = match self.share_partition(group, partition) {
             Some(_) => self.shared(group, partition, ctx),
             None => Err(ErrorCode::UnknownTopicOrPartition),
@@ -200,8 +203,8 @@ impl Broker {
         let epoch = replica.leader_epoch;
         let key = (partition, group.clone());
 
-        // A reassignment bumps the epoch even if the leader stays. The locks survive that, unless another leader has
-        // taken over the state in between.
+        // A reassignment bumps the epoch even if the leader stays. The cached state and its locks survive that, unless
+        // another leader has taken over in between. Then a read with the old epoch is fenced.
         if let Some(shared) = self.sharing.partitions.get_mut(&key)
             && shared.leader_epoch() != epoch
         {
@@ -215,6 +218,7 @@ impl Broker {
 
         let group_config = self.image.share_groups.get(group);
         let config = group_config.map_or(&self.config.sharing, |group_config| group_config);
+        // Load the stored state. A group that has none starts where `share.auto.offset.reset` says.
         if !self.sharing.partitions.contains_key(&key) {
             let written = ctx.share_states().read(partition, group, epoch);
             let written = written.map_err(|_| ErrorCode::NotLeaderOrFollower)?;
@@ -222,9 +226,11 @@ impl Broker {
                 (Some(written), _) => SharePartition::restored(config.clone(), epoch, written),
                 (None, spec) => {
                     let start = replica.list_offset(spec, IsolationLevel::ReadUncommitted, ctx.now())?;
+                    // If no record matches, `start` is `UNKNOWN_OFFSET`, the largest offset.
                     SharePartition::new(config.clone(), epoch, start.min(replica.high_watermark))
                 }
             };
+            // The write stores this leader epoch, which fences earlier leaders.
             ctx.share_states().write(partition, group, &fresh);
             self.sharing.partitions.insert(key.clone(), fresh);
             self.resume_dead_letters(group, partition, ctx);
@@ -245,7 +251,8 @@ impl Broker {
             let limits = ResponseBudget {
                 max_bytes: left_bytes,
                 max_records: left_records,
-                // A partition with an error does not count (`minOneMessage` in `ReplicaManager`).
+                // The first partition with records may exceed `max_bytes`, so that a large batch cannot block the
+                // member (`minOneMessage` in `ReplicaManager`). A partition with an error has no records.
                 at_least_one: found.iter().all(|part| part.entries.is_empty()),
             };
             match self.acquire_from(request, wanted.partition, limits, ctx) {
@@ -281,6 +288,7 @@ impl Broker {
         if ctx.has_bug(Bug::LockIgnored) {
             shared.expire_locks(Micros::MAX);
         }
+        // The limit on record locks is reached, and no record is available again.
         if !shared.can_acquire() {
             return Ok(None);
         }
@@ -302,19 +310,22 @@ impl Broker {
             return Ok(None);
         }
 
+        // Read the batches from the first offset that may be available.
         let mut entries = replica.log.read(from, up_to, max_bytes, at_least_one);
-        // Unlike a consumer, a share consumer does not drop aborted records itself
+        // The broker drops aborted batches, because a share consumer does not do that itself
         // (`SharePartition.filterAbortedTransactionalAcquiredRecords`).
         if let Some(end) = entries.last().map(LogEntry::end_offset)
             && isolation == IsolationLevel::ReadCommitted
         {
             let aborted = replica.log.producers().aborted_between(from, end);
             entries.retain(|entry| !aborted.iter().any(|aborted| aborted.contains(entry)));
+            // Move past a range that is all aborted, or every fetch would read it again.
             if entries.is_empty() {
                 self.shared(group, partition, ctx)?.archive_missing(from..end);
             }
         }
 
+        // Lock records for the member. The response needs no batch after the last of them.
         let limits = AcquireLimits {
             up_to,
             max_records,
@@ -390,8 +401,8 @@ impl Broker {
         if !self.sharing.lock_alarm.rang(now) {
             return;
         }
-        let counts_unwritten = true;
-        self.release_records(|shared| shared.expire_locks(now), counts_unwritten, ctx);
+        let applies_if_write_fails = true;
+        self.release_records(|shared| shared.expire_locks(now), applies_if_write_fails, ctx);
         let next = self
             .sharing
             .partitions
@@ -407,7 +418,7 @@ impl Broker {
 
     /// Ends the share sessions on a closed connection. The client's other connections keep theirs.
     pub(in crate::server::broker) fn end_share_sessions(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
-        // A socket identifies the connection of a real client by itself.
+        // For a real (external) client the channel is its socket, which identifies the connection whatever the node is.
         let is_closed =
             |node: NodeId, session_channel: Channel| session_channel == channel && (node == from || from.is_external());
         self.sharing
@@ -441,13 +452,15 @@ impl Broker {
         }
     }
 
-    /// Releases records by applying `release` to each share partition, then completes the fetches that wait for them. A
-    /// share partition whose state cannot be persisted is dropped from the cache, unless `counts_unwritten` is set
+    /// Releases records by applying `release` to each share partition, then completes the fetches that wait for them.
+    ///
+    /// If the new state cannot be persisted, the share partition is dropped from the cache with the change. With
+    /// `applies_if_write_fails` the change stands anyway, as for an expired lock
     /// (`SharePartition.releaseAcquisitionLockOnTimeout`).
     fn release_records(
         &mut self,
         release: impl Fn(&mut SharePartition) -> Vec<Transition>,
-        counts_unwritten: bool,
+        applies_if_write_fails: bool,
         ctx: &mut Ctx,
     ) {
         let mut changed = Vec::new();
@@ -456,7 +469,7 @@ impl Broker {
             if transitions.is_empty() {
                 return true;
             }
-            let takes_effect = ctx.share_states().write(*partition, group, shared) || counts_unwritten;
+            let takes_effect = ctx.share_states().write(*partition, group, shared) || applies_if_write_fails;
             if takes_effect {
                 record_transitions(*partition, &transitions, ctx);
                 changed.push((*partition, group.clone(), transitions));

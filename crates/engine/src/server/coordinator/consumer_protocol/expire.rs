@@ -66,7 +66,7 @@ impl ConsumerGroup {
         let Some((id, node)) = self.numbered(number).map(|member| (member.id.clone(), member.node)) else {
             return false;
         };
-        // A consumer that has restarted may be in the group again already, as a newer member.
+        // A consumer that has restarted may be in the group again already, as a member with a higher number.
         let has_successor = self
             .members
             .values()

@@ -134,9 +134,10 @@ impl ConsumerGroup {
 
     /// Derives the state from members and epochs (`ConsumerGroup.maybeUpdateGroupState`).
     pub(super) fn update_state(&mut self, turn: &mut ShardContext) {
-        // The assignment or a member can be ahead of the group's epoch. Each has its own record, and an unclean
-        // election of a compacted `__consumer_offsets` can lose the group's record and keep theirs.
+        // A member is reconciled once it owns its target assignment.
         let reconciled = |member: &ConsumerGroupMember| member.is_reconciled_to(self.assignment_epoch);
+        // Only a group epoch above the assignment's means that an assignment is due. It can also be lower: an unclean
+        // election of a compacted `__consumer_offsets` can lose the group's record and keep the others.
         let state = if self.members.is_empty() {
             GroupStateName::Empty
         } else if self.epoch > self.assignment_epoch {
@@ -168,6 +169,8 @@ impl ConsumerGroup {
     /// epoch, because no other member can have read them (KIP-1251). A commit from outside the group is allowed while
     /// the group is empty.
     pub(in crate::server::coordinator) fn check_commit(&self, request: &OffsetCommitRequest) -> ErrorCode {
+        // The `generation` field carries the member epoch. A commit without it or a member id is from outside the
+        // group.
         let generation = if request.member.is_empty() {
             None
         } else {
@@ -186,11 +189,12 @@ impl ConsumerGroup {
 
         let offsets = &request.offsets;
         let epoch = i32::try_from(epoch).unwrap_or(i32::MAX);
-        let has_had = |partition: PartitionId| {
+        let has_owned_since_epoch = |partition: PartitionId| {
             let own = member.assigned.iter().find(|own| own.partition == partition);
             own.is_some_and(|own| own.since <= epoch)
         };
-        let is_older_but_safe = epoch < member.epoch && offsets.iter().all(|(partition, _)| has_had(*partition));
+        let is_older_but_safe =
+            epoch < member.epoch && offsets.iter().all(|(partition, _)| has_owned_since_epoch(*partition));
         if epoch == member.epoch || is_older_but_safe {
             ErrorCode::None
         } else {

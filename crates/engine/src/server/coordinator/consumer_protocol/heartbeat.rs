@@ -14,8 +14,8 @@ use crate::wire::{
 use std::sync::Arc;
 
 impl ConsumerGroup {
-    /// Handles a heartbeat. `group` is the group's number. The records in `changes` must be in the log before the
-    /// response is sent.
+    /// Handles a ConsumerGroupHeartbeat (KIP-848). `group` is the number by which timers name the group. The records
+    /// that this adds to `changes` must be in the log before the response is sent.
     ///
     /// # Errors
     /// An error leaves the group unchanged.
@@ -53,6 +53,8 @@ impl ConsumerGroup {
             self.members.insert(request.member.clone(), member);
         }
 
+        // Each step can trigger the next: a new subscription raises the group epoch, a new epoch needs a new target
+        // assignment, and the member then moves towards its target.
         let has_new_subscription = self.update_member(from, request, is_new, changes);
         self.update_epoch(has_new_subscription, is_new, changes, turn);
         self.update_target(changes, turn);
@@ -63,7 +65,8 @@ impl ConsumerGroup {
         };
         let timeout_us = turn.config.consumer_session_timeout_us;
         member.session.extend(timeout_us, group, member.number, turn.ctx);
-        // A full request may be a retry after a lost response, so it gets the assignment again.
+        // The response has the assignment only if it is news. But a request with all optional fields may be a retry
+        // after a lost response, so it gets the assignment again.
         let is_full =
             request.rebalance_timeout_us.is_some() && request.subscription.is_some() && request.owned.is_some();
         let partitions = member.partitions();
@@ -107,6 +110,7 @@ impl ConsumerGroup {
             }
             return check_epoch(existing, request);
         }
+        // A join may take over the instance id only after the previous process has left.
         if existing.epoch != STATIC_LEAVE_EPOCH {
             return Err(ErrorCode::UnreleasedInstanceId);
         }
@@ -122,6 +126,7 @@ impl ConsumerGroup {
             member.id = request.member.clone();
             member.epoch = 0;
             member.previous_epoch = 0;
+            // Write all three records under the new member id: metadata, target assignment and current assignment.
             changes.member(&member);
             changes.target(&member);
             changes.current(&member);
@@ -136,7 +141,8 @@ impl ConsumerGroup {
             .find(|member| member.instance_id.as_ref() == Some(instance))
     }
 
-    /// Stores the member's settings. Returns whether its subscription has changed.
+    /// Stores the settings that a heartbeat carries, and adds a record to `changes` if any has changed. A missing field
+    /// means no change. Returns whether the member's subscription has changed.
     fn update_member(
         &mut self,
         from: NodeId,
@@ -172,8 +178,8 @@ impl ConsumerGroup {
         has_new_subscription
     }
 
-    /// Raises the epoch if a subscription or the partition count of a subscribed topic has changed
-    /// (`updateSubscriptionMetadata`).
+    /// Raises the group epoch if a subscription or the partition count of a subscribed topic has changed
+    /// (`updateSubscriptionMetadata`). `is_new` is whether the member has just joined, which only the trace needs.
     fn update_epoch(
         &mut self,
         has_new_subscription: bool,
@@ -219,7 +225,7 @@ impl ConsumerGroup {
         let before = member.clone();
         let target = member.target.clone();
         let goal = Goal {
-            // Members without a target are in epoch 1.
+            // Until the first target assignment is computed, members are in epoch 1.
             epoch: self.assignment_epoch.max(1),
             target: &target,
             has_new_subscription,
@@ -239,6 +245,7 @@ impl ConsumerGroup {
 
         if member.differs_from(&before) {
             changes.current(&member);
+            // Start the rebalance timeout if the member has partitions to revoke, and clear it otherwise.
             member.time_revocation(group, turn);
         }
         if let Some(step) = member.step_from(&before) {
@@ -271,6 +278,7 @@ impl ConsumerGroup {
             }
         };
         let id = member.ok_or(ErrorCode::UnknownMemberId)?.id.clone();
+        // A static member that will come back keeps its partitions. Any other member is removed.
         if request.instance_id.is_some() && request.member_epoch == STATIC_LEAVE_EPOCH {
             self.leave_temporarily(&id, changes);
         } else {

@@ -23,7 +23,8 @@ impl ConsumerGroupMember {
             MemberState::Stable if self.epoch != goal.epoch => self.step(goal, is_taken),
             MemberState::Stable if goal.has_new_subscription => self.drop_unsubscribed(goal),
             MemberState::Stable => {}
-            // The member has not confirmed the revocation yet, so it stays in its epoch.
+            // `goal.owned` is what the heartbeat reports as owned. Until that excludes the partitions to revoke, the
+            // member has not confirmed the revocation, and stays in its epoch.
             MemberState::UnrevokedPartitions
                 if goal.owned.is_none() || owns_any(goal.owned, &self.pending_revocation) =>
             {
@@ -31,6 +32,7 @@ impl ConsumerGroupMember {
                     self.drop_unsubscribed(goal);
                 }
             }
+            // The member has revoked its partitions, or waits for some that others may have released by now.
             MemberState::UnrevokedPartitions | MemberState::UnreleasedPartitions => self.step(goal, is_taken),
         }
     }
@@ -46,8 +48,8 @@ impl ConsumerGroupMember {
             .copied()
             .partition(|assigned| wanted(&assigned.partition));
         let lost: Vec<PartitionId> = lost.iter().map(|assigned| assigned.partition).collect();
-        // A member that may still own a lost partition, going by its heartbeat, stays in its epoch until it has revoked
-        // it.
+        // If its heartbeat does not rule out that it owns a lost partition, the member stays in its epoch until it has
+        // revoked it. `enter` then only makes that epoch the previous one too.
         if owns_any(goal.owned, &lost) {
             self.state = MemberState::UnrevokedPartitions;
             self.enter(self.epoch);
@@ -56,6 +58,7 @@ impl ConsumerGroupMember {
             return;
         }
 
+        // Nothing is left to revoke. Assign the target partitions that are free, and wait for the others.
         let missing = goal.target.iter().filter(|partition| {
             self.subscription.contains(&partition.topic) && kept.iter().all(|own| own.partition != **partition)
         });
@@ -85,7 +88,8 @@ impl ConsumerGroupMember {
         self.assigned.insert(index, Assigned { partition, since });
     }
 
-    /// `updateCurrentAssignment`: removes partitions of unsubscribed topics at once, whatever the target is.
+    /// Removes the partitions of unsubscribed topics from the assignment at once, whatever the target is
+    /// (`updateCurrentAssignment`).
     fn drop_unsubscribed(&mut self, goal: Goal) {
         let subscribes = |own: &Assigned| self.subscription.contains(&own.partition.topic);
         let (kept, lost): (Vec<Assigned>, Vec<Assigned>) = self.assigned.iter().copied().partition(subscribes);

@@ -94,7 +94,8 @@ impl Changes {
 }
 
 impl ConsumerGroup {
-    /// Applies one record.
+    /// Applies one record of `__consumer_offsets` while the group is loaded. A member is created by the first record
+    /// that names it.
     pub(in crate::server::coordinator) fn replay(&mut self, record: &ConsumerGroupRecord) {
         match record {
             ConsumerGroupRecord::Epoch { epoch, partitions } => {
@@ -161,7 +162,7 @@ impl ConsumerGroup {
     /// full revocation timeout.
     pub(in crate::server::coordinator) fn start(&mut self, group: u32, turn: &mut ShardContext) {
         self.needs_metadata_refresh = true;
-        // Members without a target are in epoch 1.
+        // Until the first target assignment is computed, members are in epoch 1.
         let target_epoch = self.assignment_epoch.max(1);
         // A member can be ahead of the target only if the record of the target epoch was lost, as in an unclean
         // election.

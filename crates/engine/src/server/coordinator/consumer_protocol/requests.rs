@@ -22,8 +22,9 @@ impl Group {
         topics: &Topics,
         turn: &mut ShardContext,
     ) {
-        let is_new = !self.uses_consumer_protocol();
-        if is_new && !(self.members.is_empty() && self.pending.is_empty()) {
+        let was_classic = !self.uses_consumer_protocol();
+        let has_classic_members = !self.members.is_empty() || !self.pending.is_empty();
+        if was_classic && has_classic_members {
             return turn.reply(reply_to, heartbeat_error(ErrorCode::GroupIdNotFound));
         }
 
@@ -33,15 +34,18 @@ impl Group {
             .get_or_insert_with(|| Box::new(ConsumerGroup::new(id.clone())));
         // Update the group's partition counts from the broker's metadata.
         group.learn(topics);
+        // The group returns to this state if the write fails.
         let before = group.clone();
         let mut changes = Changes::default();
         let number = self.number;
         let response = group.heartbeat(reply_to.node, number, request, &mut changes, turn);
         match response.map(ResponseBody::ConsumerGroupHeartbeat) {
+            // Even without a write of its own, the response may depend on earlier writes, so it waits for them.
             Ok(body) if changes.records.is_empty() => self.reply_when_committed(reply_to, body, turn),
             Ok(body) => self.store_changes(changes, before, Some((reply_to, body)), turn),
             Err(error) => {
-                if is_new {
+                // A refused heartbeat does not convert the group.
+                if was_classic {
                     self.consumer_protocol = None;
                 }
                 turn.reply(reply_to, heartbeat_error(error));
@@ -86,6 +90,7 @@ impl Group {
         let Some(id) = member.map(|member| member.id.clone()) else {
             return turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::UnknownMemberId));
         };
+        // A static member can be named by its instance id alone. If a member id is given too, it must match.
         if !request.member.is_empty() && request.member != id {
             return turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::FencedInstanceId));
         }
@@ -162,6 +167,7 @@ impl Group {
         group.revision += 1;
         let revision = group.revision;
         let then = AfterWrite::Consumer { before, revision };
+        // Each record's key has the group id, which its size does not include yet.
         let key_bytes = length(&self.id);
         let record = |(record, bytes): (ConsumerGroupRecord, u32)| {
             let group = self.id.clone();

@@ -104,6 +104,7 @@ pub(super) fn assign(
     members: &[MemberSpec],
     topics: &[(TopicId, u16)],
 ) -> Vec<Vec<PartitionId>> {
+    // The assignors take a partition as a pair of topic and index, and the previous target as what a member owns.
     let as_pair = |partition: &PartitionId| (partition.topic, u32::from(partition.index));
     let topics: Vec<(TopicId, u32)> = topics
         .iter()

@@ -79,18 +79,20 @@ impl Shard for TransactionShard {
         ResponseBody::with_error(body.api(), error)
     }
 
+    /// Handles a request about a transactional id. If its state changes, the response waits until that is committed.
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut ShardContext) {
         let Some(id) = id_of(&body) else { return };
         let api = body.api();
         // A state loaded from the log may be uncommitted, so write it again before responding. Otherwise a leader could
         // accept records for a transaction that the next coordinator does not know.
-        let loaded = self.ids.get(id).filter(|entry| !entry.is_settled);
-        let loaded = loaded.and_then(|entry| entry.metadata.clone());
-        match self.next_for(id, &body, turn).map(|next| next.or(loaded)) {
+        let unsettled = self.ids.get(id).filter(|entry| !entry.is_settled);
+        let unsettled = unsettled.and_then(|entry| entry.metadata.clone());
+        match self.next_for(id, &body, turn).map(|next| next.or(unsettled)) {
             Err(error) => turn.reply(reply_to, ResponseBody::with_error(api, error)),
             Ok(None) => turn.reply(reply_to, self.success(api, id, self.describe(id), turn)),
             Ok(Some(next)) => {
-                // The new producer retries until the previous producer's transaction is aborted.
+                // If InitTransactions leads to a decision, it aborts the previous producer's transaction. The new
+                // producer retries until that is done.
                 let response = if api == Api::InitTransactions && next.decision().is_some() {
                     ResponseBody::with_error(api, ErrorCode::ConcurrentTransactions)
                 } else {
@@ -109,6 +111,8 @@ impl Shard for TransactionShard {
         }
     }
 
+    /// Runs a periodic check on all transactional ids: aborts transactions that have timed out, removes expired ids, or
+    /// continues decided transactions. Skips an id whose state is being written.
     fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut ShardContext) {
         let now = turn.ctx.now();
         let alarm = match timer {
@@ -137,7 +141,7 @@ impl Shard for TransactionShard {
                     let next = self.fence(&known, FenceProducerWhy::Timeout, turn);
                     self.write(&id, entry.partition, Some(next), None, turn);
                 }
-                // Writing no state removes the id. Neither of these two writes has a request to answer.
+                // Writing `None` as the state removes the id. The second `None` is the response: no request waits.
                 CoordinatorTimer::TransactionalIdExpiration
                     if is_idle && known.updated_us + self.config.id_expiration_us <= now =>
                 {
@@ -151,6 +155,8 @@ impl Shard for TransactionShard {
         self.schedule_checks(turn);
     }
 
+    /// Restores the transactional ids of a partition of `__transaction_state`. The last record of an id counts, and one
+    /// without metadata is a tombstone.
     fn load(&mut self, partition: PartitionId, log: &mut dyn Iterator<Item = LogEntry>, turn: &mut ShardContext) {
         for record in log.flat_map(|entry| entry.batch.coordinator_records().to_vec()) {
             match &record {
@@ -179,6 +185,8 @@ impl Shard for TransactionShard {
         turn.fail_writes(partition);
     }
 
+    /// Handles the result of writing the next state of a transactional id. The state takes effect only now, once it is
+    /// committed. After a failure the old state stays.
     fn stored(&mut self, write: &mut CoordinatorWriteEvent, result: Result<(), ErrorCode>, turn: &mut ShardContext) {
         let AfterWrite::Transaction { id, next } = &write.then else {
             return;
@@ -200,6 +208,7 @@ impl Shard for TransactionShard {
                 self.advance(id, turn);
             }
             (Ok(()), None) => {
+                // The tombstone of an expired id is committed.
                 let producer_id = self
                     .ids
                     .remove(id)
@@ -209,6 +218,7 @@ impl Shard for TransactionShard {
             }
             // The first write of the id has failed, so there is no state to go back to.
             (Err(_), _) if entry.metadata.is_none() => _ = self.ids.remove(id),
+            // The retry timer takes a decided transaction further.
             (Err(_), _) => self
                 .retries
                 .arm(turn.ctx.now() + RETRY_US, CoordinatorTimer::TransactionRetry, turn.ctx),
@@ -303,8 +313,8 @@ impl TransactionShard {
 
         let now = turn.ctx.now();
         match (body, known) {
-            // `transaction.version` was lowered to 0 under a running producer. At level 1, a real producer kept
-            // working.
+            // The producer still uses the protocol of `transaction.version` 2, but the feature was lowered to 0. Level
+            // 1 is not refused, because a real producer kept working there.
             (RequestBody::AddPartitionsToTxn(request), _)
                 if request.producer.bumps_epoch
                     && turn
@@ -328,6 +338,7 @@ impl TransactionShard {
             (RequestBody::InitTransactions(init), _) => rules::init(known, init, &mut self.spare_id),
             (RequestBody::AddPartitionsToTxn(request), Some(known)) => rules::add_partitions(known, request, now),
             (RequestBody::AddOffsetsToTxn(request), Some(known)) => {
+                // This adds the group's partition of `__consumer_offsets` to the transaction, like any other.
                 let partition = partition_of(&request.group, OFFSETS_TOPIC, turn.image);
                 let request = AddPartitionsRequest {
                     producer: request.producer.clone(),
@@ -337,6 +348,7 @@ impl TransactionShard {
                 rules::add_partitions(known, &request, now)
             }
             (RequestBody::EndTxn(request), Some(known)) => rules::end(known, request, &mut self.spare_id),
+            // Only InitTransactions may name an unknown transactional id.
             _ => Err(ErrorCode::InvalidProducerIdMapping),
         }
     }
@@ -404,10 +416,9 @@ impl TransactionShard {
             self.ids.get(id).is_none_or(|entry| !entry.is_writing),
             "a transactional id has one pending transition at most"
         );
-        self.ids
-            .entry(id.clone())
-            .or_insert_with(|| Entry::new(partition, 0))
-            .is_writing = true;
+        // A new id has no trace event (0) until this write is committed.
+        let entry = self.ids.entry(id.clone()).or_insert_with(|| Entry::new(partition, 0));
+        entry.is_writing = true;
         if let Some(next) = &mut next {
             next.updated_us = turn.ctx.now();
         }

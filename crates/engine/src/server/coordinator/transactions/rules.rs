@@ -19,12 +19,14 @@ fn take(spare_id: &mut Option<ProducerId>) -> Result<ProducerId, ErrorCode> {
 }
 
 /// Handles InitProducerId for a transactional id without an open transaction: bumps the epoch, or assigns a new
-/// producer id (`prepareInitProducerIdTransit`).
+/// producer id (`prepareInitProducerIdTransit`). `known` is the id's state, if it has one. Returns its next state, or
+/// `None` for a retry.
 pub(super) fn init(
     known: Option<&TransactionMetadata>,
     request: &InitTransactionsRequest,
     spare_id: &mut Option<ProducerId>,
 ) -> Next {
+    // A running producer sends its current id and epoch (KIP-360). A new one sends none.
     if let Some((known, current)) = known.zip(request.current) {
         // The producer repeats a request that has already bumped its epoch.
         if known.previous == Some(current) {
@@ -34,6 +36,7 @@ pub(super) fn init(
             return Err(ErrorCode::ProducerFenced);
         }
     }
+    // A transactional id that is new, or whose epochs are exhausted, gets a new producer id.
     let (producer_id, epoch) = match known.filter(|known| known.epoch < LAST_EPOCH) {
         Some(known) => (known.producer_id, known.epoch + 1),
         None => (take(spare_id)?, 0),
@@ -52,7 +55,8 @@ pub(super) fn init(
     }))
 }
 
-/// AddPartitionsToTxn. The first partition opens the transaction, and starts its timeout.
+/// Handles AddPartitionsToTxn. The first partition opens the transaction, and starts its timeout. Returns the next
+/// state, or `None` if the transaction already has all the partitions.
 pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartitionsRequest, now: Micros) -> Next {
     if known.producer_id != request.producer.producer_id {
         return Err(ErrorCode::InvalidProducerIdMapping);
@@ -82,7 +86,7 @@ pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartition
     Ok(Some(next))
 }
 
-/// Handles EndTxn (`endTransaction`, `endTransactionWithTV1`).
+/// Handles EndTxn (`endTransaction`, `endTransactionWithTV1`). Returns the next state, or `None` for a retry.
 ///
 /// With `transaction.version` 2, a request with the previous epoch is a retry. A request that arrives after the
 /// transaction timed out looks the same, so a late abort succeeds, and a late commit gets `INVALID_TXN_STATE`.
@@ -100,6 +104,8 @@ pub(super) fn end(
         _ => None,
     };
     let current = (known.producer_id, known.epoch);
+    // With `transaction.version` 2, the end of a transaction bumps the epoch. `previous` has the id and epoch before a
+    // bump that the producer asked for. After a timeout, only the epoch tells.
     let has_ended_this_epoch = if producer.bumps_epoch {
         known.previous == Some(asked) || current == (producer.producer_id, producer.epoch.saturating_add(1))
     } else {
