@@ -54,6 +54,8 @@ impl Intervals {
         if added.is_empty() {
             return 0;
         }
+        // The set is stored as sorted ranges, or as a bitmap once it has too many. Usually the new range continues the
+        // last one.
         let new = match (self.ranges.last_mut(), &mut self.bitmap) {
             (Some(last), _) if last.end == added.start => {
                 last.end = added.end;
@@ -69,6 +71,7 @@ impl Intervals {
 
     /// Adds a range that may overlap or touch others. Returns how many of its numbers are new.
     fn merge(&mut self, mut added: Range<u32>) -> u64 {
+        // The ranges in `from..to` overlap or touch the new one, and are replaced by their union with it.
         let from = self.ranges.partition_point(|range| range.end < added.start);
         let to = self.ranges.partition_point(|range| range.start <= added.end);
         let replaced = &self.ranges[from..to];
@@ -78,6 +81,7 @@ impl Intervals {
         let new = length(&added) - replaced.iter().map(length).sum::<u64>();
         self.ranges.splice(from..to, [added]);
 
+        // A set with many gaps becomes a bitmap for good.
         if self.ranges.len() > MAX_RANGES {
             let bitmap = self.bitmap.insert(Box::default());
             for range in std::mem::take(&mut self.ranges) {
@@ -97,7 +101,7 @@ impl Intervals {
     /// The parts of `within` that are in this set, ascending.
     pub fn common<'a>(&'a self, within: &Range<u32>) -> impl Iterator<Item = Range<u32>> + use<'a> {
         let Range { start, end } = *within;
-        // The set is stored either in `ranges` or in `bitmap`, never in both.
+        // The set is stored either in `ranges` or in `bitmap`, never in both. Skip the ranges that end before `start`.
         let mut ranges = self.ranges[self.ranges.partition_point(|range| range.end <= start)..].iter();
         let mut numbers = self
             .bitmap
@@ -105,6 +109,7 @@ impl Intervals {
             .map(|bitmap| Box::new(bitmap.range(start..end.max(start))));
         iter::from_fn(move || {
             if let Some(numbers) = &mut numbers {
+                // The bitmap's ranges are inclusive.
                 return numbers.next_range().map(|range| *range.start()..range.end() + 1);
             }
             let range = ranges.next().filter(|range| range.start < end)?;

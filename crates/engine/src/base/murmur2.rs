@@ -20,10 +20,12 @@ pub fn murmur2(data: &[u8]) -> i32 {
     }
 
     if !tail.is_empty() {
+        // The last one to three bytes form a little-endian word.
         h ^= tail.iter().rev().fold(0, |k, &byte| k << 8 | u32::from(byte));
         h = h.wrapping_mul(M);
     }
 
+    // The final mix of MurmurHash2.
     h ^= h >> 13;
     h = h.wrapping_mul(M);
     (h ^ h >> 15).cast_signed()

@@ -29,6 +29,7 @@ impl RecordSet {
             if !sequences.is_sorted() {
                 sort(&mut sequences);
             }
+            // Each run of consecutive or repeated numbers becomes one range.
             for run in sequences.chunk_by(|a, b| b - a <= 1) {
                 set.insert_range(subject, run[0]..run[run.len() - 1].saturating_add(1));
             }

@@ -21,7 +21,8 @@ impl Command {
         if *acl.host != *"*" {
             value.set("host", &acl.host);
         }
-        // A colon distinguishes a principal from a plain user name.
+        // Use the plain user name if it parses back to this principal. A name with a colon would be read as a whole
+        // principal, such as `User:alice`.
         let user = acl.user();
         let is_plain_name = !user.is_empty() && !user.contains(':');
         let name: &str = if is_plain_name { user } else { &acl.principal };
@@ -74,6 +75,7 @@ impl Fields {
             acl.principal = user.into();
         }
 
+        // Flags take no value, and all other fields need one. Exactly one field must name the resource.
         let mut resources = 0;
         for (field, value) in self.iter() {
             let resource_type = ResourceType::ALL.into_iter().find(|one| one.option() == field);

@@ -5,6 +5,8 @@ use crate::base::BrokerId;
 
 impl CommandFact {
     /// Whether the command makes consumers slower, or gives them more work. It can then be the cause of their lag.
+    ///
+    /// Each number is an amount, such as a rate or a delay. A command that sets it to 0 takes the load away.
     #[must_use]
     pub fn slows_consumers(&self) -> bool {
         matches!(

@@ -147,6 +147,8 @@ macro_rules! commands {
                             &CommandTexts {
                                 trace: $line,
                                 page: $sentence,
+                                // A row of the table gives its timeline label as either `mark` or `fault`. `concat!`
+                                // turns a missing one into an empty string.
                                 mark: concat!($($mark)? $($fault)?),
                                 is_fault: !concat!($($fault)?).is_empty(),
                             }

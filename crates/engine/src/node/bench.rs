@@ -20,6 +20,7 @@ pub(crate) struct Bench {
 }
 
 impl Bench {
+    /// Creates the surroundings in which a test runs a single node, without a `World`.
     pub(crate) fn new(random: Random) -> Self {
         // The trace keeps a million events. Its statistics have one topic and one group, with as many producers and
         // consumers as can be numbered, so that a test can use any of them.

@@ -119,8 +119,9 @@ impl<'w> Focus<'w> {
             ..Balance::default()
         };
 
-        // `count_new` skips records that are processed or already counted, so the order below is one of priority. First
-        // comes what the group has done with a record, or still will.
+        // Each record counts in one class. `count_new` skips those that are processed or already counted, so the order
+        // below is one of priority. First comes what the group has done with a record, or still will. Kafka Streams
+        // skips a failed record, but if its dead-letter topic has the record, that counts as the DLQ.
         balance.in_dlq = classes.count_new(self.skipped_with_stream_dead_letter().iter());
         let has_retry_topics = self.group_so_far().any(|group| group.application.tiers() > 0);
         for (topic, skipped) in self.downstreams[self.group].handled.all_skipped() {
@@ -129,7 +130,8 @@ impl<'w> Focus<'w> {
                 balance.skipped += classes.count_new(skipped.iter());
             }
         }
-        // A record counts where it has got furthest: in the DLQ, in a retry topic, or else in the topic itself.
+        // An unread record counts where it has got furthest: in the DLQ, in a retry topic, or else in the topic itself.
+        // `side_roles` lists the retry topics and then the DLQ, so it is reversed.
         for role in self.group().side_roles().into_iter().rev().chain([ConsumerRole::Main]) {
             let class = if role == ConsumerRole::DeadLetter {
                 &mut balance.in_dlq
@@ -140,7 +142,8 @@ impl<'w> Focus<'w> {
                 *class += classes.count_new(range.records_from(0).map(|(_, record)| record.id()));
             }
         }
-        // Two topics have records with the same identity, and a consumer's memory does not tell them apart.
+        // Records that a consumer holds in memory are waiting, too. They count only if the group reads one topic,
+        // because record ids repeat between topics.
         if self.setup.topics_of(self.group).len() == 1 {
             let is_aborted = |&(subject, sequence): &RecordId| aborted.contains(subject, sequence);
             balance.waiting += classes.count_new(self.held_records().filter(|id| !is_aborted(id)));
@@ -200,25 +203,30 @@ impl<'w> Focus<'w> {
         records
     }
 
-    /// Completes a balance with the acknowledged records that are neither `stored` in the topic nor removed from it.
-    /// The ledger (the audit of writes) knows some of them by their identity, as `named`. Of the `unnamed` rest it
-    /// knows only how many there are.
+    /// Completes a balance with the absent records: those that were acknowledged, but are neither `stored` in the topic
+    /// nor removed from it. `classes` has the records that the balance has counted so far.
+    ///
+    /// The ledger (the audit of writes) keeps the ids of only the first records of a run. So it returns some absent
+    /// records by id, as `named`, and the rest only as a number, `unnamed`.
     pub(super) fn add_absent(self, balance: &mut Balance, mut classes: Classes, stored: RecordSet) {
         let absent = self.absent_records();
+        // All records whose ids are known.
         let mut named = stored;
         named.insert_all(&self.writes().identities.removed);
         named.insert_all(&absent.named);
 
-        // A record that the balance has counted, but that is not named, must be one of the unnamed absent ones. It must
-        // not be counted again.
+        // The balance may have counted an unnamed record already, for example as processed. Whatever it has counted
+        // beyond the named records must be such a one, and is not counted again.
         let counted_named = named.count() - classes.unclassified(&named).count();
         let counted_unnamed = balance.total().saturating_sub(counted_named);
-        let gone = classes.count_new(absent.named.iter()) + absent.unnamed.saturating_sub(counted_unnamed);
+        let uncounted_absent = classes.count_new(absent.named.iter()) + absent.unnamed.saturating_sub(counted_unnamed);
+
+        // A record that is still on its way to the broker is not lost, nor are those of a deleted topic.
         balance.waiting += absent.in_flight;
         if self.is_deleted() {
-            balance.removed += gone;
+            balance.removed += uncounted_absent;
         } else {
-            balance.lost += gone;
+            balance.lost += uncounted_absent;
         }
     }
 
@@ -229,7 +237,8 @@ impl<'w> Focus<'w> {
         let mut aborted = Vec::new();
         let has_read_committed = self.has_read_committed();
         for (_, log) in self.logs_for(ConsumerRole::Main) {
-            // A log that loses an abort marker has an open transaction again, which the group has passed.
+            // Records of open transactions count as aborted. A log can lose an abort marker, and then shows a
+            // transaction as open whose records the group has already skipped.
             let stable_end = log.last_stable(log.end());
             for entry in log.scan_from(log.start()) {
                 let is_uncommitted = log.is_aborted(&entry) || entry.base_offset >= stable_end;
@@ -281,10 +290,11 @@ impl<'w> Focus<'w> {
             return 0;
         }
         let classes = self.classes();
-        // With `read_committed`, the group passes the aborted record, and may process the same one from a later
-        // transaction.
+        // If the group has also used `read_committed`, it may have skipped the aborted record, and processed a copy
+        // that a later transaction committed. Such records do not count.
         let sent_again = if self.has_read_committed() {
-            self.stored_and_aborted().0
+            let (committed, _) = self.stored_and_aborted();
+            committed
         } else {
             RecordSet::default()
         };

@@ -54,6 +54,7 @@ impl ConfigSources<'_> {
         let mut of_cluster = configs.get(ALL_BROKERS, &name).map(str::to_owned);
         let mut static_value = None;
         let sharing = &setup.broker.sharing;
+        // The run's setup plays the part of the broker's static config file.
         match &*name {
             // With ELR, the controller writes its static value as the cluster-wide default (KIP-966).
             "min.insync.replicas" if setup.formatted().bootstraps_min_isr() => {
@@ -84,6 +85,7 @@ impl ConfigSources<'_> {
             ("DYNAMIC_DEFAULT_BROKER_CONFIG", of_cluster),
             (
                 "STATIC_BROKER_CONFIG",
+                // The setup has a value for every setting, so only one that differs from the default counts as set.
                 static_value.filter(|value| value != definition.default),
             ),
             (
@@ -97,18 +99,19 @@ impl ConfigSources<'_> {
             .collect()
     }
 
-    /// Returns the topic-level override of a config, if any. Scenarios and the UI set typed values without storing a
-    /// config string, so both are checked.
+    /// Returns the topic-level override of a config, if any. It is kept as a typed value, which the simulation uses,
+    /// and perhaps as the text that a client has sent. Scenarios and the UI set only the typed value.
     fn own_value(self, topic: &str, name: &str) -> Option<String> {
         let (_, state) = self.image.topic(topic)?;
         let text = self.image.configs.get(&format!("topics/{topic}"), name);
         let segment_bytes = self.setup.broker.groups.offsets_topic_segment_bytes;
         let value_in = |log: &LogConfig| log.text(name);
         match (topic, name) {
-            // The typed value is a `u8`, so a number of three or more digits is taken from its text.
+            // The typed value is a `u8`, which may not hold a number of three digits. The last arm returns its text.
             (_, "min.insync.replicas") if text.is_none_or(|text| text.len() < 3) => {
                 state.min_insync_replicas.map(|n| n.to_string())
             }
+            // Kafka creates its internal topics with overrides of their own.
             ("__transaction_state", "unclean.leader.election.enable") => {
                 Some(state.unclean.unwrap_or(false).to_string())
             }
@@ -118,8 +121,8 @@ impl ConfigSources<'_> {
             ("__consumer_offsets", "compression.type") => Some("producer".to_owned()),
             ("__transaction_state", "compression.type") => Some("uncompressed".to_owned()),
             _ => {
-                // If the stored text gives the simulated value, prefer the text, which is not clamped. Otherwise the
-                // typed value was set directly, and wins.
+                // Parse the text, to see whether the typed (`simulated`) value came from it. If so, return the text,
+                // which is not clamped. Otherwise the typed value was set directly, and wins.
                 let mut from_text = LogConfig::default();
                 let simulated = state.log.as_deref().and_then(value_in);
                 from_text.set_text(name, text);

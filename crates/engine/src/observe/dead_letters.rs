@@ -42,18 +42,18 @@ impl<'w> Focus<'w> {
         let counters = &self.writes().share;
         let given_up = counters.given_up.get(&name)?;
         let processed = counters.group(group).map(|group| &group.processed);
-        let is_open = |(subject, sequence)| {
+        let belongs_in_dlq = |(subject, sequence)| {
             given_up.for_dlq.contains(subject, sequence)
                 && !processed.is_some_and(|processed| processed.contains(subject, sequence))
         };
 
+        // A cached index tracks which of those records the DLQ has. Bring it up to date with the DLQ's logs.
         let filter = self.letters_of_share_group(&name)?;
         let ranges = self.share_dlq_ranges(&filter);
         let mut index = self.world().unread.get(IndexScope::ShareDlq(filter));
-        index.refresh(&ranges, &given_up.changes, is_open);
+        index.refresh(&ranges, &given_up.changes, belongs_in_dlq);
 
-        // `missing` has the open records that the DLQ lacks. One that is still in flight is not lost, because its dead
-        // letter is being written.
+        // Of the records that the DLQ lacks, one that is still in flight is not lost: its dead letter is being written.
         let missing = index.missing();
         let being_written = self.in_flight_records(&name).intersection(missing).count();
         Some((missing.len() - being_written) as u64)

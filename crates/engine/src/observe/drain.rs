@@ -66,7 +66,7 @@ impl Focus<'_> {
             let in_per_s = writes.map_or(0, |writes| writes.in_per_s(self.now));
             let out_per_s = self.reads().out_rate(id.index, self.now);
 
-            // No broker knows how fast a real client works, so there is no forecast for it.
+            // No broker knows how fast a real client works, so it counts as having no backlog to forecast.
             let is_real = real_members.iter().any(|member| member.partitions.contains(&id));
             let is_owned = is_real || owner.is_some();
             let unprocessed = if is_real {
@@ -103,9 +103,10 @@ impl Focus<'_> {
     ) -> DrainTime {
         let has_leader = state.leader.is_some_and(|leader| self.is_alive(leader.into()));
         let has_work = lag > 0 || in_per_s > 0;
-        // Without a leader, the end of the log is unknown. So a partition that has write counters may have lag, even if
-        // none is seen.
-        if !has_leader && (has_work || self.writes().partitions.len() > usize::from(id.index)) {
+        // Without a leader, the end of the log is unknown. So a partition that may have been written to can have lag,
+        // even if none is seen.
+        let may_have_records = usize::from(id.index) < self.writes().partitions.len();
+        if !has_leader && (has_work || may_have_records) {
             return DrainTime::Never(NoDrainReason::NoLeader);
         }
         if !is_owned && has_work {

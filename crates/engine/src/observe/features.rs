@@ -20,6 +20,7 @@ impl World {
             .filter_map(|(name, level)| Some((Feature::named(name)?, *level)));
         let refused = controller.refused_features(&self.feature_update(kind, known.collect()));
 
+        // The controller itself rejects a feature that it does not know, unless the level is 0, which means off.
         let local = NodeId::Controller(controller.number());
         let unknown = wanted
             .iter()

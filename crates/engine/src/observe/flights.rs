@@ -33,7 +33,7 @@ impl Focus<'_> {
             }
         }
 
-        // Pictures draw a real member of the group under a consumer number, so its batches must go there.
+        // A real Kafka client that has joined the group is drawn as a numbered consumer, so its batches must go there.
         for flight in flights.iter_mut().filter(|flight| flight.to.is_external()) {
             let mut owners = real
                 .iter()
@@ -56,6 +56,7 @@ struct Journey {
 }
 
 impl Journey {
+    /// Adds the batches that this message carries to `flights`: those of a Produce request or a Fetch response.
     fn add(&self, message: &Message, flights: &mut Vec<Flight>) {
         match message {
             Message::Request(request) => {
@@ -82,6 +83,8 @@ impl Journey {
         }
     }
 
+    /// Adds one flight for these batches, unless the partition is of another topic. It keeps the subjects of only the
+    /// first few records, for the picture.
     fn push<'b>(
         &self,
         partition: PartitionId,

@@ -37,6 +37,7 @@ impl Focus<'_> {
     #[must_use]
     pub fn consumer_group_reads(&self) -> Vec<GroupReads> {
         let groups = self.groups().map(|focus| {
+            // The sink is the system that the group's application writes to. It counts what was processed.
             let effects = focus.sink_in_all_regions();
             let missed = focus.missed();
             GroupReads {
@@ -73,6 +74,7 @@ impl Focus<'_> {
         self.downstreams[self.group].outbox.rows().len()
     }
 
+    /// Returns the totals of each share group that reads the topic.
     fn share_group_reads(&self) -> impl Iterator<Item = GroupReads> {
         let groups = self.topic().share_groups.iter().enumerate();
         groups.map(|(index, group)| {

@@ -83,13 +83,14 @@ impl Focus<'_> {
 
         let latency = &self.reads().latency;
         let view = self.view();
+        // The oldest record that still waits in each partition.
         let in_topic = view.partitions.iter().filter_map(|row| {
             let id = self.topic_id()?.partition_at(row.index);
             // Without a position or a commit, the group starts where `auto.offset.reset` put it, or at the log start.
             let next = self.lag_start(self.group().name(), id, row.position.or(row.committed));
             self.first_waiting(row.index, (row.unprocessed > 0).then_some(next))
         });
-        // In reverse, so that the first partition wins a tie.
+        // The partition that has had no consumer for longest. In reverse, so that the first one wins a tie.
         let longest_unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
         let mut waits = GroupWaits {
             // The percentile is in thousandths, so this is the maximum.
@@ -99,6 +100,7 @@ impl Focus<'_> {
                 .filter(|row| row.unowned_us > 0)
                 .map(|row| (row.partition, row.unowned_us)),
             rebalances: self.history().map_or(0, |group| group.rebalanced_after_forming),
+            // The partitions whose lag grows.
             growing: self.drain().into_iter().filter(grows).collect(),
         };
         // A record that still waits counts too, if it is older than the longest wait so far.
@@ -120,7 +122,8 @@ impl Focus<'_> {
         producers.filter(|producer| producer.waits_for_producer_id()).count() as u64
     }
 
-    /// The first record of each batch that only its producer has. A stored one may lack just its acknowledgement.
+    /// Returns the first record of each batch that is still only in its producer. An unacknowledged batch does not
+    /// count if the broker has stored it.
     fn waiting_in_producers(self) -> impl Iterator<Item = WaitingRecord> {
         let audit = self.audited();
         let mut waiting = Vec::new();
@@ -148,7 +151,8 @@ impl Focus<'_> {
         waiting.into_iter()
     }
 
-    /// The record at `next` in a partition. If the group has no lag there, the first one above the high watermark.
+    /// Returns the oldest waiting record of a partition, if any. `next` is the group's next offset, or `None` if it has
+    /// no lag. A record can then still wait above the high watermark.
     fn first_waiting(self, partition: u16, next: Option<Offset>) -> Option<WaitingRecord> {
         let leader = self.leader_of(partition)?;
         // A deleted record waits no longer, even if the group has not passed it yet.

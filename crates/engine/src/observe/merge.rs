@@ -30,6 +30,7 @@ impl Focus<'_> {
     #[must_use]
     pub fn merged_subjects(&self) -> Vec<MergedSubject> {
         const SHOWN: usize = 20;
+        // The top subjects so far, sorted, as (index in the dictionary, records sent).
         let mut subjects: Vec<(usize, u64)> = Vec::with_capacity(SHOWN + 1);
         let counted = self.writes().subjects.iter().enumerate();
         for (index, counters) in counted.filter(|(_, counters)| counters.sent > 0) {

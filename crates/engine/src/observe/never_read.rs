@@ -58,6 +58,9 @@ impl<'w> Focus<'w> {
                 ..Missed::default()
             };
         }
+
+        // With MirrorMaker, the group may read the same records in the second region, west. A record that it has
+        // processed in either region is not missed.
         let west = self.in_west();
         let mut search = Search {
             processed: [self.applied(), west.and_then(Focus::applied)],
@@ -68,13 +71,13 @@ impl<'w> Focus<'w> {
         let mut missed = Missed::default();
         for focus in [Some(self), west].into_iter().flatten() {
             for (id, _) in focus.topic_partitions() {
-                let sum = grown(&mut missed.partitions, id.index.into());
-                *sum = [*sum, search.partition(focus, ConsumerRole::Main, id)]
-                    .into_iter()
-                    .sum();
+                let found = search.partition(focus, ConsumerRole::Main, id);
+                let total = grown(&mut missed.partitions, id.index.into());
+                *total = [*total, found].into_iter().sum();
             }
         }
 
+        // Search the group's retry topics and its DLQ, too.
         let roles = self.group().side_roles().into_iter();
         let of_retries = roles.flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
         missed.in_retry_topics = of_retries.map(|(role, id)| search.partition(self, role, id)).sum();
@@ -99,13 +102,14 @@ impl<'w> Focus<'w> {
             let (_, log) = self.authoritative_replica(id, state)?;
             let start = log.start();
             if start == 0 {
-                return None;
+                return None; // Nothing was deleted.
             }
             // Records that the owner has fetched already are processed although the log has deleted them.
             let fetched = self
                 .owner_with_position(name, id)
                 .map(|owned| owned.processed + owned.buffered);
             let from = self.next_to_read(name, id, start).max(fetched.unwrap_or(0));
+            // Gaps are the offsets before the log start that the group has not handled. Count those from `from` on.
             let gaps = handled.gaps(id, start).into_iter();
             let unread = gaps.map(|gap| length(&(gap.start.max(from)..gap.end))).sum::<u64>();
             let has_started = from > 0 || self.reads().processed > 0;
@@ -116,7 +120,11 @@ impl<'w> Focus<'w> {
 }
 
 impl Search<'_> {
-    /// Counts the missed records of one partition that the consumers with this role read.
+    /// Counts the records of one partition that the group has passed without handling them. `role` says whether the
+    /// partition is of the main topic, a retry topic or the DLQ.
+    ///
+    /// It looks at the gaps: the ranges of offsets before the group's next one that the group has not handled. Their
+    /// records are read where possible. Otherwise each offset counts as one missed record.
     fn partition(&mut self, focus: Focus, role: ConsumerRole, id: PartitionId) -> NeverRead {
         let handled = &focus.downstreams[focus.group].handled;
         let state = focus.image().partitions.get(&id);
@@ -126,13 +134,13 @@ impl Search<'_> {
         let next = focus.next_to_read(&focus.group().name_for(role), id, log.map_or(0, Log::start));
         let reset_to = handled.reset_to(id);
 
-        // In a remote topic, a translated offset skips everything that the group read in the other region, so gaps in
-        // the offsets prove nothing.
+        // In MirrorMaker's copy of a topic, a translated offset skips everything that the group read in the other
+        // region, so gaps in the offsets prove nothing.
         let is_remote_topic =
             role == ConsumerRole::Main && focus.setup.systems.regions.is_remote_topic(&focus.topic().name);
         // What a retry topic no longer has counts as lost after a failure, and must not count twice.
         let ignores_gaps = is_remote_topic || role != ConsumerRole::Main;
-        let by_offset = |offsets: Range<Offset>| {
+        let count_offsets = |offsets: Range<Offset>| {
             if ignores_gaps {
                 return NeverRead::default();
             }
@@ -142,17 +150,17 @@ impl Search<'_> {
             }
         };
         let Some(log) = log else {
-            return handled.gaps(id, next).into_iter().map(by_offset).sum();
+            return handled.gaps(id, next).into_iter().map(count_offsets).sum();
         };
 
         let mut parts = Vec::new();
         // Read the newest gaps first, because a failover can only miss the newest records.
         for gap in handled.gaps(id, next).into_iter().rev() {
-            // A gap is a range of offsets that the group has not handled. Its records are read as far as the log has
-            // them and the budget lasts. Before `from`, each offset counts as one missed record.
+            // `from..end` is the newest part of the gap that the log still has and the budget allows to read.
             let end = gap.end.min(log.end().max(gap.start));
             let from = gap.start.max(log.start()).max(end.saturating_sub(self.budget)).min(end);
-            parts.extend([by_offset(gap.start..from), self.read(focus, (role, id), log, from..end)]);
+            parts.push(count_offsets(gap.start..from));
+            parts.push(self.read(focus, (role, id), log, from..end));
         }
 
         // A group beyond the end of the log will be reset.
@@ -161,7 +169,8 @@ impl Search<'_> {
         }
         // After a truncation, other records can lie at offsets that the group has already handled.
         for reused in handled.reused(id, log) {
-            // The group may have passed these records as aborted. Without their marker, the next commit includes them.
+            // The group may have skipped the records just before as aborted. If the truncation took their abort marker,
+            // the producer's next commit marker commits them, so they are read too.
             let from = if focus.has_read_committed() {
                 start_of_unfinished_transactions(log, reused.start)
             } else {
@@ -174,7 +183,8 @@ impl Search<'_> {
         parts.into_iter().sum()
     }
 
-    /// Counts the records at these offsets that the group has never got.
+    /// Reads the records at these offsets, and counts those that the group has never got. Takes the offsets from the
+    /// search's budget.
     fn read(
         &mut self,
         focus: Focus,
@@ -190,9 +200,9 @@ impl Search<'_> {
         for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {
             for (offset, record) in entry.records().filter(|(offset, _)| offsets.contains(offset)) {
                 let has = |sink: &Sink| sink.has(record.subject, record.sequence);
-                // A redriven dead letter was forwarded from this topic before, but must still be read again.
+                // A redriven record was sent back from the DLQ. The group has forwarded it before, but must read it
+                // again. In the main topic, only such a record has retry headers.
                 let headers = entry.batch.headers().get(entry.index_of(offset));
-                // In the main topic, only a redriven record has retry headers.
                 let is_redriven = headers.is_some_and(|headers| role == ConsumerRole::Main || headers.redrives > 0);
                 let is_passed_on = !is_redriven
                     && [handled.skipped(id.topic), handled.sent_on(id.topic)]

@@ -151,10 +151,12 @@ impl Focus<'_> {
         }
     }
 
-    /// The counters of the group's sink for the topic's records. Both regions write to the same sink.
+    /// Returns how many of the topic's records the group's sink (the system that it writes to) has applied, applied
+    /// again, or ignored as duplicates. With MirrorMaker, the group may write to that sink from two regions.
     pub(crate) fn sink_in_all_regions(&self) -> SinkMetrics {
-        let (here, Some(there)) = (self.sink(), self.in_west().and_then(Focus::applied)) else {
-            return self.sink();
+        let here = self.sink();
+        let Some(there) = self.in_west().and_then(Focus::applied) else {
+            return here;
         };
 
         // A record that both regions have processed has one effect. The other is a duplicate, unless it is suppressed.

@@ -54,7 +54,8 @@ impl<'w> Focus<'w> {
         let handled = &self.world().downstreams[self.group].handled;
         let mut roles = self.group().side_roles();
         if handled.changes().len() > 0 {
-            // A forwarded record can wait in the main topic, too: after a redrive, or until its offset is committed.
+            // Once the group has forwarded records, one can wait in the main topic, too: after a redrive, or until its
+            // offset is committed.
             roles.push(ConsumerRole::Main);
         }
         let logs = RetryLogs {
@@ -174,6 +175,7 @@ impl<'w> RetryLogs<'w> {
     #[must_use]
     pub fn overdue(&self) -> Vec<OverdueRetries> {
         let is_overdue = |partition: &&TierPartitionView| {
+            // `head` is the partition's next record. It cannot have been due before it was sent to this topic.
             let due_us = partition.head.headers.due_us.max(partition.head.since_us);
             self.focus.now() >= due_us + OVERDUE_AFTER_US
         };
@@ -264,8 +266,9 @@ impl<'w> RetryLogs<'w> {
         self.index().missing().difference(&accounted_for).copied().collect()
     }
 
-    /// Returns the missing records that are not lost: a consumer has them in memory, they count as never read, or the
-    /// other region has processed them. A record is missing if it was forwarded, is unfinished, and waits in no log.
+    /// Returns the missing records that are not lost after all. A record is missing if it was forwarded to a retry
+    /// topic or the DLQ, is unfinished, and waits in no log. It is not lost if a consumer has it in memory, if it
+    /// counts as never read, or if the group has processed it in the other region (west).
     fn accounted_for(&self) -> BTreeSet<RecordId> {
         let index = self.index();
         let missing = index.missing();
@@ -299,6 +302,7 @@ impl<'w> RetryLogs<'w> {
         let headers = batch.headers().get(index).copied();
         // A record without retry headers, such as one from the console producer, counts as not tried yet.
         let headers = headers.unwrap_or(RetryHeaders::untried(partition, offset, sent_us));
+        // A redrive sends dead letters back to be processed again. This is its client, if it includes the record.
         let redrive = self
             .redrive_client
             .filter(|client| client.is_asked_to_redrive(partition, offset, sent_us));

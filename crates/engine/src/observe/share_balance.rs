@@ -68,6 +68,8 @@ impl<'w> Focus<'w> {
         balance.lost = claim(&lost_dead_letters);
         balance.skipped = claim(&given_up.skipped);
 
+        // The unread records of each partition: first those before the offset at which the group began, then those that
+        // were deleted before the group got them.
         let mut never_read = vec![NeverRead::default(); self.topic_partitions().count()];
         for (missed, records) in never_read.iter_mut().zip(&stored.before_start) {
             missed.skipped_by_reset = claim(records);
@@ -79,7 +81,8 @@ impl<'w> Focus<'w> {
             missed.records += deleted;
             balance.removed += deleted;
         }
-        // Each replica compacts by itself, so a record that the group has passed as a gap may still be in this log.
+        // Each replica compacts by itself. So this log may still have a record that an earlier leader had already
+        // compacted away when the group passed its offset.
         balance.removed += claim(&self.writes().identities.removed);
         // Any finished record that is still unclaimed was passed without a known reason.
         for (missed, records) in never_read.iter_mut().zip(&stored.finished) {
@@ -147,7 +150,8 @@ impl<'w> Focus<'w> {
             handled.iter().any(|set| set.contains(subject, sequence))
         });
 
-        // Each replica compacts by itself, so the group may have passed a record as a gap.
+        // A record that any replica has compacted away may have been gone when the group passed it, so it does not
+        // count. Deleted records do, and so do those before the offset at which the group began.
         let mut missed = index.passed.without(&self.writes().identities.removed);
         for records in counters.deleted.iter().chain([&index.before_beginning]) {
             missed.insert_all(records);
@@ -158,8 +162,8 @@ impl<'w> Focus<'w> {
         }
     }
 
-    /// Returns the part of each partition's log before the share group's start offset. `began` is its first start
-    /// offset.
+    /// Returns the part of each partition's log that the share group has passed: up to `start`, its start offset now.
+    /// `began` is the offset at which it began to read. Leaves out the partitions that it has not begun.
     fn passed_ranges(self, group: &GroupId) -> Vec<PassedRange<'w>> {
         let world = self.world();
         let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
@@ -177,7 +181,8 @@ impl<'w> Focus<'w> {
         ranges.collect()
     }
 
-    /// Sorts the records in the topic's logs by where the share group stands.
+    /// Sorts the records in the topic's logs by their state in the share group: aborted, unfinished, before the offset
+    /// at which the group began, or finished.
     fn stored_records(self, group: &GroupId) -> StoredRecords {
         let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
         let mut stored = StoredRecords::default();
@@ -192,7 +197,7 @@ impl<'w> Focus<'w> {
                     } else if offset < began {
                         grown(&mut stored.before_start, id.index.into())
                     } else if skips_aborted && offset >= log.last_stable(log.end()) {
-                        // The log has lost the abort marker.
+                        // The group has finished a record of an open transaction, so the log has lost the abort marker.
                         &mut stored.aborted
                     } else {
                         grown(&mut stored.finished, id.index.into())

@@ -103,6 +103,7 @@ impl Focus<'_> {
         let group = coordinator.and_then(|broker| broker.coordinator().share_group(name));
         let members = consumers.filter_map(|index| {
             let (app, _) = self.nodes.share_consumers.get(index)?;
+            // Nodes are numbered from 1.
             let node = NodeId::ShareConsumer(u8::try_from(index + 1).ok()?);
             let mut joined = group.into_iter().flat_map(ShareGroup::members);
             Some(ShareMemberView {
@@ -150,6 +151,8 @@ impl Focus<'_> {
     }
 }
 
+/// Describes a share partition. Its lag is the records from its start offset to the high watermark, less those that are
+/// finished already.
 fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offset) -> SharePartitionView {
     let mut view = SharePartitionView {
         partition,

@@ -29,27 +29,28 @@ impl DatabaseAgreement {
 }
 
 impl World {
-    /// Compares the rows of the service's database with the records that its topic has now, after retention and
-    /// compaction. `None` without a service.
+    /// Compares the rows of the simulated service's database with the events in its topic, after retention and
+    /// compaction. The service is meant to publish one event for each row. `None` without a service.
     #[must_use]
     pub fn agreement(&self) -> Option<DatabaseAgreement> {
         let topic = self.on_topic(self.setup.find_topic(&self.setup.systems.service_topic)?);
         let database_rows = self.database().map_or(&[][..], |database| database.rows());
-        // Each `Sink` is a set of records. With `dedup` off (`false`), it also counts duplicates.
+        // Each `Sink` serves as a set of records that also counts duplicates.
+        let dedup = false;
         let mut rows = Sink::default();
         let mut events = Sink::default();
         for row in database_rows {
-            rows.apply(row.subject, row.sequence, false);
+            rows.apply(row.subject, row.sequence, dedup);
         }
         // Each partition is read from its leader, or from its longest replica if it has no leader.
         for replica in topic.leaders_or_longest() {
             for (_, record) in replica.log().entries_from(0).flat_map(LogEntry::records) {
-                events.apply(record.subject, record.sequence, false);
+                events.apply(record.subject, record.sequence, dedup);
             }
         }
         let both = rows.common(&events);
 
-        // An event counts as in flight only while the processes that could write it are alive.
+        // A recent row's event may still be on its way, but only while the processes that could write it are alive.
         let writers = [System::Service, System::Connect].map(NodeId::System);
         let grace_us = if writers.into_iter().all(|node| self.is_alive(node)) {
             DatabaseAgreement::GRACE_PERIOD_US
@@ -71,6 +72,7 @@ impl World {
             events: events.applied,
             only_in_database: rows.applied - both,
             missing_events,
+            // Without a database, there is nothing that the events could disagree with.
             only_in_kafka: if self.database().is_some() {
                 events.applied - both
             } else {

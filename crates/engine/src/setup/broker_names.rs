@@ -25,9 +25,9 @@ pub fn write_action_for(command: &Command, ids: &BrokerIds) -> Option<String> {
     renumber(&write_action(command)?, &|number| Ok(ids.of(BrokerId(number as u8)))).ok()
 }
 
-/// Replaces the number of each broker in an action, such as `cut:b1:b2,b3`, with the result of `other`. The action's
-/// pattern, such as `cut:{from}:{to}`, says which values are brokers.
-fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, UnknownBroker>) -> Result<String, UnknownBroker> {
+/// Replaces the number of each broker in an action, such as `cut:b1:b2,b3`, with the result of `new_number`. The
+/// action's pattern, such as `cut:{from}:{to}`, says which values are brokers.
+fn renumber(text: &str, new_number: &dyn Fn(u32) -> Result<u32, UnknownBroker>) -> Result<String, UnknownBroker> {
     let mut values: Vec<String> = text.split(':').map(str::to_owned).collect();
     // The name may follow that of a topic or a group, as in `orders/reassign`.
     let name = values[0].trim().rsplit('/').next().unwrap_or_default();
@@ -46,7 +46,7 @@ fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, UnknownBroker>) -> Re
             // Only a list of replicas may name a broker without the `b`.
             let number = node.strip_prefix('b').or(is_list.then_some(node));
             nodes.push(match number.and_then(|number| number.parse().ok()) {
-                Some(number) => format!("{}{}", if is_list { "" } else { "b" }, other(number)?),
+                Some(number) => format!("{}{}", if is_list { "" } else { "b" }, new_number(number)?),
                 None => node.to_owned(),
             });
         }

@@ -17,7 +17,7 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
     NodeSet::KINDS.iter().find_map(|kind| {
         let prefix = kind.prefix;
         let number = text.strip_prefix(prefix)?;
-        // Real clients cannot be named one by one, only as a whole.
+        // `app` stands for all real clients, which cannot be named one by one. A number has no sign and no leading 0.
         let is_plain = prefix != "app" && number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
         // A replacement consumer gets a new number, so consumer numbers can exceed the maximum.
@@ -34,7 +34,8 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
 pub(crate) fn parse_node_set(text: &str) -> Result<NodeSet, String> {
     let mut set = NodeSet::default();
     for part in text.split(',').map(str::trim) {
-        // A system cannot be in a set, so its set is empty, and it is rejected.
+        // A part is one node (`b3`), all of a kind (`b`), or `all`. A set cannot hold a system such as Connect, so that
+        // gives the empty set, which is rejected.
         let one = parse_node(part)
             .map(NodeSet::only)
             .filter(|set| *set != NodeSet::default());

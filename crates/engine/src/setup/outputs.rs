@@ -78,19 +78,19 @@ impl Setup {
         let is_join = stream(reader).operation == StreamOperation::Join;
         let inputs = self.topics_of(if is_join { reader } else { writer });
         // The repartition topic takes its partition count from these topics.
-        let follows = || {
+        let followed = || {
             inputs
                 .iter()
                 .filter(|input| **input != topic)
                 .map(|input| &self.topics[*input])
         };
         let own = &self.topics[topic];
-        if follows().map(|input| input.partitions).max() != Some(own.partitions) {
+        if followed().map(|input| input.partitions).max() != Some(own.partitions) {
             return None;
         }
         Some(RepartitionTopic {
             name: own.name.clone(),
-            follows: follows().map(|input| input.name.clone()).collect(),
+            follows: followed().map(|input| input.name.clone()).collect(),
         })
     }
 

@@ -87,15 +87,16 @@ impl Setup {
     #[must_use]
     pub fn permissions_of_design(&self) -> Vec<RequiredAcl> {
         let systems = &self.systems;
-        let is_left_to_others = |topic: TopicIndex| {
+        // Whether the service, MirrorMaker or an application writes the topic.
+        let has_other_writer = |topic: TopicIndex| {
             let name = &self.topics[topic].name;
-            let mut written = self.groups.iter().flat_map(|own| own.application.written_topics());
+            let mut written = self.groups.iter().flat_map(|group| group.application.written_topics());
             *name == systems.service_topic || systems.regions.is_remote_topic(name) || written.any(|own| own == name)
         };
         // With an outbox, the service writes only to its database.
         let uses_kafka = |system: System| system != System::Service || systems.service_writes != ServiceWrites::Outbox;
         self.needs(
-            &|topic| self.has_own_records(topic) || !is_left_to_others(topic),
+            &|topic| self.has_own_records(topic) || !has_other_writer(topic),
             &|group| self.groups[group].consumers > 0,
             &uses_kafka,
         )
@@ -161,6 +162,7 @@ impl Setup {
             all.push(needed("writes its records", Acl::allow(user, Write, Topic, &own.name)));
             let of_transactions = match &*producer.transactional_id {
                 "" => continue,
+                // Each producer appends its number to the id, so the ACL must cover all of them.
                 id if producer.numbers_transactional_id => numbered_ids(user, id),
                 id => Acl::allow(user, Write, TransactionalId, id),
             };
@@ -231,6 +233,7 @@ impl Setup {
                 add(reads, Read, Group, &own.name_for(role));
             }
             if role == ConsumerRole::DeadLetter {
+                // A redrive writes the dead letters back to the main topic or the first retry topic.
                 add(reads, Write, Topic, &self.topic_for(group, application.redrives_to()));
             }
         }

@@ -12,9 +12,11 @@ impl Setup {
     /// and no linger, because the application calls `flush()` after `send()`.
     #[must_use]
     pub fn retry_producer(&self, group: GroupIndex) -> ProducerConfig {
+        // The other settings are those of the producers of the group's first topic.
         let mut producer = self.topics[self.topics_of(group)[0]].producer.clone();
         producer.acks = Acks::All;
         producer.linger_us = 0;
+        // The pairs of name and value in `retry.producer`.
         let overrides = &self.groups[group].application.copies.producer.0;
         if overrides.is_empty() {
             return producer;

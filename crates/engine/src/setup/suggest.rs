@@ -24,6 +24,7 @@ fn nearest_of<'a>(wrong: &str, known: &mut dyn Iterator<Item = &'a str>) -> Opti
     const LONGEST: usize = 64;
     let wrong = wrong.to_ascii_lowercase();
     let length = wrong.chars().count();
+    // The edit distance takes time for each letter, and no name is this long.
     if length > LONGEST {
         return None;
     }

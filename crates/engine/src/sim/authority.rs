@@ -50,7 +50,8 @@ impl World {
         let chosen = self.controllers().max_by_key(|controller| {
             let number = controller.number();
             let first_of_equals = u8::MAX - number;
-            // Compare the high watermark before the epoch: a candidate is in a later epoch, but has no newer metadata.
+            // Prefer the active controller, then one that is alive. Compare the high watermark before the epoch: a
+            // candidate is in a later epoch, but has no newer metadata.
             let (epoch, high_watermark) = epoch_and_high_watermark(controller);
             (
                 active == Some(number),
@@ -60,6 +61,7 @@ impl World {
                 first_of_equals,
             )
         });
+        // A run has at least one controller, so the fallback is never used.
         chosen.unwrap_or(&self.nodes.controllers[0].0)
     }
 

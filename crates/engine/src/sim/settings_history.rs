@@ -47,10 +47,11 @@ impl World {
             if self.on_topic(topic).key_rule() != rule {
                 return;
             }
+            // The history keeps each replaced rule, with the time at which it ended.
             let old = self.setup.topics[topic].workload.key.clone();
             self.settings_history.key_rules.push((self.now, topic, old));
         }
-        // The setup must still tell that the topic has records of its own after the rate has dropped to 0.
+        // The new rate may be 0. The setup must then still tell that the topic has had a workload.
         if setting == Setting::RATE && self.setup.topics[index].workload.rate.per_second > 0 {
             Arc::make_mut(&mut self.setup).topics[index].workload.had_rate = true;
         }

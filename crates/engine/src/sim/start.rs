@@ -50,8 +50,8 @@ impl World {
     pub(super) fn with_dictionary(setup: &Setup, mut dictionary: Dictionary) -> Self {
         assert_bounds(setup);
         let setup = &with_a_group_for_each_topic(setup);
-        // A key's index in the dictionary decides which producer sends it, so shared links to runs depend on this
-        // order.
+        // The names of the first group and its retry and dead-letter groups enter the dictionary before any record key.
+        // A key's index there decides which producer sends it, so shared links to runs depend on this order.
         for role in [ConsumerRole::Main].into_iter().chain(setup.groups[0].side_roles()) {
             dictionary.key(&setup.groups[0].name_for(role));
         }
@@ -96,6 +96,7 @@ impl World {
         for topic in &setup.topics {
             world.trace.statistics.add_topic(topic.producers);
         }
+        // The statistics keep more details for the topic that MirrorMaker replicates, and those that share groups read.
         world.trace.statistics.mirrored = setup.find_topic(&setup.systems.regions.topic);
         world.trace.statistics.shared = setup.share_groups().map(|(topic, _)| topic).collect();
         setup.groups.iter().for_each(|_| world.open_group());
@@ -104,33 +105,33 @@ impl World {
         world
     }
 
-    /// Schedules the start of all nodes, and the script. A `cause` of 0 means that no earlier event is the cause.
+    /// Schedules the start of all nodes, and the script. The controllers and brokers start at time 0.
     fn start_nodes(&mut self) {
         let setup = self.setup.clone();
         let topics = self.topics_wanted();
+        // 0 means that no earlier event is the cause.
+        let cause = 0;
         for controller in 1..=setup.controllers {
             let node = NodeId::Controller(controller);
             // Any controller may win the first election, so each is told about the topics.
             for topic in &topics {
-                self.tell(node, Input::Command(NodeCommand::CreateTopic(topic.clone().into())), 0);
+                let create = NodeCommand::CreateTopic(topic.clone().into());
+                self.tell(node, Input::Command(create), cause);
             }
-            self.queue.push(0, QueuedEvent::Start { node, cause: 0 });
+            self.queue.push(0, QueuedEvent::Start { node, cause });
         }
         for broker in 1..=setup.brokers {
-            self.queue.push(
-                0,
-                QueuedEvent::Start {
-                    node: NodeId::Broker(broker),
-                    cause: 0,
-                },
-            );
+            let node = NodeId::Broker(broker);
+            self.queue.push(0, QueuedEvent::Start { node, cause });
         }
 
-        setup.topic_indexes().for_each(|topic| self.start_producers(topic, 0));
+        for topic in setup.topic_indexes() {
+            self.start_producers(topic, cause);
+        }
         setup.group_indexes().for_each(|group| self.start_group(group));
         for node in (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer) {
             let at = setup.groups[self.application_of(node).unwrap_or(GroupIndex::FIRST)].consumers_start_us;
-            self.queue.push(at, QueuedEvent::Start { node, cause: 0 });
+            self.queue.push(at, QueuedEvent::Start { node, cause });
         }
         self.start_systems();
         if !setup.script_waits_for_write {
@@ -223,6 +224,7 @@ pub(super) fn producers_of(setup: &Setup, index: TopicIndex) -> Vec<(Producer, R
         let own = topic.own_producers.iter().find(|(of, _)| *of == ordinal);
         let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
         config.topic = topic.name.as_str().into();
+        // A topic may list several partitioners, which its producers take in turn. Keep only this producer's.
         config.partitioners = vec![config.partitioner_of(ordinal)];
         if !config.transactional_id.is_empty() && config.numbers_transactional_id {
             config.transactional_id = format!("{}-{ordinal}", config.transactional_id).into();
@@ -251,6 +253,7 @@ fn with_a_group_for_each_topic(given: &Setup) -> Setup {
     setup
 }
 
+/// Panics if a count in the setup is out of bounds. `setup::validate` reports such values earlier, to the user.
 fn assert_bounds(setup: &Setup) {
     let check = |holds: bool, setting: &str| assert!(holds, "invariant setup-is-valid: {setting}");
     check((1..=Limits::MAX_BROKERS).contains(&setup.brokers), "brokers");
@@ -277,6 +280,7 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareApp, Random)> {
     let mut consumers = Vec::new();
     for (topic, group) in setup.share_groups() {
         let of_topic = &setup.topics[topic];
+        // The group's index among the share groups of its topic.
         let group_number = of_topic
             .share_groups
             .iter()
@@ -298,6 +302,7 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareApp, Random)> {
             let number = u8::try_from(consumers.len() + 1).unwrap_or(u8::MAX);
             let node = NodeId::ShareConsumer(number);
             let random = Random::named(setup.seed, &node.to_string());
+            // A consumer may have settings of its own, which replace those of its group.
             let own = setup.own_share_consumers.iter().find(|(of, _)| *of == number);
             let mut config = own.map_or(&config, |(_, own)| own).clone();
             config.consumer.login = config.consumer.login.or(setup.login(&group.name, Credentials::Valid));

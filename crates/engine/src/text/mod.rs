@@ -51,6 +51,7 @@ pub trait Style {
 #[must_use]
 pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) -> Option<FieldValue>) -> String {
     let mut text = String::with_capacity(2 * template.len());
+    // The parts alternate between literal text and placeholders, starting with text.
     let mut parts = template.split(['{', '}']);
     text.push_str(parts.next().unwrap_or_default());
     while let (Some(name), Some(after)) = (parts.next(), parts.next()) {
@@ -70,6 +71,7 @@ pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) ->
     text
 }
 
+/// Appends `value` to `text`, with the names that `style` gives to nodes, partitions and the like.
 fn write(text: &mut String, style: &dyn Style, value: FieldValue) {
     let formatted = match value {
         FieldValue::Node(node) => style.node(node),

@@ -19,6 +19,8 @@ pub struct Causes {
 }
 
 impl Causes {
+    /// Remembers `event` as the latest of its kind, so that an alert can name it as its cause. A `slowdown` is anything
+    /// that can make consumers lag, including a new produce rate.
     #[inline(never)]
     pub(super) fn add(&mut self, event: &Event) {
         match event.fact {

@@ -28,6 +28,8 @@ pub struct Counters {
 }
 
 impl Counters {
+    /// Adds an event to the run's totals, or remembers it as a possible cause of an alert. `sent` counts only the
+    /// records of simulated producers.
     #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
         match event.fact {

@@ -86,7 +86,8 @@ impl Journeys {
         }
     }
 
-    /// Adds the event to its record's journey. A new journey may evict the oldest.
+    /// Adds the event to its record's journey: the steps since its processing first failed. A new journey may evict
+    /// the oldest.
     #[cold]
     fn note(&mut self, event: &Event) {
         let Some((id, partition, offset, what)) = step_of(&event.fact) else {

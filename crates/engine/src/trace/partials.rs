@@ -55,7 +55,8 @@ impl Partials {
         }
     }
 
-    /// Counts a processed record under its key, or under its subject if it has no key.
+    /// Counts a processed record under its key, or under its subject if it has no key. A salt spreads a subject over
+    /// several keys, so its total is a sum of partial counts, one for each consumer and key.
     pub(super) fn add(&mut self, consumer: NodeId, key: Option<KeyId>, subject: KeyId) {
         let NodeId::Consumer(number) = consumer else { return };
         let consumer = usize::from(number);
@@ -70,7 +71,8 @@ impl Partials {
             if is_new_key {
                 sum.keys.push(key);
             }
-            // The backlog from before a salt adds to the count that the subject already has.
+            // A record from before the salt still has the subject as its key. If the subject had such records `before`
+            // counting by key began, that partial count exists already.
             let continues_count = is_new_key && key == subject && sum.before > 0;
             if !continues_count {
                 sum.partials += 1;

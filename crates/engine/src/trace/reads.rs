@@ -206,18 +206,21 @@ impl Reads {
         }
     }
 
-    /// Counts a record under its key, after [`Reads::add_processed`] has counted it under its subject.
+    /// Counts a record under its key, after [`Reads::add_processed`] has counted it under its subject. The two differ
+    /// if a salt spreads a subject over several keys. Does nothing unless counting by key is on.
     pub(super) fn add_by_key(&mut self, consumer: NodeId, partition: PartitionId, record: &Record) {
         let Some(partials) = &mut self.partials else { return };
         partials.add(consumer, record.key, record.subject);
 
         let highest = grown(&mut self.highest_by_key, record.key.unwrap_or(record.subject).index());
         if record.sequence < *highest {
+            // It is out of order even within its key, and `add_processed` has counted that.
             return;
         }
         *highest = record.sequence;
         if record.sequence < self.about(record.subject).highest {
-            // The record is in order within its key, so it moves out of the count that `add_late` has chosen.
+            // It is in order within its key, but was overtaken by a record of its subject with another key. Move it
+            // from the count in which `add_processed` has put it to the count for that case.
             *self.late_count(partition, record.id()) -= 1;
             self.late_across_keys += 1;
         }
@@ -283,6 +286,7 @@ impl Reads {
     ) {
         self.latency_sum_us += latency_us;
         self.latency.add(latency_us);
+        // A record from a retry topic does not count for the partitions of the group's own topic.
         if self.topic == Some(partition.topic) {
             // `grown` returns the entry at that index, and extends the list if necessary.
             let counted = grown(&mut self.partitions, partition.index.into());
@@ -290,13 +294,13 @@ impl Reads {
             counted.recent.add(at);
         }
         self.processed += 1;
-        let about = grown(&mut self.subjects, subject.index());
-        about.processed += 1;
+        let of_subject = grown(&mut self.subjects, subject.index());
+        of_subject.processed += 1;
         // A later record about the same subject was processed first, so this one is out of order.
-        if sequence < about.highest {
+        if sequence < of_subject.highest {
             self.add_late(at, partition, (subject, sequence));
         } else {
-            about.highest = sequence;
+            of_subject.highest = sequence;
         }
     }
 

@@ -85,7 +85,8 @@ impl Sent {
     /// Returns the text template for the sentence that describes the message in the UI.
     pub(super) fn sentence(&self) -> &'static str {
         let has_partition = self.partition.is_some();
-        match (self.api, self.response, has_partition) {
+        let is_response = self.response;
+        match (self.api, is_response, has_partition) {
             _ if self.error != ErrorCode::None && has_partition => "answered {api} of {to} for {partition}: {error}",
             _ if self.error != ErrorCode::None => "answered {api} of {to}: {error}",
             (Api::Produce, false, true) => "sent {records} for {partition} to {to}, acks={acks}",
@@ -152,6 +153,7 @@ impl Sent {
                 if let Some(first) = with_news.next() {
                     self.partition = Some(first.partition);
                     self.offset = first.entries.first().map_or(0, |e| e.base_offset);
+                    // `others` takes the total, which includes `first`.
                     self.more = others(with_news.count() + 1);
                 }
                 self.records = fetched

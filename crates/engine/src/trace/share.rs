@@ -98,6 +98,7 @@ impl ShareGroupCounters {
 }
 
 impl ShareCounters {
+    /// Counts the records of one step of their delivery to a share group. Dead letters have no counter here.
     pub(super) fn add(&mut self, fact: &ShareFact) {
         let records = u64::from(fact.records);
         match fact.step {

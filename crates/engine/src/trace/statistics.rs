@@ -90,12 +90,14 @@ impl Statistics {
     pub(crate) fn restart_topic(&mut self, topic: TopicIndex) {
         self.writes[topic] = TopicWrites::default();
         for reads in self.readers(topic) {
-            // The sequence numbers go on in the new topic, so the merge step must remember what it has released.
+            // The merge step, which puts records back in order, survives. The sequence numbers go on in the new topic,
+            // so it must remember what it has released.
             let mut merge = reads.merge.take();
             if let Some(merge) = &mut merge {
                 merge.forget_in_flight();
             }
             *reads = Reads {
+                // The indexes of the topic and the group.
                 of: reads.of,
                 merge,
                 ..Reads::default()
@@ -278,14 +280,15 @@ impl Statistics {
             && let Some(topic) = self.topic_with(partition.topic)
         {
             // An application or a system wrote these. Real clients, whose batches have a payload, have a ledger of
-            // their own.
+            // their own. `removed` has the records of all writers, and `expired` only these.
             let records = batch.records_at(deltas).iter().map(Record::id);
             self.writes[topic].identities.expired.extend(records.clone());
             self.writes[topic].identities.removed.extend(records);
         }
     }
 
-    /// Reports records that retention or DeleteRecords has removed, and that were not aborted.
+    /// Reports records that retention or DeleteRecords has removed, and that were not aborted. `deltas` are offsets
+    /// within the batch. They are tracked only for topics that a share group reads or MirrorMaker replicates.
     pub(crate) fn deleted(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
         if let Some(share) = self.share_counters(partition) {
             for record in batch.records_at(deltas.clone()) {
@@ -311,6 +314,7 @@ impl Statistics {
     #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
         match (event.node, event.fact) {
+            // This is a network message, which only the totals of the run count.
             (_, Fact::Sent(_)) => {}
             (NodeId::Producer(_), _) => {
                 if let Some(writes) = self.writes_of(event.node) {
@@ -321,7 +325,7 @@ impl Statistics {
                     self.merges(event.node).for_each(|merge| merge.add(event));
                 }
             }
-            // A real client can name any partition.
+            // A real client can name any partition, so its index needs a bound.
             (
                 NodeId::External(client),
                 Fact::RecordSent { partition, .. } | Fact::BatchAcknowledged { partition, .. },
@@ -347,10 +351,15 @@ impl Statistics {
             }
             (NodeId::Consumer(_), _) => {
                 // The group has one entry in `reads` for each of its topics. An event without a partition counts for
-                // all of them.
-                let part = self.part_of(event.node);
-                let partition = if part.len() > 1 { event.fact.partition() } else { None };
-                for reads in &mut self.reads[part] {
+                // all of them. A single entry gets every event, even one about a retry topic.
+                let of_group = self.part_of(event.node);
+                let has_several_topics = of_group.len() > 1;
+                let partition = if has_several_topics {
+                    event.fact.partition()
+                } else {
+                    None
+                };
+                for reads in &mut self.reads[of_group] {
                     if partition.is_none_or(|partition| reads.topic == Some(partition.topic)) {
                         reads.add_commit_or_failure(event);
                         reads.follow(event);

@@ -64,6 +64,8 @@ impl Condition {
         let split = |(operator, accepts): &(&str, _)| Some((text.split_once(operator)?, *accepts));
         let found = OPERATORS.iter().find_map(split);
         let ((left, bound), accepts) = found.ok_or(ParseConditionError::MissingOperator)?;
+
+        // The left side is the metric's name, perhaps followed by a partition such as `P3`.
         let (name, partition) = left.trim().split_once(' ').unwrap_or((left.trim(), ""));
         let metric = Metric::named(name)?;
         let index = |text: &str| text.strip_prefix(['P', 'p'])?.parse().ok().filter(|n| *n < partitions);
@@ -71,6 +73,8 @@ impl Condition {
             "" => None,
             text => Some(index(text).ok_or_else(|| ParseConditionError::UnknownPartition(decimal::shorten(text)))?),
         };
+
+        // A condition has no syntax for a key.
         let has_key = false;
         if !metric.allows(partition.is_some(), has_key) {
             return Err(match metric.of {
@@ -79,11 +83,12 @@ impl Condition {
                 _ => ParseConditionError::UnexpectedPartition(metric.name),
             });
         }
+        let decimal_places = 0;
         Ok(Self {
             metric,
             partition,
             accepts,
-            bound: decimal::parse(bound.trim(), 0)?,
+            bound: decimal::parse(bound.trim(), decimal_places)?,
         })
     }
 

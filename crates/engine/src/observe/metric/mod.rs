@@ -102,6 +102,8 @@ pub enum Better {
 }
 
 impl Metric {
+    /// Declares a metric. `of` says whether it is about the run, a partition or a key, and `compared` is its row in the
+    /// comparison of two runs, if it has one.
     const fn new(
         name: &'static str,
         (of, unit): (MetricScope, Unit),

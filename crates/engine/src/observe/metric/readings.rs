@@ -226,10 +226,13 @@ impl Readings<'_> {
         }
     }
 
+    /// Counts the values and tombstones in the leaders' logs, from the log start offset on.
     fn count_stored(&self) -> StoredRecords {
         // If a key is selected, only the records about it count. Otherwise all do.
-        let is_selected =
-            |record: &Record| !matches!(self.selection, MetricSubject::Key(key) if key != Some(record.subject));
+        let is_selected = |record: &Record| match self.selection {
+            MetricSubject::Key(key) => key == Some(record.subject),
+            MetricSubject::Run | MetricSubject::Partition(_) => true,
+        };
         let mut stored = StoredRecords::default();
         for log in self.leader_logs().into_iter().map(Replica::log) {
             for entry in log.scan_from(log.start()) {

@@ -16,6 +16,7 @@ impl Focus<'_> {
             .map(|number| (number, &self.nodes.producers[usize::from(number) - 1].0))
     }
 
+    /// Describes the topic's simulated producers, and then the real Kafka clients that have written to it.
     pub(super) fn producer_views(&self) -> Vec<ProducerView> {
         let views = self.producers().map(|(number, producer)| ProducerView {
             node: NodeId::Producer(number),
@@ -108,6 +109,7 @@ impl Focus<'_> {
         }
     }
 
+    /// Describes the simulated consumer with this number: its process, its partitions and their lag.
     fn consumer_view(&self, app: &ConsumerApp, number: u8) -> ConsumerView {
         let consumer = app.consumer();
         let group = self.group_named(&consumer.config().group).map(|(_, group)| group);
@@ -120,6 +122,7 @@ impl Focus<'_> {
             // The lag counts from the committed offset, or without one from where `auto.offset.reset` has put the
             // group.
             lag += high_watermark.saturating_sub(self.lag_start(&consumer.config().group, owned.partition, committed));
+            // Until the consumer knows its position, show the committed offset, from which it will start.
             let processed = if owned.has_position {
                 owned.processed
             } else {

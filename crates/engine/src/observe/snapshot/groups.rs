@@ -12,6 +12,7 @@ impl Focus<'_> {
         self.group_names().iter().map(|name| self.group_view(name)).collect()
     }
 
+    /// Describes the group `name`. Its state and members are filled in only while a coordinator has the group.
     fn group_view(&self, name: &str) -> GroupView {
         let found = self.group_named(name);
         let group = found.map(|(_, group)| group);
@@ -45,6 +46,7 @@ impl Focus<'_> {
         view
     }
 
+    /// Describes the group's members, each with its partitions of the topic.
     fn members(&self, group: &Group) -> Vec<MemberView> {
         let topic = self.topic_id();
         // A real member is an actual Kafka client that has connected from outside. It gets a consumer number after
@@ -73,6 +75,8 @@ impl Focus<'_> {
         members.collect()
     }
 
+    /// Describes the lag and owner of each of the topic's partitions in the group `name`. `group` is the coordinator's
+    /// state of it, if there is one.
     fn group_partitions(&self, name: &str, group: Option<&Group>) -> Vec<GroupPartitionView> {
         let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
         // Real members are actual Kafka clients that have connected from outside the simulation.
@@ -89,7 +93,7 @@ impl Focus<'_> {
                 Some(replica) if lag > 0 => self.age_of(replica, self.lag_start(name, id, committed)),
                 _ => 0,
             };
-            // The history follows simulated consumers only.
+            // The time without an owner is tracked for simulated consumers only, so it would be wrong with real ones.
             let unowned_us = match history {
                 Some(history) if real.is_empty() => history.unowned_us(id, self.now),
                 _ => 0,

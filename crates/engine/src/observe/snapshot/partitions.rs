@@ -11,6 +11,7 @@ use crate::wire::PartitionState;
 const TOP_KEYS: usize = 8;
 
 impl Focus<'_> {
+    /// Describes each partition of the topic: its replication, its share of the writes, and the group's progress.
     pub(super) fn partition_views(&self, topic: TopicId) -> Vec<PartitionView> {
         let counters = self.writes();
         let recent = |index: usize| counters.partitions.get(index).map_or(0, |p| p.recent(self.now));
@@ -29,8 +30,9 @@ impl Focus<'_> {
 
             let owner = real_members.iter().find(|member| member.partitions.contains(&id));
             let position = owner.map_or_else(|| self.position(id), |member| self.position_of(member, id));
-            // Workers can finish records ahead of the position. Each consumer lists the ranges that its workers have
-            // started, with whether they are finished. Ranges that start before the position are stale.
+            // A consumer's worker threads can finish records ahead of the position. `begun` has the offset ranges that
+            // they have started, each with whether it is finished. A list that starts before the position is stale, so
+            // take the first consumer's that does not.
             let mut per_consumer = self.own_apps().map(|(_, app)| app.begun_by_workers(id));
             let begun =
                 per_consumer.find(|begun| begun.first().is_some_and(|(first, _)| Some(first.start) >= position));
@@ -38,7 +40,8 @@ impl Focus<'_> {
             let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
             let finished_ahead: u64 = finished.map(|(offsets, _)| offsets.end - offsets.start).sum();
 
-            // The records that `auto.offset.reset` has skipped wait for no one, also if the group has never committed.
+            // `done` is how far the group has got. Without a position or a commit, it starts where `auto.offset.reset`
+            // has put it.
             let reset_to = self.downstreams[self.group].handled.reset_to(id);
             let done = position.or(committed).unwrap_or(reset_to) + finished_ahead;
             // Records that were deleted before they were read count as lag, but not as unprocessed.
@@ -104,6 +107,7 @@ impl Focus<'_> {
             .collect()
     }
 
+    /// Describes each replica of the topic's partitions, including where its log diverges from the leader's.
     pub(super) fn replica_views(&self, topic: TopicId) -> Vec<ReplicaView> {
         let image = self.image();
         let placed = image
@@ -115,7 +119,8 @@ impl Focus<'_> {
             let leader = state.leader.filter(|leader| *leader != broker);
             let in_sync = state.isr.contains(&broker);
             let leader_replica = leader.and_then(|leader| {
-                // A leader that has crashed may have lost the end of its log. The ISR will not truncate to that.
+                // A leader that has crashed may have lost the end of its log. An in-sync follower will not truncate to
+                // that, so it is compared only with a leader that is running.
                 let its_replica = self.broker(leader)?.replica(id)?;
                 let is_leading = its_replica.is_leader() && self.is_alive(leader.into());
                 (is_leading || !in_sync).then_some(its_replica)
@@ -182,6 +187,7 @@ impl Focus<'_> {
         Some(self.record_view(id, entry, entry.record_at(offset)?.0))
     }
 
+    /// Describes the record at `index` in the entry's batch, including whether its producer got an acknowledgement.
     pub(super) fn record_view(&self, id: PartitionId, entry: &LogEntry, index: usize) -> RecordView {
         let record = &entry.batch.records()[index];
         // The ledger identifies a record by its ordinal: how many records its producer had sent to the partition

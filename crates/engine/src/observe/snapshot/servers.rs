@@ -11,15 +11,17 @@ impl Focus<'_> {
         brokers.map(|(broker, _)| self.broker_view(broker)).collect()
     }
 
+    /// Describes each controller. In combined mode, it shares its process with the broker of the same number.
     pub(super) fn controller_views(&self) -> Vec<ControllerView> {
         let views = self.controllers().map(|controller| {
             let number = controller.number();
             let broker = BrokerId(number);
             let is_combined = self.processes.controller_of(broker) == Some(number);
+            let (process, _since_us) = self.process(NodeId::Controller(number));
             ControllerView {
                 number,
                 with_broker: is_combined.then_some(broker),
-                process: self.process(NodeId::Controller(number)).0,
+                process,
                 role: controller.role(),
                 epoch: controller.epoch(),
                 log_end: controller.log_end(),

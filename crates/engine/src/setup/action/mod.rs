@@ -40,6 +40,7 @@ pub fn parse_action(text: &str) -> Result<Command, ParseActionError> {
     if let Some(example) = forms.first().map(|form| form.example) {
         // The first form whose pattern fits reads the values.
         let read = forms.iter().find_map(|form| Some((form.read)(&parts(form, rest)?)));
+        // A rate of 0 gives the same command as `full-disk`, and must be written that way.
         let read = match read.unwrap_or_else(|| Err(misfit(&forms, rest))) {
             Ok(Command::SlowDisk {
                 bytes_per_s: Some(0), ..
@@ -61,6 +62,7 @@ pub fn parse_action(text: &str) -> Result<Command, ParseActionError> {
 
 /// Splits the text after the action's name into values. Returns `None` if the text does not fit the pattern.
 fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<ActionParts<'a>> {
+    // A pattern is the action's name and then its placeholders, as in `cut:{from}:{to}`.
     let placeholders: Vec<&str> = form.pattern.split(':').skip(1).collect();
     let texts: Vec<&str> = match placeholders[..] {
         [] if rest.is_empty() => Vec::new(),
@@ -89,10 +91,11 @@ fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<ActionParts<'a>> {
     (placeholders.len() == texts.len()).then_some(ActionParts { action, values })
 }
 
-/// Message for a text that fits none of the forms of its action.
+/// Returns the error message for `rest`, the text after an action's name, if it fits none of the action's `forms`.
 #[cold]
 fn misfit(forms: &[&ActionForm], rest: &str) -> String {
     let name = forms[0].name();
+    // The patterns without the action's name, such as `{broker}:off`.
     let patterns: Vec<&str> = forms
         .iter()
         .filter_map(|form| Some(form.pattern.split_once(':')?.1))
@@ -106,13 +109,13 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
     if !patterns.iter().any(|pattern| pattern.contains('{')) {
         return format!("{name} takes {}, not {}", patterns.join(" or "), shown(rest));
     }
-    let value_count = || patterns.iter().map(|pattern| pattern.split(':').count());
-    let min = value_count().min().unwrap_or(1);
-    let max = value_count().max().unwrap_or(1);
-    // If the forms differ in length, the message does not count the leading values that all of them share.
-    let first = if min == max { 0 } else { min - 1 };
-    let value_count = max - first;
-    let found = rest.split(':').count().saturating_sub(first).max(1);
+    let lengths = || patterns.iter().map(|pattern| pattern.split(':').count());
+    let min = lengths().min().unwrap_or(1);
+    let max = lengths().max().unwrap_or(1);
+    // If the forms differ in length, the message counts from the last value of the shortest one.
+    let not_counted = if min == max { 0 } else { min - 1 };
+    let value_count = max - not_counted;
+    let found = rest.split(':').count().saturating_sub(not_counted).max(1);
     format!("it takes {value_count} colon-separated values, not {found}")
 }
 
@@ -255,6 +258,7 @@ fn is_former_worker(text: &str) -> bool {
 
 /// A process, such as `b3` or `c1`.
 impl Argument for NodeId {
+    /// Reads the name of a node, and checks that `action`, such as `crash`, can be applied to that kind of node.
     fn read(text: &str, _: &str, action: &str) -> Result<Self, String> {
         let needs_server = matches!(action, "lose-disk" | "power-cut" | "restart");
         match parse_node(text) {
@@ -267,6 +271,7 @@ impl Argument for NodeId {
             }
             Some(node @ NodeId::Producer(_)) if matches!(action, "crash" | "start") => Ok(node),
             Some(NodeId::Producer(_)) => Err("a producer can only be crashed and started".to_owned()),
+            // Older links and files can still name a worker, such as `w1`.
             None if is_former_worker(text) => Err(format!(
                 "{} was a worker of the work queue, which SQS has replaced",
                 shown(text)

@@ -16,6 +16,7 @@ pub fn apply_default_keys(setup: &mut Setup) -> Result<(), SettingError> {
         let topic = &setup.topics[index];
         let rate = &topic.workload.rate;
         let commands = || setup.commands_for(index).map(|(_, command)| command);
+        // A script that sets keys of its own needs no default ones.
         let has_scripted_rate = commands().any(|command| matches!(command, Command::Rate(1..)))
             && !commands().any(|command| matches!(command, Command::Keys(_)));
         let has_traffic = rate.per_second > 0 || !rate.bursts.is_empty() || has_scripted_rate;

@@ -245,6 +245,7 @@ impl TextForm for KeyRule {
             "compound" => {
                 let (part, rest) = rest.split_once(':').ok_or_else(wrong)?;
                 let (parts, distribution) = rest.split_once(':').unwrap_or((rest, "uniform"));
+                // `weights` is not allowed here: `own.weights` has a weight for each subject, not for each part.
                 let distribution = read_distribution(distribution.trim()).filter(|d| *d != KeyDistribution::Weights);
                 let part = part.trim();
                 if part.is_empty() || part.len() > MAX_PART_BYTES || part.chars().any(char::is_control) {
@@ -426,8 +427,8 @@ impl TextForm for Vec<Poison> {
 
 /// Reads `key:KEY` or `offset:PARTITION:OFFSET`, each with an optional prefix `crash:`.
 fn read_poison(text: &str) -> Option<Poison> {
-    let rest = text.strip_prefix("crash:");
-    let rule = rest.unwrap_or(text);
+    let after_crash = text.strip_prefix("crash:");
+    let rule = after_crash.unwrap_or(text);
     let what = if let Some(key) = rule.strip_prefix("key:") {
         if key.is_empty() || check_key(key).is_err() {
             return None;
@@ -442,7 +443,7 @@ fn read_poison(text: &str) -> Option<Poison> {
     };
     Some(Poison {
         what,
-        crash: rest.is_some(),
+        crash: after_crash.is_some(),
     })
 }
 

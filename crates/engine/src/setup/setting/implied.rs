@@ -16,19 +16,19 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
         named.any(|(scoped, _)| scoped.targets(setup).contains(&topic.0))
     };
     let mut changes = Vec::new();
-    // `CAUSES` are the settings on which other defaults depend.
+    // Find the defaults to change. `CAUSES` are the settings on which other defaults depend.
     for topic in setup
         .topic_indexes()
         .filter(|topic| CAUSES.iter().any(|name| is_chosen(name, *topic)))
     {
         let producer = &setup.topics[topic].producer;
         let library = producer.library;
-        let has_id = !producer.transactional_id.is_empty();
-        let usual = ClientLibrary::producer_defaults(library.name());
-        for (name, value) in library.implied_defaults(producer.enable_idempotence, has_id) {
+        let is_transactional = !producer.transactional_id.is_empty();
+        let library_defaults = ClientLibrary::producer_defaults(library.name());
+        for (name, value) in library.implied_defaults(producer.enable_idempotence, is_transactional) {
             let setting = Setting::named(name)?;
             let current = setting.read_of(Some(topic.0), setup);
-            let is_library_default = usual.contains(&(name, current.as_str()));
+            let is_library_default = library_defaults.contains(&(name, current.as_str()));
             if current != value && is_library_default && !is_chosen(name, topic) {
                 changes.push((setting, value, topic));
             }
@@ -36,11 +36,10 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
     }
 
     for &(setting, value, topic) in &changes {
-        // If all topics get the same value, set it for all of them instead of overriding it per topic.
-        // These are the topics that a value without a topic prefix would reach.
-        let sharing = setting.targets(None, setup);
-        let is_shared = sharing.contains(&topic.0)
-            && sharing
+        // If all topics that inherit the setting get the same value, set it once instead of overriding it per topic.
+        let inheriting_topics = setting.targets(None, setup);
+        let is_shared = inheriting_topics.contains(&topic.0)
+            && inheriting_topics
                 .iter()
                 .all(|other| changes.contains(&(setting, value, TopicIndex(*other))));
         let index = if is_shared { None } else { Some(topic.0) };

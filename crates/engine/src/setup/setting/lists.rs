@@ -139,10 +139,11 @@ impl Field for List<GroupSetup> {
         entries.collect::<Vec<_>>().get()
     }
 
+    /// Replaces all groups but the first with those in `value`, which is the value of `more.groups`.
     fn set(&mut self, value: &SettingValue) {
         let mut entries: Vec<MoreGroup> = Vec::new();
         entries.set(value);
-        // `more.groups` lists the groups after the first. One that existed before keeps its other settings.
+        // A group that existed before keeps its other settings.
         let before = self.split_off(1);
         for entry in entries {
             let processing_us = entry.processing_us.unwrap_or(self.defaults.application.processing_us);
@@ -241,6 +242,7 @@ fn read_loose_part(text: &str) -> Option<LoosePart> {
         PartKind::Producers | PartKind::Database => writes.is_empty(),
         PartKind::Consumers | PartKind::StreamStep => writes.len() <= Limits::MAX_TOPICS,
     };
+    // All these names follow the same rule as that of a group.
     let has_valid_names = fields[1..].iter().all(|name| is_group_name(name));
     if !is_possible || !has_valid_names {
         return None;

@@ -120,6 +120,7 @@ impl TextForm for Vec<ProducerClock> {
     const ALLOWED: &'static str =
         "right, seconds, microseconds, or milliseconds as in ahead:60000 and behind:60000; several with commas";
 
+    /// Reads a list of producers' clocks. A clock is right, uses the wrong unit, or is off by some milliseconds.
     fn read(text: &str) -> Result<Self, String> {
         /// A hundred years.
         const MAX_US: Micros = 100 * 365 * 86_400_000_000;
@@ -214,7 +215,9 @@ fn iso_duration(text: &str) -> Option<Micros> {
             time = later;
         }
     }
-    (time.is_empty() && sum <= i64::MAX.cast_unsigned()).then_some(sum)
+    let is_fully_read = time.is_empty();
+    let fits_timestamp = sum <= i64::MAX.cast_unsigned();
+    (is_fully_read && fits_timestamp).then_some(sum)
 }
 
 #[cfg(test)]

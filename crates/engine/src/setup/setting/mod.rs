@@ -98,6 +98,8 @@ struct Live {
 }
 
 impl Setting {
+    /// Creates a setting from its declaration. `about` is the doc comment of its field, `home` says whether that field
+    /// is in the run, a topic or a group, and `field` and `field_mut` access it.
     const fn new(
         (sort_key, name, area, kind, about): (u16, &'static str, Area, SettingKind, &'static str),
         home: Scope,
@@ -238,6 +240,7 @@ impl Setting {
         if let Some(setting) = Self::find(name) {
             return Ok(setting);
         }
+        // Older links and files have settings of the work queue, which SQS has replaced.
         let instead = match name {
             "queue.workers" => "sqs.queue",
             "queue.visibility.timeout.ms" => "sqs.visibility.timeout.ms",
@@ -267,7 +270,9 @@ impl Setting {
 
     /// Sets the value for the topic or group at index `only`. With `None`, acts like [`Setting::apply`].
     pub(crate) fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
-        match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
+        // Only a default of the cluster has `per_topic`: the getters of the field in which a topic overrides it.
+        let topic_override = only.zip(self.per_topic);
+        match (self.via, self.parse(value)?, topic_override) {
             // The number has no field of its own, and is converted into other fields.
             (Some(via), SettingValue::Number(n), _) => (via.write)(setup, n),
             // One topic overrides a default of the cluster.

@@ -191,6 +191,7 @@ impl ScopedSetting {
     /// Fails if the setting differs from its default but has no effect, because a setting that it needs is off or a
     /// condition is not met. Unlike [`Self::check_effect`], this ignores the script.
     pub(super) fn check_effect_now(&self, setup: &Setup) -> Result<(), SettingError> {
+        // A need names the `switch`, another setting, that this one depends on. A condition is any other test.
         let mut needs = NEEDS.iter().filter(|need| need.covers(self.setting.name));
         let unmet = needs.find_map(|need| Some((need.switch, self.value_that_is_off(need, setup)?)));
         let reason = match unmet {
@@ -235,20 +236,23 @@ impl ScopedSetting {
 #[must_use]
 pub fn settings_without_effect(setup: &Setup) -> Vec<(ScopedSetting, String)> {
     let mut found = Vec::new();
-    let depends = |name: &str| {
+    let has_precondition = |name: &str| {
         NEEDS.iter().any(|need| need.covers(name)) || CONDITIONS.iter().any(|condition| condition.setting == name)
     };
-    for setting in Setting::all().filter(|setting| depends(setting.name)) {
+    for setting in Setting::all().filter(|setting| has_precondition(setting.name)) {
         // Check the setting without a name prefix, and then for each topic or group that has a value of its own.
         let names = setup.names(setting.scope()).into_iter().enumerate();
-        let own = names.filter(|(index, _)| setting.scope() != Scope::Run && setting.is_own(setup, *index));
-        for of in [None].into_iter().chain(own.map(|(_, name)| Some(name.to_owned()))) {
-            let scoped = ScopedSetting { setting, of };
+        let overriding = names.filter(|(index, _)| setting.scope() != Scope::Run && setting.is_own(setup, *index));
+        for prefix in [None]
+            .into_iter()
+            .chain(overriding.map(|(_, name)| Some(name.to_owned())))
+        {
+            let scoped = ScopedSetting { setting, of: prefix };
             let value = scoped.read(setup);
-            let is_of_library = setup.groups.iter().any(|group| {
+            let is_library_default = setup.groups.iter().any(|group| {
                 ClientLibrary::consumer_defaults(group.consumer.library.name()).contains(&(setting.name, &value))
             });
-            if !is_of_library && let Err(error) = scoped.check_effect(setup) {
+            if !is_library_default && let Err(error) = scoped.check_effect(setup) {
                 found.push((scoped, error.to_string()));
             }
         }

@@ -185,7 +185,7 @@ impl Setup {
                 continue;
             };
             let scope = action.fact().scope();
-            // A group that an action creates exists only in the run.
+            // Skip a topic or group that the setup does not have: an action may create it during the run.
             let Some(index) = self.addressee(scope, name) else {
                 continue;
             };

@@ -40,6 +40,7 @@ impl TextForm for RetryRecordLimit {
 impl TextForm for ProducerOverrides {
     const ALLOWED: &'static str = "settings of a producer with commas between, as max.request.size:2000000,acks:1";
 
+    /// Reads the value of `retry.producer`, such as `acks:1,linger.ms=5`. If a setting is repeated, the last one wins.
     fn read(text: &str) -> Result<Self, String> {
         let mut overrides: Vec<(&'static str, String)> = Vec::new();
         for part in text.split(',').map(str::trim).filter(|part| !part.is_empty()) {

@@ -89,14 +89,14 @@ impl ScopedSetting {
     pub fn index(&self, setup: &Setup) -> Result<Option<usize>, SettingError> {
         let scope = self.setting.scope();
         // Older links and files name a group for some settings that now belong to its topic.
-        let read_by = |name: &str| {
+        let topic_of_group = |name: &str| {
             if !self.setting.was_of_group() {
                 return None;
             }
             let group = find_in(setup, Scope::Group, name).ok()?;
             setup.topics_of(GroupIndex(group)).first().map(|topic| topic.0)
         };
-        let find = |name: &String| find_in(setup, scope, name).or_else(|error| read_by(name).ok_or(error));
+        let find = |name: &String| find_in(setup, scope, name).or_else(|error| topic_of_group(name).ok_or(error));
         let found = self.of.as_ref().map(find);
         found.transpose().map_err(|reason| SettingError::UnknownPrefix {
             setting: self.clone(),
@@ -180,6 +180,7 @@ impl ScopedSetting {
     /// and groups that no longer exist afterwards.
     fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
         let scope = self.setting.scope();
+        // If every topic or group overrides the setting, a value without a name prefix would reach none of them.
         if self.of.is_none() && self.targets(setup).is_empty() {
             return Err(SettingError::MissingPrefix {
                 setting: self.setting.name,
@@ -244,7 +245,8 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
     Ok(())
 }
 
-/// Resets the settings that a group's new protocol does not support, unless they are chosen at the same time.
+/// Resets the settings that a group's new protocol does not support, unless they are among the `settings` that are
+/// being applied. `chosen` is the `group.protocol` among those.
 fn leave_other_protocol(
     chosen: &ScopedSetting,
     group: GroupIndex,
@@ -255,12 +257,12 @@ fn leave_other_protocol(
     for setting in Setting::all().filter(|setting| setting.is_refused_with(protocol)) {
         // Reset the group's own value if it has one, and otherwise the value at the level where the protocol was
         // chosen.
-        let own = setting
+        let own_prefix = setting
             .is_overridden(setup, group.0)
             .then(|| setup.groups[group].name().to_owned());
         let refused = ScopedSetting {
             setting,
-            of: own.or(chosen.of.clone()),
+            of: own_prefix.or(chosen.of.clone()),
         };
         if settings.iter().all(|(other, _)| *other != refused) {
             refused.apply(&setting.default(), setup)?;

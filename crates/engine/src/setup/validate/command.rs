@@ -18,6 +18,7 @@ pub(crate) const MAX_SENT_BYTES: usize = 1_000;
 ///
 /// Returns the limit that the command exceeds.
 pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
+    // A problem for which no setting is to blame.
     let wrong = |message| problem([], message);
     // A command can be addressed to one topic or group, as in `name/action`.
     let (name, command) = command.split();
@@ -30,7 +31,8 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             return wrong(format!("this action is not for one topic or group: leave out {shown}/"));
         }
     }
-    // Without a setup, a node's number is checked against the highest that its kind can ever have.
+    // Without a setup, a node's number is checked against the highest that its kind can ever have. 0 rules a kind out,
+    // and `u8::MAX` accepts any number.
     no_higher_than(command, "is not in the range", BrokerIds::PLAIN, |node| match node {
         NodeId::User | NodeId::External(_) => 0,
         NodeId::System(_) => u8::MAX,
@@ -41,6 +43,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     })?;
 
+    // A command that changes a setting has that setting's limits.
     if let Some((setting, value)) = Setting::of_command(command) {
         return match setting.canonical(&value) {
             Ok(_) => Ok(()),
@@ -68,6 +71,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             // Messages start with the action's name, which is its text up to the first colon.
             let action = write_action(command).unwrap_or_default();
             let action = action.split(':').next().unwrap_or_default();
+            // For these two calls, the resource is the kind of election or of update.
             if *call == AdminCall::ElectLeaders && !["preferred", "unclean"].contains(&resource.0.as_str()) {
                 let kind = decimal::shorten(&resource.0);
                 return wrong(format!("{action}: an election is preferred or unclean, not {kind}"));
@@ -179,7 +183,8 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         Err(error) => return problem(["more.topics", "topic"], error.to_string()),
     }
 
-    // `Link` exists in every mirrored run. `Mirror` is then a valid target, even if only the other region runs one.
+    // A fault needs its system to exist. A run with two regions always has the `Link` between them, and MirrorMaker is
+    // then a valid target even if only the other region runs one.
     if let Command::Process {
         node: NodeId::System(system),
         ..
@@ -201,6 +206,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     }
     check_rack(command, setup)?;
 
+    // 0 rules a kind of node out, and `u8::MAX` accepts any number.
     let highest_number = |node: NodeId| match node {
         NodeId::System(_) => u8::MAX,
         NodeId::User | NodeId::External(_) => 0,
@@ -210,10 +216,12 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         NodeId::Producer(_) => setup.producer_count(),
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     };
+    // With an empty predicate, the message quotes the command.
     no_higher_than(command, "", &setup.broker_ids, highest_number)
 }
 
-/// Checks whether the brokers have racks, and whether the rack of a fault is one of them.
+/// Checks a command that names a rack: the brokers must have racks, and a fault must name one of them. An added broker
+/// may bring a new rack.
 fn check_rack(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     let (Command::Rack { rack, .. } | Command::AddBroker(Some(rack))) = command else {
         return Ok(());
@@ -236,27 +244,27 @@ fn check_rack(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     problem(["racks"], format!("{action}: {wrong}"))
 }
 
-/// Checks that each node of the command has a number from 1 to `have(node)`. `predicate` is the message text between
-/// the node and the valid range. If it is empty, the message quotes the command instead.
+/// Checks that each node of the command has a number from 1 to `highest_number(node)`. The message is like `b13
+/// {predicate} b1 to b12`, or quotes the command if `predicate` is empty. It names brokers by their `ids`.
 fn no_higher_than(
     command: &Command,
     predicate: &str,
     ids: &BrokerIds,
-    have: impl Fn(NodeId) -> u8,
+    highest_number: impl Fn(NodeId) -> u8,
 ) -> Result<(), SetupProblem> {
     // Find the first node among the command's arguments that is out of range.
     let arguments = command.form().map_or(Vec::new(), |(_, arguments)| arguments);
-    let Some(node) = arguments.iter().find_map(|(_, value)| value.missing(&have)) else {
+    let Some(node) = arguments.iter().find_map(|(_, value)| value.missing(&highest_number)) else {
         return Ok(());
     };
     let first = ids.node(numbered(node, 1));
-    let last = ids.node(numbered(node, have(node)));
+    let last = ids.node(numbered(node, highest_number(node)));
     let range = if first == last {
         first
     } else {
         format!("{first} to {last}")
     };
-    let message = if predicate.is_empty() && have(node) == 0 {
+    let message = if predicate.is_empty() && highest_number(node) == 0 {
         let action = write_action_for(command, ids).unwrap_or_default();
         format!(
             "{action}: there is no {}, and no other node of its kind",

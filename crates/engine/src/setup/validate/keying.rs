@@ -24,6 +24,7 @@ pub(super) fn live(command: &Command, setup: &Setup, topic: TopicIndex) -> Resul
     }
 }
 
+/// Checks that a workload with weighted keys has one weight for each key, and that not all are 0.
 fn weights(workload: &Workload) -> Result<(), SetupProblem> {
     let weights = workload.weights.len();
     let keys = workload.keys.len();

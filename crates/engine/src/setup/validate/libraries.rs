@@ -165,6 +165,7 @@ fn notes_of_group(setup: &Setup, index: GroupIndex) -> Vec<String> {
     let group = &setup.groups[index];
     let library = group.consumer.library;
     let name = group.name();
+    // Kafka Streams always uses the Java client, so another library is ignored. "Not played" means not simulated.
     if group.application.stream.is_kafka_streams() {
         if matches!(library, ClientLibrary::None | Java) {
             return Vec::new();
@@ -173,11 +174,13 @@ fn notes_of_group(setup: &Setup, index: GroupIndex) -> Vec<String> {
     }
 
     let mut notes = not_played_of(NOT_PLAYED_OF_CONSUMERS, library, group);
+    // The library rebalances while records are in work, but an application with output or state is made to wait.
     if !group.consumer.rebalance_waits_for_work && !group.application.survives_rebalance_in_work() {
         notes.push(format!(
             "Not played: {name} has results or a state, so its rebalances wait for its work"
         ));
     }
+    // This library sends no heartbeat while it processes a record, so a slow record ends the session.
     if group.consumer.heartbeats_between_records
         && group.application.workers == 1
         && group.application.processing_us >= group.consumer.session_timeout_us

@@ -75,7 +75,8 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
         for role in group.side_roles() {
             let topic = setup.topic_for(index, role);
             // Several groups may share a retry topic, but it must not have the name of one of the setup's own topics.
-            let is_shared = group.shares_topic_for(role) && topics[setup.topics.len()..].contains(&topic);
+            let derived_topics = &topics[setup.topics.len()..];
+            let is_shared = group.shares_topic_for(role) && derived_topics.contains(&topic);
             if !is_shared {
                 topics.push(topic);
             }
@@ -123,6 +124,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
         );
         return problem(["sink.name"], message);
     }
+    // The topic that is compared with other message brokers must exist, if one is named.
     match setup.systems.others.topic.as_str() {
         "" => Ok(()),
         topic => is_topic(setup, "queue.topic", topic),
@@ -140,14 +142,14 @@ fn is_topic(setup: &Setup, setting: &'static str, name: &str) -> Result<(), Setu
 pub(super) fn totals(setup: &Setup) -> Result<(), SetupProblem> {
     let mut partitions = 0;
     let mut consumers = 0;
-    let mut side = 0;
+    let mut side_consumers = 0;
     for topic in &setup.topics {
         partitions += usize::from(topic.partitions);
     }
     for group in &setup.groups {
         consumers += usize::from(group.consumers);
         for role in group.side_roles() {
-            side += usize::from(group.consumers_for(role));
+            side_consumers += usize::from(group.consumers_for(role));
         }
     }
     #[rustfmt::skip]
@@ -155,7 +157,7 @@ pub(super) fn totals(setup: &Setup) -> Result<(), SetupProblem> {
         ("partitions", "partitions", partitions, Limits::MAX_PARTITIONS.into()),
         ("producers", "producers", setup.producer_count().into(), Limits::MAX_ALL_PRODUCERS.into()),
         ("consumers", "consumers", consumers, Limits::MAX_CONSUMERS.into()),
-        ("retry.consumers", "consumers of retries and dead letters", side, MAX_SIDE_CONSUMERS),
+        ("retry.consumers", "consumers of retries and dead letters", side_consumers, MAX_SIDE_CONSUMERS),
         ("share.groups", "share consumers", setup.share_consumer_count().into(), Limits::MAX_SHARE_CONSUMERS.into()),
     ];
     match totals.into_iter().find(|(_, _, total, max)| total > max) {

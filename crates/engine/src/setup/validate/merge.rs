@@ -5,6 +5,8 @@ use crate::apps::application::{Emit, Restore, StreamOperation};
 use crate::base::{GroupIndex, TopicIndex};
 use crate::setup::Setup;
 
+/// Checks the input of a merge, a stream application that adds up partial counts: it must read one topic, which only
+/// compatible counting groups write.
 pub(super) fn inputs(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let own = &setup.groups[group];
     if own.application.stream.operation != StreamOperation::Merge {
@@ -18,6 +20,7 @@ pub(super) fn inputs(setup: &Setup, group: GroupIndex) -> Result<(), SetupProble
         let message = format!("a merge adds up counts, but {wrong}");
         return problem(["stream.operation", "group.topics", "output.topic"], message);
     }
+    // A merge ignores an inherited `window.emit`, so only a value of its own is a mistake.
     if own.application.stream.emit != Emit::Updates && own.overrides.contains(&"window.emit") {
         let message = "a merge cannot know when all counts of a window have come: set window.emit for the count";
         return problem(["window.emit", "stream.operation"], message.to_owned());
@@ -45,7 +48,8 @@ fn fits(setup: &Setup, count: GroupIndex, topic: TopicIndex, merge: GroupIndex) 
     let name = setup.groups[count].name();
     let stream = &setup.groups[count].application.stream;
     let counts_topic = &setup.topics[topic];
-    // A merge need not set a window size. It takes that of its first count.
+    // A merge runs with the window size of its first count (`stream_of`). Compare this count with the size that the
+    // merge sets, if that differs, and otherwise with that of the first count.
     let own_us = setup.groups[merge].application.stream.window_us;
     let merge_window_us = if own_us > 0 && own_us != stream.window_us {
         own_us
@@ -58,6 +62,7 @@ fn fits(setup: &Setup, count: GroupIndex, topic: TopicIndex, merge: GroupIndex) 
         let message = format!("a merge and its counts need one window.size.ms, but {name} has {size}, not {other}");
         return problem(["window.size.ms", "stream.operation"], message);
     }
+    // With `state.restore=changelog`, a count's first output topic is its changelog.
     if stream.restore == Restore::Changelog && setup.outputs_of(count).next() == Some(topic) {
         let message = format!(
             "a merge needs all counts of a subject in one partition, but {} is the changelog of {name}, and has the \

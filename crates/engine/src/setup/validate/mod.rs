@@ -139,6 +139,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         Check::Topic(keying::keying),
         Check::Run(links),
     ];
+    // Start with the settings that are out of range. Then run each check once for the run, or for each topic or group.
     let mut problems = out_of_range(setup);
     let mut reported: Vec<String> = problems.iter().map(|problem| problem.message.clone()).collect();
     for check in CHECKS {
@@ -175,6 +176,7 @@ fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
     wrong.collect()
 }
 
+/// Checks that there is a broker for each replica of the topic.
 fn replication_factor(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let replicas = setup.topics[topic].replication_factor;
     let brokers = setup.brokers;
@@ -192,6 +194,7 @@ fn replication_factor(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProbl
     Ok(())
 }
 
+/// Checks the topic's settings for tiered storage.
 fn tiers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let log = &setup.topics[topic].log;
     if log.is_tiered && !setup.broker.has_remote_store {
@@ -200,8 +203,10 @@ fn tiers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
             "remote.storage.enable needs remote.log.storage.system.enable".to_owned(),
         );
     }
-    // The topic is new, so it was not tiered before (`false`). The remote store was checked above (`true`).
-    log.check_tiers(false, true).or_else(|message| {
+    // The topic is new, and the remote store was checked above.
+    let was_tiered = false;
+    let has_store = true;
+    log.check_tiers(was_tiered, has_store).or_else(|message| {
         problem(
             ["remote.storage.enable"],
             format!("Kafka refuses remote.storage.enable: {message}"),
@@ -244,6 +249,7 @@ fn racks(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
+/// Checks that each controller has a broker to share its process with, if the roles are combined.
 fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
     let controllers = setup.controllers;
     let brokers = setup.brokers;
@@ -347,6 +353,7 @@ fn replica_lag(setup: &Setup) -> Result<(), SetupProblem> {
     }
 }
 
+/// Checks that the brokers' range of session timeouts is not empty, and that the group's timeout is within it.
 fn sessions(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let groups = &setup.broker.groups;
     let min = groups.min_session_timeout_us;
@@ -416,6 +423,7 @@ fn without_producers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProble
     problem(["producers", "rate"], message)
 }
 
+/// Checks that the topic has the producers and keys for its workload, and that its bursts and listed events are valid.
 fn workload(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let workload = &setup.topics[topic].workload;
     let has_producers = setup.topics[topic].producers > 0;
@@ -456,6 +464,7 @@ fn workload(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     Ok(())
 }
 
+/// Checks that each kind of network link has a bandwidth, and at least the minimum latency.
 fn links(setup: &Setup) -> Result<(), SetupProblem> {
     let network = &setup.network;
     let links = [network.client, network.broker, network.controller];

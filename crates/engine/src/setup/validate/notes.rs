@@ -11,6 +11,7 @@ use std::borrow::Cow;
 /// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.
 #[must_use]
 pub fn notes(setup: &Setup) -> Vec<String> {
+    // The initial setup, and the one after each redeployment of clients in the script.
     let setups = setup.deployments().setups;
     let mut notes: Vec<String> = Vec::new();
     for note in setups.iter().flat_map(|setup| warnings(setup)) {
@@ -101,8 +102,8 @@ pub fn notes_with_actions(setup: &Setup, actions: impl IntoIterator<Item = (Micr
     notes(&setup)
 }
 
-/// `min.insync.replicas` above the replication factor acts like the replication factor (KIP-966,
-/// `Partition.effectiveMinIsr`).
+/// Warns if the topic's `min.insync.replicas`, at the start or by a command, is above its replication factor. It then
+/// acts like the replication factor (KIP-966, `Partition.effectiveMinIsr`).
 fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
     let replicas = topic.replication_factor;
     let commands = setup.commands_for(setup.find_topic(&topic.name)?);
@@ -150,15 +151,18 @@ fn offsets_without_brokers(setup: &Setup) -> Option<String> {
 
 /// Warns if `initTransactions()` can never succeed, or if `processing.guarantee` is set without an output topic.
 fn no_transaction_begins(setup: &Setup) -> Option<String> {
+    // Collect the `transaction.timeout.ms` of all transactional producers, first those of the applications.
     let mut timeouts = Vec::new();
     for (index, group) in setup.indexed_groups() {
         match (group.application.has_output(), group.application.guarantee) {
             (_, Guarantee::AtLeastOnce) => {}
+            // A group without output may only have inherited the guarantee, so warn only if no group has output.
             (false, _) if setup.groups.iter().all(|other| !other.application.has_output()) => {
                 return Some("processing.guarantee has no effect without an output.topic".to_owned());
             }
             (false, _) | (_, Guarantee::Outbox) => {}
             (_, Guarantee::ExactlyOnce) => {
+                // An application's producer has the settings of the producers of its first input topic.
                 timeouts.push(setup.topics[setup.topics_of(index)[0]].producer.transaction_timeout_us);
             }
         }

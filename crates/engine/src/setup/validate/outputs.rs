@@ -4,6 +4,7 @@ use super::{SetupProblem, problem};
 use crate::base::{GroupIndex, TopicIndex};
 use crate::setup::Setup;
 
+/// Checks that the group's output topics exist and do not lead back to it, and that it has no `retry.producer` besides.
 pub(super) fn outputs(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     for name in application.output_topics() {
@@ -21,7 +22,8 @@ pub(super) fn outputs(setup: &Setup, group: GroupIndex) -> Result<(), SetupProbl
         };
         return problem(["output.topic"], format!("output.topic {verb} {name}, {wrong}"));
     }
-    if application.has_output() && !application.copies.producer.0.is_empty() {
+    let has_retry_producer = !application.copies.producer.0.is_empty();
+    if application.has_output() && has_retry_producer {
         let message = "retry.producer does not go with an output.topic: the producer of the results writes the retries";
         return problem(["retry.producer", "output.topic"], message.to_owned());
     }

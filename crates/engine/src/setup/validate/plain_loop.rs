@@ -6,6 +6,8 @@ use crate::apps::application::{CommitStrategy, FailurePolicy, StreamOperation};
 use crate::base::GroupIndex;
 use crate::setup::Setup;
 
+/// Refuses combinations that are not simulated. Batches, failures of a whole poll and a commit before the retry's
+/// acknowledgement need a plain poll loop: one without workers, state, output or the like.
 pub(super) fn plain_loop(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let consumer = &setup.groups[group].consumer;

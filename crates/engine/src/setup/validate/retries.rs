@@ -5,6 +5,8 @@ use crate::apps::application::{ApplicationConfig, FailurePolicy};
 use crate::base::GroupIndex;
 use crate::setup::Setup;
 
+/// Checks the group's retry settings: the number of retry topics, settings that its failure policy does not use, and
+/// the delivery timeout of `retry.producer`.
 pub(super) fn retries(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let waits = application.delays.count();

@@ -52,6 +52,7 @@ fn changed(setup: &Setup, is_selected: fn(&'static Setting) -> bool) -> impl Ite
 
 /// Says why the dead-letter topic of share groups will not get the records that fail.
 fn unused_dead_letter_topic(setup: &Setup) -> Option<&'static str> {
+    // Real clients can bring share groups that the setup does not list.
     if setup.broker.sharing.dead_letter_topic.is_empty() || setup.serves_clients {
         return None;
     }

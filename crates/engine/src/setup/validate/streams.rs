@@ -34,10 +34,12 @@ pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupPro
     let has_other_writers = first_output.is_some_and(|topic| setup.source_name(group, inputs[0], topic).is_some());
     let has_changelog = stream.operation == StreamOperation::Count && stream.restore == Restore::Changelog;
     let is_table = |topic: &TopicIndex| setup.topics[*topic].name == stream.table;
-    let tasks = inputs.iter().map(|topic| setup.topics[*topic].partitions).max();
+    // There is one task for each partition number of the inputs.
+    let task_count = inputs.iter().map(|topic| setup.topics[*topic].partitions).max();
     let emits_only_final_counts = stream.emit != Emit::Updates && stream.is_kafka_streams();
     let is_count = stream.operation == StreamOperation::Count;
 
+    // The first rule that is broken gives the message. To forward records is to write them to retry topics or a DLQ.
     let message = if application.forwards_records() && stream.is_stateful() {
         "a step with a state cannot have retry topics or dead letters: their consumers do not have that state. Let \
          an application before it handle the records that fail"
@@ -58,7 +60,7 @@ pub(super) fn operation(setup: &Setup, group: GroupIndex) -> Result<(), SetupPro
         "state.restore=internal needs an output.topic: without one, the application has no producer here"
     } else if has_changelog && has_other_writers {
         "only the application itself may write its changelog"
-    } else if has_changelog && output.is_some_and(|output| Some(output.partitions) != tasks) {
+    } else if has_changelog && output.is_some_and(|output| Some(output.partitions) != task_count) {
         "the changelog needs as many partitions as the input"
     } else if has_changelog && stream.window_us > 0 && output.is_some_and(|output| output.log.cleanup.compact) {
         "the changelog of windows cannot be compacted here, because its keys do not have the window"
@@ -89,6 +91,7 @@ pub(super) fn dead_letters(setup: &Setup, group: GroupIndex) -> Result<(), Setup
         return Ok(());
     }
     let written = setup.groups.iter().flat_map(|group| group.application.written_topics());
+    // This group is one of the writers.
     let has_other_writer = written.filter(|topic| topic == name).count() > 1;
     let wrong = match setup.find_topic(name) {
         None => "there is no such topic: add it to more.topics",
@@ -113,6 +116,7 @@ pub(super) fn commit_interval(setup: &Setup, group: GroupIndex) -> Result<(), Se
         return Ok(());
     }
     let interval_us = application.stream.commit_interval(application.guarantee);
+    // An application's producer has the settings of the producers of its first input topic.
     let timeout_us = setup.topics[setup.topics_of(group)[0]].producer.transaction_timeout_us;
     if interval_us <= timeout_us {
         return Ok(());
@@ -137,12 +141,14 @@ pub(super) fn library(setup: &Setup, group: GroupIndex) -> Result<(), SetupProbl
     let is_set =
         |name| Setting::find(name).is_some_and(|setting| setting.read_of(Some(group.0), setup) != setting.default());
     let needs = "needs Kafka Streams: set a stream.operation, and kafka.streams=true";
+    // Consumers cannot use this protocol without Kafka Streams, so only a group without any may inherit it.
     if own.consumer.protocol == Protocol::Streams && (own.consumers > 0 || !is_for_another("group.protocol")) {
         return problem(
             ["group.protocol", "stream.operation", "kafka.streams"],
             format!("group.protocol=streams {needs}"),
         );
     }
+    // The settings that only Kafka Streams has (`OF_LIBRARY`) are all in `stream`.
     if own.application.stream == StreamConfig::default() {
         return Ok(());
     }

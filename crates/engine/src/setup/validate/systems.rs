@@ -85,6 +85,7 @@ pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
                 "mirror.topic needs a topic {remote_topic} for the records of the other region: add it to more.topics"
             )
         }
+        // This setup is the region east. West runs a copy of it, whose remote topic has this name.
         _ if setup.find_topic(&format!("east.{name}")).is_some() => {
             format!("east.{name} is the name of the remote topic in west, so no topic here may have it")
         }
@@ -95,7 +96,8 @@ pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
             format!("only MirrorMaker may write to {remote_topic}: set its rate to 0")
         }
         (Some(topic), Some(remote)) => match setup.groups_of(topic).next() {
-            // Such a group's results need new subject names, which only the region east can add to the dictionary.
+            // The group also runs in west. Results that carry the name of their source need new keys, and only east can
+            // add keys to the dictionary that both regions use.
             Some(group) if makes_subjects(setup, group) => format!(
                 "the first group of {name} runs in both regions, and can write only counts here, to a topic that has \
                  no other writer and no merge"

@@ -8,6 +8,7 @@ use crate::setup::Setup;
 /// Checks the transaction settings of a topic's producers (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
 pub(super) fn producers(setup: &Setup, topic: TopicIndex) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
+    // A timeout with the default value counts as not set.
     if producer.two_phase_commit && producer.transaction_timeout_us != ProducerConfig::default().transaction_timeout_us
     {
         return problem(

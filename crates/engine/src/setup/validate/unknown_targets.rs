@@ -6,7 +6,8 @@ use crate::base::TopicIndex;
 use crate::command::{AdminCall, Command};
 use crate::setup::Setup;
 
-/// Returns a note for each key or partition that a salt or a poison pill names, but that no record of the scenario has.
+/// Returns a note for each key or partition that a salt, `slow.records` or a poison pill names, but that no record of
+/// the scenario has.
 #[must_use]
 pub fn unknown_targets(setup: &Setup) -> Vec<String> {
     let mut notes = Vec::new();
@@ -16,8 +17,10 @@ pub fn unknown_targets(setup: &Setup) -> Vec<String> {
             _ => None,
         });
         for rule in [&topic.workload.key].into_iter().chain(from_script) {
-            let KeyRule::Salt { only, .. } = rule else { continue };
-            for key in only.iter().filter(|key| !may_have_key(setup, index, key)) {
+            let KeyRule::Salt { only: salted, .. } = rule else {
+                continue;
+            };
+            for key in salted.iter().filter(|key| !may_have_key(setup, index, key)) {
                 notes.push(format!(
                     "the salt for {key} has no effect: no record of {} has that key",
                     topic.name

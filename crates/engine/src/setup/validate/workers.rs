@@ -5,6 +5,7 @@ use crate::apps::application::{CommitStrategy, FailurePolicy, StreamOperation};
 use crate::base::GroupIndex;
 use crate::setup::Setup;
 
+/// Refuses the settings that are not simulated for a consumer that hands its records to several worker threads.
 pub(super) fn workers(setup: &Setup, group: GroupIndex) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     if application.workers == 1 {

@@ -115,6 +115,7 @@ impl Focus<'_> {
             **broker == leader || (self.processes.is_running(follower) && !is_cut)
         };
         let has_enough_replicas = self.acks() != Acks::All || {
+            // Until the leader knows that it leads, the controller's ISR counts.
             let in_sync = isr.unwrap_or(&*state.isr).iter().filter(is_replicating).count();
             in_sync >= self.effective_min_isr(id.topic, state)
         };

@@ -35,11 +35,12 @@ impl World {
             unclean: like.unclean_leader_election,
             log: like.log.clone(),
             accepts_dead_letters: *name == *setup.broker.sharing.dead_letter_topic,
+            // The controller waits until this many brokers are active.
             when_brokers: self.cluster_brokers().count() as u8,
         };
 
-        let own = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
-        let mut wanted: Vec<NewTopic> = own.map(|topic| new(&topic.name, topic)).collect();
+        let listed = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
+        let mut wanted: Vec<NewTopic> = listed.map(|topic| new(&topic.name, topic)).collect();
         for (group, own) in setup.indexed_groups() {
             if let Some(name) = setup.internal_changelog(group) {
                 // The changelog has one partition for each task.
@@ -120,6 +121,8 @@ impl World {
             return None;
         }
 
+        // One producer writes both output and retries. It starts from the settings of the first input topic's
+        // producers.
         let mut producer = if application.has_output() {
             ProducerConfig {
                 acks: Acks::All,
@@ -179,6 +182,7 @@ impl World {
 
     /// Replaces the set of poison records, which the group's application cannot process.
     pub(crate) fn set_poison(&mut self, group: GroupIndex, poison: &[Poison]) {
+        // There is no poison record to add, and none to remove.
         if poison.is_empty() && self.downstreams[group].is_failure_free() {
             return;
         }
@@ -203,7 +207,8 @@ impl World {
             };
             self.setup.topics_of(group).into_iter().all(|topic| {
                 let focus = self.on(topic, group);
-                // A record that has failed before can come back from a retry topic or the DLQ.
+                // A record that has failed before can come back from a retry topic or the DLQ, and a share group reads
+                // the topic at its own pace.
                 let is_final = focus.reads().retries.failed_attempts == 0 && focus.topic().share_groups.is_empty();
                 is_final
                     && focus
@@ -247,6 +252,7 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
         adapt_to_kafka_streams(&mut consumer, &mut application);
     }
 
+    // The consumers of a retry topic or the DLQ form a group of their own, and handle one record at a time.
     if role != ConsumerRole::Main {
         consumer.topics = vec![setup.topic_for(group, role).into()];
         consumer.group = own.name_for(role).into();
@@ -304,11 +310,13 @@ fn adapt_to_kafka_streams(consumer: &mut ConsumerConfig, application: &mut Appli
     application.commits_position = false;
     consumer.auto_commit = false;
     consumer.has_tasks = true;
+    // It uses the Java client, which sends heartbeats in the background and enforces `max.poll.interval.ms`.
     consumer.heartbeats_between_records = false;
     consumer.has_poll_limit = true;
     consumer.leaves_on_close = application.stream.leaves_on_close;
     consumer.strategies = vec![Strategy::CooperativeSticky];
-    // Of the coordinator's assignors, only range keeps the partitions of a task together.
+    // A task has the partitions with the same number in all topics. Of the coordinator's assignors, only range keeps
+    // them together.
     consumer.remote_assignor = (consumer.topics.len() > 1).then_some(ServerAssignor::Range);
     if application.guarantee == Guarantee::ExactlyOnce {
         consumer.isolation = IsolationLevel::ReadCommitted;

@@ -94,12 +94,14 @@ impl World {
             |state: &BrokerRestartState| matches!(state, BrokerRestartState::Stopping | BrokerRestartState::Down(_));
         // The first waiting broker takes this permission, so that only one is down at a time.
         let mut may_stop = !rolling.brokers.iter().any(is_restarting) && (is_in_sync || order == RestartOrder::NoWait);
+        // The restart is over only when the last broker has caught up again.
         rolling.is_done = is_in_sync
             && rolling
                 .brokers
                 .iter()
                 .all(|state| matches!(state, BrokerRestartState::Started | BrokerRestartState::Removed));
 
+        // Each broker goes from `Waiting` through `Stopping` and `Down` to `Started`.
         for (broker, state) in (1..).map(BrokerId).zip(&mut rolling.brokers) {
             let is_up = self.is_alive(broker.into());
             let (next, fault) = match *state {

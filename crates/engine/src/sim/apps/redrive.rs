@@ -63,6 +63,7 @@ impl World {
             .redrive_client()
             .ok_or("the consumer of the DLQ, which redrives, does not run")?;
 
+        // Make one request for each partition. A redrive is pointless if one in progress covers all these dead letters.
         let mut requests = Vec::new();
         let mut is_any_new = false;
         for dlq in focus.unread_ranges(ConsumerRole::DeadLetter) {

@@ -139,7 +139,7 @@ impl World {
         let Some(mut west) = self.operations.regions.west.take() else {
             return;
         };
-        // Mirrored records use east's key ids.
+        // Mirrored records use east's key ids, so west takes over east's dictionary, unless it would lose keys by that.
         if west.dictionary.key_count() <= self.dictionary.key_count() {
             west.dictionary = self.dictionary.clone();
         }
@@ -207,7 +207,8 @@ impl World {
             return self.had_no_effect(command, "there is only one region: set mirror.topic");
         };
         west.run_until(self.now);
-        // The clients keep their rate, also while their region is down.
+        // The clients keep their rate, also while their region is down and sends nothing. `interrupted_rate` remembers
+        // it.
         let rate_in = |world: &World| world.mirrored().map_or(0, Focus::rate);
         let current_rate = rate_in(self).max(rate_in(&west));
         let rate = if current_rate > 0 {
@@ -215,8 +216,9 @@ impl World {
         } else {
             self.operations.regions.interrupted_rate
         };
-        // A failover starts this many consumers in the new region, and uses up the remembered rate.
+        // A failover starts this many consumers in the new region.
         let consumers = self.operations.regions.consumers;
+        // A region that goes down or up leaves the rate for a later failover, which uses it up.
         self.operations.regions.interrupted_rate = if matches!(command, Command::Region { .. }) {
             rate
         } else {
@@ -282,6 +284,7 @@ impl World {
         let is_mirrored = |record: &Record| in_remote_topic.is_some_and(|all| all.has(record.subject, record.sequence));
         let skips_aborted = target.setup.systems.regions.isolation() == IsolationLevel::ReadCommitted;
 
+        // Compare the source's logs with what MirrorMaker has written to the remote topic.
         let mut not_mirrored = 0;
         let mut aborted_mirrored = 0;
         // Each replica deletes by its own clock, so the leader can still have what a follower has deleted.
@@ -313,9 +316,12 @@ impl World {
         }
 
         let written = source.leaders_or_longest().map(|replica| replica.log().end()).sum();
-        let sinks = [source.applied(), target.remote_topic()?.applied()];
         // A sink has the records that the group has processed in its region.
-        let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
+        let source_sink = source.applied();
+        let target_sink = target.remote_topic()?.applied();
+        let twice = source_sink
+            .zip(target_sink)
+            .map_or(0, |(here, there)| here.common(there));
         Some(MirroringCounts {
             written,
             not_mirrored,
@@ -395,14 +401,15 @@ impl<'w> Focus<'w> {
     }
 }
 
-/// Derives the setup of the west region from east's: the same cluster, topics and groups. Only the mirrored topic has
-/// traffic.
+/// Derives the setup of the west region from east's: the same cluster, topics and groups. Only the mirrored `topic` has
+/// traffic, and only its `group` has consumers.
 fn west_of(east: &Setup, topic: TopicIndex, group: GroupIndex) -> Setup {
     let mut west = east.clone();
     let mut regions = east.systems.regions.clone();
     let remote_topic_in_east = regions.remote_topic();
     let own = &east.groups[group];
     let producers_start_us = east.topics[topic].producers_start_us;
+    // West's MirrorMaker knows the group at its start only if the group runs in east from the first record on.
     regions.has_group_in_east = own.consumers > 0 && own.consumers_start_us <= producers_start_us;
     // From here on, `regions.remote_topic()` is west's remote topic, which replaces east's in all names below.
     regions.is_west = true;

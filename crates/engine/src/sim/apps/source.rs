@@ -39,6 +39,7 @@ pub(crate) struct Source {
 }
 
 impl Source {
+    /// Creates the initial state of a topic's workload, and adds its keys to the dictionary.
     pub(crate) fn new(topic: &TopicSetup, dictionary: &mut Dictionary) -> Self {
         let workload = &topic.workload;
         let keys: Vec<KeyId> = workload.keys.iter().filter_map(|key| dictionary.key(key)).collect();
@@ -60,6 +61,7 @@ impl Source {
             keying: KeyGenerator::default(),
             samplers: Vec::new(),
         };
+        // Build the key sampler of each producer.
         source.sample(topic);
         source
     }
@@ -163,6 +165,7 @@ impl World {
         let mut listed_by_producer = vec![Vec::new(); usize::from(*producers).max(1)];
         let dictionary = Arc::make_mut(&mut self.dictionary);
         for event in workload.listed.iter().filter(|event| event.at_us >= self.now) {
+            // An event is dropped if the dictionary is full.
             if let (Some(subject), Some(value)) = (dictionary.key(&event.key), dictionary.value(&event.value)) {
                 let at = event.at_us.max(*producers_start_us);
                 let timestamp = event.timestamp_ms.map(timestamp_from_millis);
@@ -359,6 +362,7 @@ impl World {
         partition: Option<u16>,
         cause: EventId,
     ) -> Result<(), &'static str> {
+        // Every record needs a subject, even without a key.
         let subject = self
             .intern_key(key.unwrap_or("(no key)"))
             .ok_or("the run has too many keys")?;

@@ -66,7 +66,8 @@ impl World {
         // If a topic is mirrored, the other region is a world of its own.
         self.start_west();
         // The producers learn whether to write to Kafka, to the other brokers, or to both.
-        self.direct_producers(0);
+        let no_cause = 0;
+        self.direct_producers(no_cause);
     }
 
     /// Creates the node of a system, which is not started yet.
@@ -77,6 +78,7 @@ impl World {
         NodeId::System(system)
     }
 
+    /// Creates the node that simulates a system around Kafka, such as Connect or RabbitMQ, from the setup.
     fn new_system(&mut self, system: System) -> SystemNode {
         let setup = self.setup.clone();
         let config = &setup.systems;
@@ -95,11 +97,12 @@ impl World {
         };
         // Connect's workers retry forever, and keep the order with one request in flight
         // (`Worker.baseProducerConfigs`).
+        let forever_us = i32::MAX as u64 * 1_000;
         let connect_producer = ProducerConfig {
             enable_idempotence: false,
             max_in_flight: 1,
-            delivery_timeout_us: Some(i32::MAX as u64 * 1_000),
-            max_block_us: i32::MAX as u64 * 1_000,
+            delivery_timeout_us: Some(forever_us),
+            max_block_us: forever_us,
             ..ProducerConfig::default()
         };
         match system {
@@ -159,6 +162,7 @@ impl World {
             name: name.into(),
             partitions: 1,
             replicas: Vec::new(),
+            // Both ask for three replicas by default. A smaller cluster must still be able to create the topic.
             replication_factor: self.setup.brokers.min(3),
             min_insync_replicas: None,
             unclean: None,
@@ -259,6 +263,7 @@ impl World {
             }
         }
 
+        // Create the topics that the new systems need. Any controller may be the active one, so each is asked.
         let missing = self
             .topics_of_systems()
             .filter(|topic| !self.topic_names.contains(&topic.name));
@@ -308,6 +313,7 @@ impl World {
             return;
         }
         let members = &self.members[self.beside_other_brokers().group];
+        // A counterpart is the consumer at the same position in the other broker's group.
         let Some(index) = members.iter().position(|member| *member == consumer) else {
             return;
         };

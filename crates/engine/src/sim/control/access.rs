@@ -39,6 +39,7 @@ impl World {
             return self.now;
         }
         for acl in permissions(&self.setup) {
+            // Skip an ACL that was granted before, even if it has not reached the brokers yet.
             let granted = &self.operations.granted_acls.acls;
             let of_user = || granted.iter().filter(|own| own.principal == acl.principal);
             if of_user().any(|own| own.operation == acl.operation && own.covers(acl.resource_type, &acl.name)) {

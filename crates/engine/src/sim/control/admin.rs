@@ -129,6 +129,7 @@ impl World {
         if leader == node || !state.replicas.contains(&follower) || !self.is_running(node) {
             return Err(ErrorCode::InvalidReplicaAssignment);
         }
+        // The follower stops fetching, and the leader shrinks the ISR without waiting for the lag time.
         for node in [node, leader] {
             self.send_command(node, NodeCommand::FallBehind(partition, follower), cause);
         }
@@ -146,7 +147,8 @@ impl World {
             .ok_or(ErrorCode::LeaderNotAvailable)
     }
 
-    /// Waits until a request is committed, and sends it again if another controller's log does not have it.
+    /// Checks whether the record that a controller has `appended` for the call is committed. If not, queues the call
+    /// again until its deadline: to keep waiting, or to be sent again if the current leader's log lacks the record.
     fn await_commit(&mut self, mut call: ControllerCall, appended: AppendedRecord) {
         call.appended = Some(appended);
         if let Some(leader) = self.quorum_leader() {
@@ -183,6 +185,7 @@ impl World {
             match (result, &call.command, &call.request) {
                 (Ok(()), Some(command), request) => self.accepted(request, command, call.cause),
                 (Ok(()), None, AdminRequest::CreateTopic(topic)) => self.adopt_topic(topic, call.cause),
+                // A failover can lose the record before it is committed, so watch it in order to send it again.
                 (Ok(()), None, _) if self.now < call.until_us => {
                     // The request's record is the last one that the controller has appended.
                     let log = self.authority().metadata_log();

@@ -48,6 +48,7 @@ impl World {
                             GroupOperation::DeleteOffsets(offsets.iter().map(|(id, _)| *id).collect())
                         }
                         _ => {
+                            // A commit needs an offset for each partition.
                             let given: Option<_> = offsets.iter().map(|(id, at)| Some((*id, (*at)?))).collect();
                             GroupOperation::Commit(given.ok_or(ErrorCode::InvalidRequest)?)
                         }

@@ -65,13 +65,14 @@ impl World {
         let Some(state) = self.process_of(broker.into()) else {
             return Some("there is no such broker");
         };
+        let staying_brokers = self.cluster_brokers().count().saturating_sub(self.leaving.len());
         if state == ProcessState::Removed {
             Some("it is removed already")
         } else if self.leaving.iter().any(|(other, _)| *other == broker) {
             Some("it is about to leave already")
         } else if self.processes.controller_of(broker).is_some() {
             Some("its process is a controller, too")
-        } else if self.cluster_brokers().count() <= self.leaving.len() + 1 {
+        } else if staying_brokers <= 1 {
             Some("it is the last broker")
         } else if has_replicas(false) {
             Some("it still has replicas: reassign them first")
@@ -137,6 +138,7 @@ impl World {
         let brokers: Option<Vec<UsableBroker>> = to.iter().map(usable).collect();
         let brokers = brokers.ok_or(ErrorCode::InvalidReplicaAssignment)?;
 
+        // The placement is random. Seeding it with the time gives each call its own, and keeps the run deterministic.
         let mut random = JavaRandom::new((self.setup.seed ^ self.now).cast_signed());
         let mut moves = Vec::new();
         for (id, topic) in image

@@ -25,6 +25,7 @@ impl World {
         let Some(index) = self.setup.addressee(scope, name) else {
             return self.had_no_effect(command, "there is no such topic or group");
         };
+        // `index` is that of a group if the command is for one. Such a command does not use `topic`.
         let topic = match scope {
             Scope::Group => TopicIndex::FIRST,
             Scope::Run | Scope::Topic => TopicIndex(index),
@@ -57,6 +58,7 @@ impl World {
                 topic: topic_name,
                 unclean: *unclean,
             },
+            // Above the simulator's limit there is no request, and `execute_for_topic` reports that.
             Command::AddPartitions(count) if self.has_capacity_for(topic, *count) => AdminRequest::CreatePartitions {
                 topic: topic_name,
                 count: *count,

@@ -54,6 +54,7 @@ pub(super) fn set_producer_properties(config: &mut ProducerConfig, fields: &Fiel
     // The last argument is the lowest value allowed. Lower ones are raised to it.
     set_time(fields, "linger.ms", &mut config.linger_us, 0);
     set_time(fields, "request.timeout.ms", &mut config.request_timeout_us, 1);
+    // This one stays `None` unless it is given. The 0 is a placeholder that `set_time` overwrites.
     if fields.number("delivery.timeout.ms").is_some() {
         set_time(fields, "delivery.timeout.ms", config.delivery_timeout_us.insert(0), 1);
     }
@@ -139,6 +140,7 @@ impl World {
         self.tell(CONSOLE, crate::node::Input::Start, cause);
     }
 
+    /// Removes the console producer at once. Fails if none is open.
     pub(crate) fn close_console_producer(&mut self) -> Result<(), ErrorCode> {
         let was_open = self.console_producer().is_some();
         self.nodes.systems.retain(|(system, ..)| *system != System::Console);
@@ -220,8 +222,8 @@ impl World {
         let number = u8::try_from(self.consumer_count() + 1).map_err(|_| ErrorCode::PolicyViolation)?;
         let mut config = consumer_config(group, fields);
         config.login = self.console_login(fields);
-        let first = config.topics.first().and_then(|name| self.image().topic(name));
-        let (first, _) = first.ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let first_topic = config.topics.first().and_then(|name| self.image().topic(name));
+        let (first_topic, _) = first_topic.ok_or(ErrorCode::UnknownTopicOrPartition)?;
         // With `--partition`, the consumer reads that partition of its topic without joining the group.
         let assigned = fields.number("partition").map(|index| {
             let partition = index.min(u16::MAX.into()) as u16;
@@ -230,7 +232,7 @@ impl World {
                 (None, Some("earliest")) => SeekTo::Earliest,
                 _ => SeekTo::Latest,
             };
-            (first.partition_at(partition), to)
+            (first_topic.partition_at(partition), to)
         });
         // The group of the setup in which the picture shows the consumer, if there is one.
         let shown = if assigned.is_none() {
@@ -286,6 +288,7 @@ impl World {
     }
 }
 
+/// Builds the config of a console consumer in `group` from the properties in `fields` that the simulation supports.
 fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
     let topics = fields
         .iter()

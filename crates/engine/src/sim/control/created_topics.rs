@@ -29,11 +29,11 @@ impl Setup {
     /// Adds a topic with one producer that sends nothing yet. Returns its index, or `None` if the topic exists, is
     /// internal, or would exceed a limit of the setup.
     fn add_silent_topic(&mut self, name: &str, partitions: u16) -> Option<TopicIndex> {
-        let all: u16 = self.topics.iter().map(|topic| topic.partitions).sum();
+        let existing_partitions: u16 = self.topics.iter().map(|topic| topic.partitions).sum();
         let has_capacity = self.topics.len() < Limits::MAX_TOPICS
             && self.groups.len() < Limits::MAX_GROUPS
             && self.producer_count() < Limits::MAX_ALL_PRODUCERS
-            && all + partitions <= Limits::MAX_PARTITIONS;
+            && existing_partitions + partitions <= Limits::MAX_PARTITIONS;
         if !has_capacity || is_internal_topic(name) || self.find_topic(name).is_some() {
             return None;
         }
@@ -43,6 +43,7 @@ impl Setup {
             keys: self.topics[0].workload.keys.iter().take(12).cloned().collect(),
             ..Workload::default()
         };
+        // The topic starts with the settings that all topics share, but it should have Kafka's defaults and no traffic.
         let topic = self.topics.add(name);
         topic.partitions = partitions;
         topic.producers = 1;
@@ -53,6 +54,7 @@ impl Setup {
         topic.workload.rate = Default::default();
         topic.share_groups.clear();
         let index = TopicIndex(self.topics.len() - 1);
+        // Each topic needs a group, so it gets one without consumers.
         self.add_group_on(&self.spare_group_name(name), index);
         Some(index)
     }
@@ -88,7 +90,7 @@ impl World {
             // Fails if growing from 0 to that many partitions exceeds the simulation's limits.
             partitions: self.with_spare_capacity(0, partitions)?,
             replication_factor: replication_factor.map_or(defaults.default_replication_factor, |replication_factor| {
-                replication_factor.min(255) as u8
+                replication_factor.min(u8::MAX.into()) as u8
             }),
             replicas,
             ..NewTopic::default()
@@ -150,10 +152,11 @@ impl World {
             self.sources[topic].continue_from(old);
             self.audits[topic] = Audit::default();
             self.trace.statistics.restart_topic(topic);
-            for (number, producer) in setup.producers_of(topic).zip(producers) {
+            for (number, (producer, _)) in setup.producers_of(topic).zip(producers) {
                 let index = usize::from(number) - 1;
                 // The client is replaced, but its random stream is kept.
-                self.nodes.producers[index].0 = producer.0;
+                let (client, _random) = &mut self.nodes.producers[index];
+                *client = producer;
                 self.nodes.producer_apps[index] = self.nodes.producer_apps[index].successor();
             }
         } else {

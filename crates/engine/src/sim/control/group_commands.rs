@@ -22,6 +22,7 @@ impl World {
                         "the group is past that offset, so the record fails only in a replay",
                     );
                 }
+                // Store the rules in the setup now, because `execute` does not if the command has had no effect.
                 self.adopt_value_of(command);
                 self.set_poison(group, rules);
             }

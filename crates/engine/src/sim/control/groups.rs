@@ -124,8 +124,8 @@ impl World {
     /// start. A consumer that has crashed or was stopped still counts, because it may be restarted.
     pub(crate) fn resize(&mut self, group: GroupIndex, count: u8, command: &Command, cause: EventId) {
         let count = usize::from(count);
-        let others = self.wanted_consumers() - self.members[group].len();
-        if count > self.members[group].len() && others + count > Limits::MAX_CONSUMERS.into() {
+        let in_other_groups = self.wanted_consumers() - self.members[group].len();
+        if count > self.members[group].len() && in_other_groups + count > Limits::MAX_CONSUMERS.into() {
             return self.had_no_effect(command, "all groups together can have 64 consumers");
         }
         while self.members[group].len() > count

@@ -121,6 +121,7 @@ impl World {
             }
             ProcessFault::Start if self.is_removed_side_consumer(node) => Some("a redeployment has removed it"),
             ProcessFault::Start if process.pending_start.is_some() => Some("it starts when it has stopped"),
+            // A consumer that is closing accepts a start, and carries it out once it has stopped.
             ProcessFault::Start if is_up && !process.is_closing_consumer() => Some("it runs already"),
             ProcessFault::Resume if !is_paused => Some("it is not paused"),
             ProcessFault::LoseDisk if process.state == ProcessState::DiskLost => Some("its disk is lost already"),
@@ -130,6 +131,7 @@ impl World {
             }
             ProcessFault::Crash | ProcessFault::Stop | ProcessFault::Pause if !is_up => Some("it does not run"),
             ProcessFault::Pause if is_paused => Some("it is paused already"),
+            // A second stop has an effect only if it cancels a pending start.
             ProcessFault::Stop if process.state == ProcessState::ShuttingDown && process.pending_start.is_none() => {
                 Some("it is about to stop already")
             }

@@ -124,6 +124,7 @@ impl World {
             return Err(WOULD_ABANDON.to_owned());
         }
 
+        // If a redeployment of the group is still waiting for its old consumers, merge the two.
         let earlier = self.redeployments.iter().position(|pending| pending.group == group);
         let earlier = earlier.map(|index| self.redeployments.remove(index));
         // A second SIGTERM does not extend the grace period.
@@ -142,6 +143,7 @@ impl World {
             deadline_us,
             cause,
         });
+        // If no old consumer runs any more, the new ones can start at once.
         self.finish_redeployments();
         Ok(())
     }
@@ -192,6 +194,7 @@ impl World {
                 continue;
             }
 
+            // If the new settings are refused after all, the consumers start again with the old ones.
             if let Err(why) = self.adopt_settings(&pending) {
                 for (_, command) in &pending.changes {
                     self.had_no_effect(command, why.clone());
@@ -258,6 +261,7 @@ impl World {
                 when_brokers: 1,
                 ..topic
             });
+            // Any controller may be the active one, so each is asked.
             for controller in (1..=self.setup.controllers).map(NodeId::Controller) {
                 self.send_command(controller, NodeCommand::CreateTopic(topic.clone()), cause);
             }

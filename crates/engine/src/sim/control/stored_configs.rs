@@ -40,6 +40,7 @@ impl World {
 
 /// Whether the config has an effect on the run. Its resource has the form `type/entity`, such as `topics/orders`.
 fn is_simulated(entry: &ConfigEntry) -> bool {
+    // Whether the simulated log has a topic config of this name.
     let is_of_log = |name: &str| LogConfig::default().text(name).is_some();
     let (entity_type, entity) = entry.resource.split_once('/').unwrap_or_default();
     match (entity_type, &*entry.name) {
@@ -59,6 +60,7 @@ fn is_simulated(entry: &ConfigEntry) -> bool {
         ("topics", name) => is_of_log(name) && !is_internal_topic(entity),
         // Only the default for all brokers, whose entity is empty.
         ("brokers", "min.insync.replicas") => entity.is_empty(),
+        // A broker config can be the default of a topic config, as `log.retention.ms` is of `retention.ms`.
         ("brokers", name) => ConfigDefinition::from_synonym(name).is_some_and(|of_topic| is_of_log(of_topic.name)),
         ("clients" | "users", name) => name.starts_with("SCRAM") || entry.client_quota().is_some(),
         ("groups", name) => ConfigDefinition::of_groups().any(|definition| {

@@ -45,7 +45,8 @@ impl World {
                     .unwrap_or_else(|why| self.had_no_effect(command, why));
             }
             Command::Seek { consumer, to } => {
-                // A consumer of retries reads a topic that has no name in the setup.
+                // A named topic limits the seek to that topic. A consumer of retries ignores it, because the topic that
+                // it reads has no name in the setup.
                 let is_main = self
                     .consumer_app(*consumer)
                     .is_some_and(|app| app.role() == ConsumerRole::Main);

@@ -70,7 +70,7 @@ impl World {
     /// Stops the process of a broker or a controller if it runs, and then starts it with that version.
     pub(crate) fn restart_with(&mut self, node: NodeId, version: KafkaVersion, cause: EventId) {
         let Some(process) = self.processes.of(node) else { return };
-        // The event calls this function again and again, until the process has ended.
+        // A shutdown takes time, so the queued event calls this function again until the process has ended.
         if process.is_up() {
             self.fault(node, ProcessFault::Stop, cause);
             return self.queue.push(
@@ -81,6 +81,7 @@ impl World {
         if process.state == ProcessState::Removed {
             return;
         }
+        // A broker and a controller can share the process. Both get the version.
         for resident in &process.residents {
             match self.nodes.get(resident.node) {
                 Some((Node::Broker(broker), _)) => broker.install(version),

@@ -57,10 +57,13 @@ impl World {
             self.setup.seed
         );
         self.now = at;
+        // From time to time, reduce the memory that the simulated logs take.
         if at >= self.next_log_shrink_us {
             self.shrink_logs();
         }
+        // `touched` collects the nodes that this step changes, for the invariant checks.
         self.touched = NodeSet::default();
+
         // Only a message can open a connection. Any other input is void once the process that it was meant for has
         // died, and waits while that process is paused.
         let connects = false;
@@ -115,6 +118,7 @@ impl World {
             sent += 1;
             self.now = arrival.position.at();
             self.touched = NodeSet::default();
+            // The time of the following record, and the id of the schedule that it belongs to.
             let mut next = None;
             self.visit(
                 NodeId::Producer(arrival.producer),
@@ -227,6 +231,7 @@ impl World {
             downstream: &mut self.downstreams[group.unwrap_or(GroupIndex::FIRST)],
         };
         act(node, outside, &mut ctx);
+        // The node may have made one of its own events the cause of what follows.
         let cause = ctx.cause;
         self.carry_out(id);
         if self.outbox.crashed || self.outbox.exited {
@@ -284,6 +289,7 @@ impl World {
         }
     }
 
+    /// Moves the timers that `from` has set from the outbox to the queue. They are void if its process dies first.
     #[inline(never)]
     fn set_timers(&mut self, from: NodeId) {
         let incarnation = self.processes.incarnation(from);
@@ -330,13 +336,8 @@ impl World {
                 // The incarnation shows on arrival whether the receiver has died or restarted since.
                 incarnation: self.processes.incarnation(to),
             };
-            post(
-                &mut self.network,
-                &mut self.queue,
-                parcel,
-                bytes,
-                Network::hold_or_give_up,
-            );
+            let if_link_is_cut = Network::hold_or_give_up;
+            post(&mut self.network, &mut self.queue, parcel, bytes, if_link_is_cut);
         }
     }
 
@@ -344,8 +345,8 @@ impl World {
     #[inline(never)]
     fn queue_local_calls(&mut self) {
         for (to, mut local_call, cause) in self.outbox.local_calls.drain(..) {
-            // Each source of a topic numbers its own records, so it needs its own subjects (`ad-1 via billing`). Add
-            // the subject here, because a node cannot change the dictionary.
+            // Several applications may write to one topic. Each numbers the records of a subject by itself, so it needs
+            // subjects of its own (`ad-1 via billing`). Add them here, because a node cannot change the dictionary.
             if let LocalCall::Send(relayed) = &mut local_call
                 && let Some(source) = &relayed.source
                 && let Some(subject) = Dictionary::via(&mut self.dictionary, relayed.record.subject, source)

@@ -60,15 +60,20 @@ pub(in crate::sim) enum Node<'a> {
 }
 
 impl Nodes {
+    /// Returns a node and its random number generator. `None` if there is no such node, or if it is a real client.
     #[inline(always)]
     pub(in crate::sim) fn get(&mut self, id: NodeId) -> Option<(Node<'_>, &mut Random)> {
+        // Nodes are numbered from 1.
         fn nth<T>(nodes: &mut [(T, Random)], number: u8) -> Option<(&mut T, &mut Random)> {
             nodes
                 .get_mut(usize::from(number).checked_sub(1)?)
                 .map(|(node, random)| (node, random))
         }
         match id {
-            NodeId::User => Some((Node::Admin(&mut self.admin.0), &mut self.admin.1)),
+            NodeId::User => {
+                let (admin, random) = &mut self.admin;
+                Some((Node::Admin(admin), random))
+            }
             NodeId::Controller(n) => {
                 nth(&mut self.controllers, n).map(|(node, random)| (Node::Controller(node), random))
             }
@@ -79,8 +84,8 @@ impl Nodes {
             }
             NodeId::Consumer(n) => nth(&mut self.consumers, n).map(|(node, random)| (Node::Consumer(node), random)),
             NodeId::Relay(n) => {
-                let relay = self.relays.get_mut(usize::from(n).checked_sub(1)?)?.as_mut()?;
-                Some((Node::Relay(&mut relay.0), &mut relay.1))
+                let (relay, random) = self.relays.get_mut(usize::from(n).checked_sub(1)?)?.as_mut()?;
+                Some((Node::Relay(relay), random))
             }
             NodeId::ShareConsumer(n) => {
                 nth(&mut self.share_consumers, n).map(|(node, random)| (Node::ShareConsumer(node), random))

@@ -18,6 +18,7 @@ impl World {
         let machine = self.processes.with_colocated(NodeSet::only(node));
         self.network.power_off(machine);
         // The machine's messages in flight are lost, too, so that none of them arrives after its restart.
+        // Disconnects stay, because the peers must still learn which connections are gone.
         self.queue.take_out(|due| {
             matches!(due, QueuedEvent::Message(parcel)
                 if machine.contains(parcel.from) && !matches!(parcel.message, Message::Disconnect(_)))

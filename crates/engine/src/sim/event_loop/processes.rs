@@ -115,10 +115,12 @@ impl Resident {
 }
 
 impl Process {
+    /// Creates a running process that hosts these nodes, such as a broker and a controller in combined mode.
     fn new(residents: Vec<NodeId>) -> Self {
         let resident = |node| Resident {
             node,
             incarnation: 0,
+            // The event of the last death. 0 stands for none.
             died: 0,
         };
         Self {
@@ -153,10 +155,12 @@ impl Process {
 }
 
 impl Processes {
+    /// Creates the processes that exist from the start, in the order that [`Self::indices_of`] relies on.
     pub(in crate::sim) fn new(setup: &Setup) -> Self {
-        let with_broker = |n| setup.combined && n <= setup.controllers;
+        // In combined mode, the first brokers each share their process with a controller.
+        let has_controller = |n| setup.combined && n <= setup.controllers;
         let brokers = (1..=setup.brokers).map(|n| {
-            let controller = with_broker(n).then_some(NodeId::Controller(n));
+            let controller = has_controller(n).then_some(NodeId::Controller(n));
             [NodeId::Broker(n)].into_iter().chain(controller).collect()
         });
         let dedicated = if setup.combined { 0 } else { setup.controllers };

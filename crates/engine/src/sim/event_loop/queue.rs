@@ -132,7 +132,7 @@ impl Queue {
     }
 
     /// Schedules a producer's next record, by an insertion sort into `arrivals`, where the earliest comes last. An
-    /// arrival is not in the heap, so its slot is a dummy.
+    /// arrival is not in the heap, so its slot is a dummy 0. `schedule` lets the application ignore an old timer.
     #[inline(always)]
     pub(in crate::sim) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
         self.sequence += 1;
@@ -194,10 +194,10 @@ impl Queue {
     pub(in crate::sim) fn take_out(&mut self, wanted: impl Fn(&QueuedEvent) -> bool) -> Vec<QueuedEvent> {
         let slots = &self.slots;
         let mut taken = BinaryHeap::new();
-        self.heap.retain(|entry| {
-            let is_wanted = slots[entry.0.slot()].as_ref().is_some_and(&wanted);
+        self.heap.retain(|&Reverse(position)| {
+            let is_wanted = slots[position.slot()].as_ref().is_some_and(&wanted);
             if is_wanted {
-                taken.push(*entry);
+                taken.push(Reverse(position));
             }
             !is_wanted
         });

@@ -43,11 +43,13 @@ impl World {
         result
     }
 
-    /// Brings the ledgers up to date with the events since the last call.
+    /// Handles the events since the last call for real clients: adds their new groups to the setup, and updates the
+    /// ledgers, which count their lost and duplicated records.
     pub(in crate::sim) fn account_for_externals(&mut self) {
         // The partitions with new committed records, and those whose log may have lost some, each with the event.
         let mut to_read = BTreeSet::new();
         let mut may_have_lost = BTreeMap::new();
+        // The groups whose assignment may have changed, and the pairs of group and topic with a new commit.
         let mut assigned = BTreeSet::new();
         let mut commits = BTreeSet::new();
         for event in self.trace.since(self.externals.absorbed) {

@@ -20,6 +20,7 @@ impl World {
         let trace = &mut self.trace;
         let now = self.now;
         self.outbox.messages.retain_mut(|(to, message, _, cause)| {
+            // Only a message to a real client has a socket.
             let Some(id) = message.socket() else { return true };
             let Some(socket) = externals.sockets.get(&id).filter(|socket| !socket.is_closed) else {
                 return false;
@@ -69,7 +70,10 @@ impl World {
                 correlation, mut body, ..
             } = *response;
             // A fault may have injected an error for this request.
-            if let Some(failure) = socket.failures.pop_front_if(|own| own.correlation == correlation) {
+            if let Some(failure) = socket
+                .failures
+                .pop_front_if(|failure| failure.correlation == correlation)
+            {
                 failure.apply(&mut body);
             }
             match &body {
@@ -154,6 +158,7 @@ impl World {
                 partition,
                 base_offset,
                 records: batch.len(),
+                // Only simulated producers count their records by ordinals.
                 ordinal: 0,
             };
             let event = self.trace.record(self.now, NodeId::External(number), cause, fact);
@@ -171,6 +176,7 @@ impl World {
             if let Some(socket) = self.externals.sockets.get_mut(&id) {
                 socket.acknowledged_us.insert(partition, self.now);
             }
+            // Remember it: if these records are lost but their retry is stored, it is withdrawn.
             if is_new && is_late {
                 self.externals.late_answers.push(LateAcknowledgement {
                     write: real.clone(),

@@ -22,17 +22,18 @@ impl World {
             LeaderFault::Pause => of_process(ProcessFault::Pause),
             LeaderFault::LoseDisk => of_process(ProcessFault::LoseDisk),
             LeaderFault::Isolate => {
-                let own = self.processes.with_colocated(NodeSet::only(node));
+                let same_process = self.processes.with_colocated(NodeSet::only(node));
                 Command::Cut {
                     from: NodeSet::only(node),
-                    to: self.servers().filter(|other| !own.contains(*other)).collect(),
+                    to: self.servers().filter(|other| !same_process.contains(*other)).collect(),
                     both_ways: true,
                 }
             }
         });
     }
 
-    /// Heals the network, and starts or resumes each broker and controller that needs it.
+    /// Heals the network and the remote store, lets lagging brokers catch up, and starts or resumes each broker and
+    /// controller that needs it.
     pub(in crate::sim) fn recover(&mut self, command: &Command) {
         let before = self.trace.count();
         if !self.network.is_sound() {

@@ -21,7 +21,9 @@ impl World {
         };
         let has_mm2_topics = || self.image().topics.values().any(|topic| is_mm2_topic(&topic.name));
         let has_connect_suffix = ["config", "configs", "offset", "offsets", "status", "statuses"].contains(&last);
-        if is_mm2_topic(name) || name.rsplit('.').next() == Some("heartbeats") && has_mm2_topics() {
+        // An application may call a topic `heartbeats`, too, so that name counts only beside other MirrorMaker topics.
+        let is_heartbeats = name.rsplit('.').next() == Some("heartbeats");
+        if is_mm2_topic(name) || (is_heartbeats && has_mm2_topics()) {
             Some("MirrorMaker")
         } else if has_connect_suffix && words().any(|word| word == "connect") {
             Some("Connect")

@@ -26,6 +26,8 @@ impl InjectedFailure {
 }
 
 impl World {
+    /// Records an injected error in the trace and for the report. Then sends the `requests` of a real client, and fails
+    /// those that the error applies to.
     pub(super) fn send_failing(&mut self, id: SocketId, requests: &[ExternalRequest], injected: &InjectedError) {
         let Some(socket) = self.externals.sockets.get(&id) else {
             return;
@@ -42,8 +44,9 @@ impl World {
             client_id: self.dictionary.client_id(socket.client).to_string(),
             times: 1,
         };
-        let mut before = self.externals.injected.iter_mut();
-        match before.find(|one| (&one.request, one.error, &one.client_id) == (&new.request, new.error, &new.client_id))
+        // The report lists equal errors once, with their count.
+        let mut listed = self.externals.injected.iter_mut();
+        match listed.find(|one| (&one.request, one.error, &one.client_id) == (&new.request, new.error, &new.client_id))
         {
             Some(same) => same.times += 1,
             None => self.externals.injected.push(new),
@@ -60,21 +63,21 @@ impl World {
     pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> InjectedFailure {
         let api = body.api();
         let error = injected.error();
-        let named = body.partitions().map(|(_operation, all)| all).unwrap_or_default();
-        // A response to any other request has one error for all partitions.
+        let requested = body.partitions().map(|(_operation, all)| all).unwrap_or_default();
+        // Only these APIs have an error for each partition. With any other, all partitions fail together.
         let is_by_partition = matches!(
             api,
             Api::Produce | Api::Fetch | Api::ShareFetch | Api::ListOffsets | Api::OffsetForLeaderEpoch
         );
         let fails = |partition| !is_by_partition || injected.is_for_partition(partition, self.image());
-        let failing = named.iter().enumerate().filter(|(_, partition)| fails(**partition));
+        let failing = requested.iter().enumerate().filter(|(_, partition)| fails(**partition));
         let partitions = Vec::from_iter(failing.map(|(index, &partition)| RefusedPartition {
             index,
             partition,
             error,
         }));
         // `leave_out` removes the failing partitions, or returns `false` if the request can only fail as a whole.
-        let has_rest = partitions.len() < named.len() && body.leave_out(&fails);
+        let has_rest = partitions.len() < requested.len() && body.leave_out(&fails);
         // For a metadata request, the gateway puts the topic errors into the response.
         let whole = (!has_rest && api != Api::TopicMetadata).then_some((api, error));
         if whole.is_some() {

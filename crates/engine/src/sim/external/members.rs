@@ -36,9 +36,13 @@ impl World {
             return Vec::new();
         }
         let groups = self.setup.indexed_groups();
-        let groups = groups.filter_map(|(index, own)| Some((index, self.group_named(own.name())?.1)));
+        let groups = groups.filter_map(|(index, group_setup)| {
+            let (_coordinator, group) = self.group_named(group_setup.name())?;
+            Some((index, group))
+        });
+        // A member is a tuple of its client's node, its member id and its assigned partitions.
         let members = groups.flat_map(|(index, group)| group.members().map(move |member| (index, group, member)));
-        let mut real: Vec<_> = members.filter(|(.., (node, ..))| node.is_external()).collect();
+        let mut real: Vec<_> = members.filter(|(.., (client, ..))| client.is_external()).collect();
         sort_by_key(&mut real, |(index, _, (client, ..))| {
             (*index, self.dictionary.client_id(client.number()))
         });
@@ -68,9 +72,10 @@ impl World {
         };
         let is_assigned = |group: &GroupIndex| {
             self.group_named(self.setup.groups[*group].name())
-                .is_some_and(|(_, own)| {
-                    own.members()
-                        .any(|(node, _, assigned)| node == client && assigned.contains(&partition))
+                .is_some_and(|(_coordinator, state)| {
+                    state
+                        .members()
+                        .any(|(node, _id, assigned)| node == client && assigned.contains(&partition))
                 })
         };
         self.trace
@@ -101,6 +106,7 @@ impl<'w> Focus<'w> {
     pub fn real_keys(self) -> impl Iterator<Item = KeyId> {
         let writes = self.writes();
         let dictionary = self.world().dictionary();
+        // The counters per key include simulated records, so ignore them if no real client has written.
         let subjects = if writes.real_producers.is_empty() {
             &[]
         } else {
@@ -110,7 +116,7 @@ impl<'w> Focus<'w> {
         let keys = subjects
             .iter()
             .enumerate()
-            .filter(|(_, own)| own.sent > 0)
+            .filter(|(_, counters)| counters.sent > 0)
             .filter_map(|(index, _)| dictionary.key_at(index));
         // These two entries of the dictionary are placeholders, and no keys that a client has sent.
         keys.filter(|key| ![Dictionary::NO_KEY, Dictionary::OTHER_KEYS].contains(&&**dictionary.key_text(*key)))

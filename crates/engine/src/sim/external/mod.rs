@@ -224,6 +224,7 @@ impl World {
             (RequestBody::Produce(produce), ExternalRequest::Produce(external)) => {
                 self.note_write(id, produce, external);
             }
+            // A share group identifies a member by its node, too, which is not part of a real request.
             (RequestBody::ShareFetch(request), _) => request.member.node = NodeId::External(client),
             (RequestBody::ShareGroupHeartbeat(request), _) => request.member.node = NodeId::External(client),
             _ => {}
@@ -281,7 +282,8 @@ impl World {
                     subject: record.subject,
                     sequence: record.sequence,
                 };
-                self.trace.record(self.now, arrival.client, 0, fact);
+                let no_cause = 0;
+                self.trace.record(self.now, arrival.client, no_cause, fact);
             }
             batches.push((partition, batch));
         }
@@ -295,12 +297,14 @@ impl World {
 
     /// Enters the batches of a Produce request in the ledgers, and keeps them until their response arrives.
     fn note_write(&mut self, id: SocketId, produce: &ProduceRequest, external: &ExternalProduce) {
+        // `produce` is converted from `external`, so both list the same batches in the same order.
         let both = produce.batches.iter().zip(&external.batches);
         let writes = Vec::from_iter(both.map(|((partition, batch), (_, external))| RealWrite {
             partition: *partition,
             batch: batch.clone(),
             fingerprints: external.fingerprints(),
         }));
+        // A real client can name any partition. Only the writes to existing ones are counted.
         let exists = |real: &&RealWrite| self.image().partitions.contains_key(&real.partition);
         let known: Vec<_> = writes.iter().filter(exists).collect();
 
@@ -340,6 +344,7 @@ impl World {
         if has_acks_changed {
             self.account_for_availability();
         }
+        // A scenario can time its actions from the first write of a real client.
         if is_first_write && self.setup.script_waits_for_write {
             self.schedule_script();
         }

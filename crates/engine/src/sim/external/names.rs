@@ -30,8 +30,8 @@ impl RecordNames {
         dictionary: &mut Arc<Dictionary>,
     ) -> RecordIdentity {
         // This is `None` without a key, and `Some(None)` for a key that does not fit into the dictionary.
-        let own = key.map(|key| self.key_id(key, dictionary));
-        let subject = match own {
+        let key_id = key.map(|key| self.key_id(key, dictionary));
+        let subject = match key_id {
             Some(Some(id)) => id,
             Some(None) => stand_in(Dictionary::OTHER_KEYS, dictionary),
             None => stand_in(Dictionary::NO_KEY, dictionary),
@@ -41,7 +41,7 @@ impl RecordNames {
         RecordIdentity {
             subject,
             sequence: *sequence,
-            is_other_key: own == Some(None),
+            is_other_key: key_id == Some(None),
         }
     }
 

@@ -32,7 +32,7 @@ impl Outputs {
     /// Returns the entry of a transactional id, and adds it if it is new. A full list drops its oldest entry.
     fn transactor(&mut self, id: &TransactionalId) -> &mut Transactor {
         let all = &mut self.transactors;
-        let index = all.iter().position(|own| own.id == *id).unwrap_or_else(|| {
+        let index = all.iter().position(|known| known.id == *id).unwrap_or_else(|| {
             if all.len() == MAX_TRANSACTORS {
                 all.remove(0);
             }
@@ -66,6 +66,7 @@ impl World {
                         }
                     }
                 }
+                // The `client.id` of a Kafka Streams producer leads to its consumer, and so to its group.
                 if outputs.streams_group.is_none() {
                     self.externals.client(client).outputs.streams_group = self.streams_group_of(client);
                 }

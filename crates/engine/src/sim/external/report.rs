@@ -191,10 +191,12 @@ impl World {
             let topic = name.to_owned();
             ExternalTopicReport { topic, metrics }
         }));
+        // This comes last, because `add_lost` and `add_repeated` index the list by client number.
         report.clients.retain(|client| client.sent > 0 || client.fetched > 0);
         report
     }
 
+    /// Returns a report for each real client, in the order of their numbers. The caller fills in the `outcomes`.
     fn client_reports(&self) -> Vec<ExternalClientReport> {
         let millis = |us: Micros| us / 1_000;
         // After the end of a run, the cluster gets more time to settle. No client is connected then, so that time is

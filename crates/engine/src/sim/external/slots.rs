@@ -47,7 +47,7 @@ impl World {
         self.audits[topic] = Audit::default();
         for group in groups {
             let topics = &mut Arc::make_mut(&mut self.setup).groups[group].consumer.topics;
-            topics.retain(|own| **own != *old);
+            topics.retain(|subscribed| **subscribed != *old);
             // Each group needs a topic, too, so one that has no other becomes a placeholder on the new topic.
             if topics.is_empty() || group == stand_in {
                 self.put_stand_in(group, topic);
@@ -99,22 +99,23 @@ impl World {
         // An index just past the end adds a slot.
         if group.0 == setup.groups.len() {
             setup.add_group_on(name, topic);
-            // The scenario's application would bring consumers of its own, for retries and dead letters.
-            let own = &mut setup.groups[group];
-            own.application = Default::default();
-            own.downstream = Default::default();
+            // Reset the application, because the scenario's would bring consumers for retries and dead letters.
+            let group_setup = &mut setup.groups[group];
+            group_setup.application = Default::default();
+            group_setup.downstream = Default::default();
             self.open_group();
         } else {
+            // Reuse the slot, and forget what its former group has read.
             let topics = vec![setup.topics[topic].name.as_str().into()];
-            let own = &mut setup.groups[group];
-            own.consumer.group = name.into();
-            own.consumer.topics = topics;
-            own.is_stand_in = false;
+            let group_setup = &mut setup.groups[group];
+            group_setup.consumer.group = name.into();
+            group_setup.consumer.topics = topics;
+            group_setup.is_stand_in = false;
             setup
                 .topic_indexes()
                 .for_each(|old| self.trace.statistics.unsubscribe(old, group));
             self.trace.statistics.subscribe_later(topic, group);
-            self.externals.fetched_to.retain(|(own, ..), _| *own != group);
+            self.externals.fetched_to.retain(|(reader, ..), _| *reader != group);
         }
         self.start_group(group);
     }

@@ -215,6 +215,7 @@ impl GroupHistory {
         known.map_or(0, |known| known.free_us(now))
     }
 
+    /// Updates the group's rebalances, partition owners and member activities from one of its events.
     pub(super) fn add(&mut self, event: &Event) {
         let now = event.at;
         match event.fact {
@@ -231,12 +232,12 @@ impl GroupHistory {
                 members,
                 ..
             } => self.enter(state, generation, members, event.cause, now),
-            // A group that is `Reconciling` already may report no new state.
+            // A rebalance begins while the group waits as above. It is `Reconciling` already, so no new state may come.
             Fact::GroupEpochBumped { epoch, .. } if let Some(members) = self.waiting_members => {
                 self.enter(GroupStateName::Reconciling, epoch, members, event.id, now);
             }
             Fact::MemberRemoved { consumer, .. } => {
-                // A rebalance that a member leaves does more than form the group.
+                // If a member leaves during it, the rebalance no longer counts as part of the group's start.
                 self.end_forming();
                 self.end_all(consumer.number(), SpanEnd::Lost, now);
             }
@@ -264,7 +265,8 @@ impl GroupHistory {
         }
     }
 
-    /// Handles a new state of the group, which may begin or end a rebalance.
+    /// Handles a new state of the group, which may begin or end a rebalance. The rebalances that only form the group,
+    /// while its first consumers join, are counted apart from later ones.
     fn enter(&mut self, state: GroupStateName, generation: u32, members: u32, reason: EventId, now: Micros) {
         let is_over = matches!(
             state,
@@ -287,18 +289,20 @@ impl GroupHistory {
                 Self::MAX_REBALANCES,
             );
             self.rebalanced += 1;
-            // A rebalance only forms the group if the group has never been stable, or if it grows towards the number of
-            // consumers that had started when it first was.
-            self.is_forming = self
-                .first_consumers
-                .is_none_or(|first| members > self.most_members && (self.most_members as usize) < first);
+            self.is_forming = match self.first_consumers {
+                // The group has never been stable.
+                None => true,
+                // A KIP-848 group is stable with its first member. It forms until all consumers that had started by
+                // then have joined.
+                Some(started) => members > self.most_members && (self.most_members as usize) < started,
+            };
             if !self.is_forming {
                 self.rebalanced_after_forming += 1;
             }
         }
 
         // A further consumer has joined, so this rebalance does more than form the group.
-        if self.first_consumers.is_some_and(|first| members as usize > first) {
+        if self.first_consumers.is_some_and(|started| members as usize > started) {
             self.end_forming();
         }
         self.most_members = self.most_members.max(members);
@@ -347,6 +351,7 @@ impl GroupHistory {
         let mut known = self.partitions.iter_mut();
         match known.find(|known| known.partition == partition) {
             Some(known) => {
+                // `free_us` is the total time for which the partition has had no owner.
                 if known.owners == 0 {
                     known.free_us += now.saturating_sub(known.free_since_us);
                 }
@@ -443,6 +448,8 @@ impl Member {
         }
     }
 
+    /// Returns what the member is doing. Without partitions, it is idle if it has got an empty assignment (`is_spare`),
+    /// and otherwise waits for one.
     fn activity(&self) -> MemberActivity {
         if !self.is_there {
             MemberActivity::Gone

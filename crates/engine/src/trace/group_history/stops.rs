@@ -21,11 +21,12 @@ impl GroupHistory {
     pub fn stops_of(&self, rebalance: &Rebalance, now: Micros) -> Stops {
         let until = rebalance.until_us.unwrap_or(now);
         let mut stops = Stops::default();
-        self.for_each_activity(now, |span, stopped| {
+        self.for_each_activity(now, |span, is_stop| {
             let begins_in_rebalance = span.from_us >= rebalance.from_us && span.from_us <= until;
             let worked_before = span.activity == MemberActivity::Working && span.from_us < rebalance.from_us;
+            // `had_work` counts the members that were working when the rebalance began.
             stops.had_work += u32::from(worked_before && span.until_us >= rebalance.from_us);
-            if stopped && begins_in_rebalance {
+            if is_stop && begins_in_rebalance {
                 stops.stopped += 1;
                 stops.longest_us = stops.longest_us.max(span.until_us - span.from_us);
             }
@@ -51,7 +52,7 @@ impl GroupHistory {
     /// Calls `visit` with each activity span and whether it is a stop, that is, a wait directly after working. The
     /// spans of a member are visited in order.
     fn for_each_activity(&self, now: Micros, mut visit: impl FnMut(&ActivitySpan, bool)) {
-        // For each consumer, the end of its previous span, if it was working then.
+        // By consumer number, which is a `u8`: the end of its previous span, if it was working then.
         let mut worked = [None; 256];
         let present = self
             .current_activities()

@@ -170,6 +170,8 @@ impl Ledger {
     /// Highest number of elections that are kept.
     const ELECTIONS: usize = 1_000;
 
+    /// Records a sent record, the result of a batch, or a leader election. An ordinal is the position of a record among
+    /// those that its producer has sent to its partition.
     #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
         match event.fact {
@@ -218,6 +220,7 @@ impl Ledger {
                 ..
             } => self.add_result(LedgerColumn::Retried, event, partition, ordinal, records, 0),
             Fact::LeaderElected { partition, epoch, .. } => {
+                // A full list drops its older half.
                 if self.elections.len() == Self::ELECTIONS {
                     self.elections.drain(..Self::ELECTIONS / 2);
                 }
@@ -244,7 +247,8 @@ impl Ledger {
     }
 
     /// Records the result of a batch of `records` records, from `ordinal` on, in the lane of its producer and
-    /// partition. Its details are kept too if it covers a new record and the list has room.
+    /// partition. A lane has the ranges of ordinals that were acknowledged, refused or retried. The batch itself is
+    /// listed only if it adds to these ranges and the list has room.
     fn add_result(
         &mut self,
         column: LedgerColumn,
@@ -263,8 +267,8 @@ impl Ledger {
             LedgerColumn::Refused => (&mut lane.refused, &mut self.refused),
             _ => (&mut lane.retried, &mut self.retried),
         };
-        let new = intervals.add(ordinals.clone());
-        if new > 0 && results.len() < Self::LINES {
+        let added = intervals.add(ordinals.clone());
+        if added > 0 && results.len() < Self::LINES {
             results.push(ProduceResult {
                 producer: event.node,
                 partition: partition.index,

@@ -94,8 +94,10 @@ impl Merge {
         }
     }
 
-    /// Follows each record from its producer to the merge step. A failure names its records only by their ordinals, so
-    /// the records in flight are kept in a lane for each producer and partition until they are settled.
+    /// Tells the merge step, a reorder buffer after the consumers, which records have come and which never will.
+    ///
+    /// A failure names its records only by their ordinals, that is, their positions among those that a producer has
+    /// sent to a partition. So each such pair has a lane with the records that are not yet acknowledged or failed.
     pub(super) fn add(&mut self, event: &Event) {
         self.advance(event.at);
         match event.fact {
@@ -156,31 +158,33 @@ impl Merge {
         lane.map_or_else(Vec::new, |lane| lane.settle(ordinal..ordinal.saturating_add(records)))
     }
 
-    /// Handles a record that a consumer has processed: releases it, holds it, or drops it as a duplicate.
+    /// Handles a record that a consumer has processed. Releases it if it is the next of its subject, holds it if
+    /// earlier ones are missing, and drops it if it is a duplicate.
     fn comes(&mut self, subject: KeyId, sequence: u32, now: Micros) {
         // All of the subject's records up to `done` are released or given up. `above` has the later ones, each with the
         // time since when it is held, or `None` if it is not expected to arrive.
-        let line = grown(&mut self.lines, subject.index());
-        if sequence <= line.done {
+        let buffer = grown(&mut self.lines, subject.index());
+        if sequence <= buffer.done {
             // A record that was given up has come after all.
-            if line.given_up.remove(&sequence) {
+            if buffer.given_up.remove(&sequence) {
                 self.metrics.out_of_order += 1;
                 self.metrics.released += 1;
             } else {
                 self.metrics.duplicates += 1;
             }
-        } else if sequence == line.done + 1 {
-            line.above.remove(&sequence);
-            line.done = sequence;
+        } else if sequence == buffer.done + 1 {
+            buffer.above.remove(&sequence);
+            buffer.done = sequence;
             self.metrics.released += 1;
             self.release_ready(subject, now);
-        } else if line.above.get(&sequence).copied().flatten().is_some() {
+        } else if matches!(buffer.above.get(&sequence), Some(Some(_held_since))) {
             self.metrics.duplicates += 1;
         } else {
-            line.above.insert(sequence, Some(now));
+            buffer.above.insert(sequence, Some(now));
             self.metrics.held += 1;
             self.metrics.max_held = self.metrics.max_held.max(self.metrics.held);
             self.deadlines.push_back((now + self.timeout_us, subject, sequence));
+            // To bound the memory, stop waiting for the records before the first one that this subject holds.
             if self.metrics.held > MAX_HELD {
                 self.give_up_before_the_first(subject, now);
             }
@@ -198,17 +202,17 @@ impl Merge {
 
     /// Releases the held records of `subject` up to the next gap, and skips those that will never arrive.
     fn release_ready(&mut self, subject: KeyId, now: Micros) {
-        let line = grown(&mut self.lines, subject.index());
-        while let Some(next) = line.above.first_entry()
-            && *next.key() == line.done + 1
+        let buffer = grown(&mut self.lines, subject.index());
+        while let Some(next) = buffer.above.first_entry()
+            && *next.key() == buffer.done + 1
         {
             let (sequence, since) = next.remove_entry();
-            line.done = sequence;
+            buffer.done = sequence;
             // `since` is when the record was first held, or `None` if it will never arrive.
             match since {
                 Some(since) => self.metrics.release(now.saturating_sub(since)),
                 None => {
-                    line.given_up.insert(sequence);
+                    buffer.given_up.insert(sequence);
                     self.metrics.given_up += 1;
                 }
             }

@@ -27,7 +27,8 @@ impl ApplicationDuplicates {
         topic.writes().relayed > 0 && !writers.any(|group| topic.setup.groups[group].application.stream.has_counts())
     }
 
-    /// Reads the new records of a partition, up to the first open transaction.
+    /// Reads the new records of a partition, up to the first open transaction, and counts those that an application or
+    /// a system has stored before.
     pub(super) fn read(&mut self, partition: u16, log: &Log) {
         // `grown` extends the list up to this partition.
         let (read_to, duplicates) = grown(&mut self.partitions, partition.into());
@@ -40,8 +41,8 @@ impl ApplicationDuplicates {
                 continue;
             }
             for record in entry.batch.records() {
-                // Both sinks serve only as sets, so their `dedup` flag does not matter. A record counts once, however
-                // often it recurs.
+                // `stored` and `twice` serve only as sets: `apply` inserts, and its flag does not matter. A record
+                // counts once, however often it recurs.
                 if !self.stored.has(record.subject, record.sequence) {
                     self.stored.apply(record.subject, record.sequence, true);
                 } else if !self.twice.has(record.subject, record.sequence) {

@@ -81,7 +81,8 @@ impl Audit {
         let identities = &topic.writes().identities;
         let mut counted: Vec<RecordSet> = Vec::new();
         for (index, acknowledged) in identities.acknowledged.iter().enumerate() {
-            // Subtract the partition's own log first, because that usually leaves nothing.
+            // `relayed` has the records of applications and systems that a log holds. Subtracting the partition's own
+            // first is a shortcut, which usually leaves nothing. Without one, `expired` does as well.
             let own = self
                 .partitions
                 .get(index)
@@ -147,8 +148,8 @@ impl PartitionAudit {
             self.authoritative_replica = Some(authoritative_replica);
         }
 
-        // Real clients have a ledger of their own. No one can read a record before the log start offset, although its
-        // segment may still be there.
+        // Skip the batches with a payload: they come from real clients, which have a ledger of their own. Also skip the
+        // records before the log start offset, which no one can read although their segment may still be there.
         for entry in log
             .scan_from(self.read_to)
             .filter(|entry| entry.batch.payload().is_none())
@@ -169,7 +170,8 @@ impl PartitionAudit {
             let first = entry.batch.ordinal;
             let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
             for offsets in entry.offset_ranges() {
-                let ordinals = ordinal(offsets.start.max(self.start).min(offsets.end))..ordinal(offsets.end);
+                let first_readable = offsets.start.max(self.start).min(offsets.end);
+                let ordinals = ordinal(first_readable)..ordinal(offsets.end);
                 for again in found.stored.common(&ordinals) {
                     found.twice.add(again);
                 }
@@ -231,7 +233,8 @@ impl World {
             .iter()
             .filter_map(|broker| Some((*broker, &self.replica(*broker, id)?.log)));
         let epoch_of = |log: &Log| log.entries_backwards().next().map_or(0, |entry| entry.leader_epoch);
-        // The epoch counts before the length, because a longer log from an earlier epoch has diverged.
+        // The epoch counts before the length, because a longer log from an earlier epoch has diverged. The lowest
+        // broker id breaks a tie.
         let (broker, log) = logs.max_by_key(|(broker, log)| (epoch_of(log), log.end(), std::cmp::Reverse(*broker)))?;
         let authoritative_replica = AuthoritativeReplica {
             broker,

@@ -50,16 +50,19 @@ pub(crate) struct AbsentRecords {
 }
 
 impl Focus<'_> {
-    /// Finds the records that the topic has lost, or that were deleted with it.
+    /// Finds the records that the topic has lost, or that were deleted with it. The result has the identity of each
+    /// (`named`) where the ledger knows it, and counts the others.
     pub(crate) fn absent_records(&self) -> AbsentRecords {
         let audit = self.audited();
         let writes = self.writes();
-        // The records of applications and systems are all included, whether they are absent or not.
+        // The records of applications and systems are all included, whether they are absent or not. The caller skips
+        // those that it has counted elsewhere.
         let mut absent = AbsentRecords::default();
         absent
             .named
             .extend(writes.identities.acknowledged.iter().flat_map(RecordSet::iter));
 
+        // A lane has one producer's records for one partition, and an ordinal numbers a record within it.
         for (producer, partition, _) in writes.ledger.lanes() {
             let arriving = LazyCell::new(|| self.on_their_way(producer, partition));
             for ordinal in self.absent_ordinals(&audit, producer, partition).into_iter().flatten() {
@@ -87,6 +90,7 @@ impl Focus<'_> {
     pub fn ledger_by_partition(&self) -> Vec<LedgerMetrics> {
         let audit = self.audited();
         let mut partitions: Vec<LedgerMetrics> = Vec::new();
+        // A lane has one producer's records for one partition. The audit says which of them are in the log.
         for (producer, partition, lane) in self.writes().ledger.lanes() {
             let metrics = LedgerMetrics {
                 sent: lane.sent.into(),
@@ -111,6 +115,7 @@ impl Focus<'_> {
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
             grown(&mut partitions, index).outcomes.stored_twice += twice;
         }
+        // Real clients have a ledger of their own.
         if !self.writes().real_producers.is_empty() {
             self.add_real_metrics(&mut partitions);
         }
@@ -160,6 +165,8 @@ impl Focus<'_> {
     pub fn ledger_lines(&self, column: LedgerColumn, max: usize) -> Vec<LedgerLine> {
         let audit = self.audited();
         let ledger = &self.writes().ledger;
+        // Select the records, each with the event that explains its place in the column. A record's id is its
+        // partition, its producer, and its ordinal among that producer's records for the partition.
         let listed: Vec<(RecordId, EventId)> = match column {
             LedgerColumn::Sent => {
                 let sent = ledger.lines().take(max);
@@ -192,6 +199,7 @@ impl Focus<'_> {
             }
         };
 
+        // Add what the ledger knows of each record, and its offset if it is stored.
         let offsets = self.offsets_of(&listed);
         let lines = listed.into_iter().filter_map(|(id, event)| {
             let (partition, producer, ordinal) = id;
@@ -257,7 +265,8 @@ impl Focus<'_> {
         })
     }
 
-    /// Returns the ordinals that are in flight although they count as acknowledged, which needs `acks=0`.
+    /// Returns the producer's records for the partition that are on the network although they count as acknowledged,
+    /// which needs `acks=0`. They are given as ranges of ordinals, which number them in the order of sending.
     fn on_their_way(&self, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
         let messages = self.queue.iter().filter_map(|(_, due)| match due {
             QueuedEvent::Message(parcel) if parcel.from == producer => Some(&parcel.message),
@@ -284,7 +293,7 @@ impl Focus<'_> {
         why: impl Fn(RecordId) -> Option<EventId>,
     ) -> Vec<(RecordId, EventId)> {
         let ledger = &self.writes().ledger;
-        // A heap sorts many records with little code.
+        // Event ids rise with time, so sort by the event of the send. A heap sorts many records with little code.
         let by_sending: BinaryHeap<(EventId, RecordId)> = ids
             .filter_map(|id @ (partition, producer, ordinal)| {
                 Some((ledger.line(producer, partition, ordinal)?.event, id))
@@ -308,10 +317,12 @@ impl Focus<'_> {
         let (index, producer, ordinal) = id;
         let ledger = &self.writes().ledger;
         let sent_us = ledger.line(producer, index, ordinal)?.sent_us;
+        // A redeployment can change `acks`, so use the settings at the time of the send.
         if self.producer_during(sent_us..=sent_us).any(|it| it.acks == Acks::None) {
             return self.result_event(LedgerColumn::Acknowledged, id);
         }
 
+        // Find the offset that was acknowledged, and then the epoch that the log has there now.
         let mut acks = ledger.results(LedgerColumn::Acknowledged);
         let ack =
             acks.find(|ack| (ack.partition, ack.producer) == (index, producer) && ack.ordinals.contains(&ordinal))?;
@@ -322,7 +333,8 @@ impl Focus<'_> {
         ledger.election(partition, epoch_at_offset.unwrap_or(state.leader_epoch))
     }
 
-    /// The first offset of each record in the leaders' logs, found in one pass.
+    /// Returns the first offset of each `listed` record in the leaders' logs, found in one pass. Leaves out the records
+    /// that no log has.
     fn offsets_of(&self, listed: &[(RecordId, EventId)]) -> BTreeMap<RecordId, Offset> {
         let mut offsets: BTreeMap<RecordId, Option<Offset>> = listed.iter().map(|(id, _)| (*id, None)).collect();
         for (id, state) in self.topic_partitions() {
@@ -331,6 +343,7 @@ impl Focus<'_> {
             };
             for entry in log.scan_from(log.start()) {
                 let first = entry.batch.ordinal;
+                // A record id is `(partition, producer, ordinal)`, so the records of a batch are a range of ids.
                 let from = (id.index, entry.batch.producer, first);
                 let to = (
                     id.index,

@@ -82,7 +82,8 @@ impl PartitionLedger {
         self.fetched.add(narrow(offsets));
     }
 
-    /// Notes an acknowledgement. Returns `false` if the batch had one before.
+    /// Notes that `event` has acknowledged a real client's batch at `offset`, and counts the batch as lost if the
+    /// authoritative `log` does not have it. Returns `false` if the batch was acknowledged before.
     pub(in crate::sim) fn acknowledge(
         &mut self,
         offset: Offset,
@@ -130,6 +131,7 @@ impl PartitionLedger {
                     own.batch = batch.clone();
                     own.lost_by = None;
                 }
+                // Retention or compaction has removed the offset. Forget the batch, unless it was lost before.
                 Presence::Removed => return own.lost_by.is_some(),
                 Presence::Missing => _ = own.lost_by.get_or_insert(event),
             }
@@ -156,7 +158,8 @@ impl PartitionLedger {
             recent.truncate(partition, valid_to);
         }
 
-        for entry in log.entries_between(self.read_to.0, log.last_stable(high_watermark)) {
+        let (first_unread, _) = self.read_to;
+        for entry in log.entries_between(first_unread, log.last_stable(high_watermark)) {
             self.read_to = (entry.end_offset(), Some(entry.leader_epoch));
             // Only the batches of real clients have a payload.
             let Some(payload) = entry.batch.payload() else { continue };
@@ -164,6 +167,7 @@ impl PartitionLedger {
                 continue;
             }
 
+            // The sets store offsets as `u32`. A batch is unacknowledged if it was sent with `acks=0`.
             let offsets = narrow(entry.base_offset..entry.end_offset());
             if payload.is_unacknowledged {
                 self.stored_unacknowledged.add(offsets.clone());
@@ -192,6 +196,8 @@ impl PartitionLedger {
         self.read_to = (to, epoch);
     }
 
+    /// Returns the partition's counters, completed with the counts that follow from its sets of offsets. Only a known
+    /// retry (`again`) counts as stored twice. Other records that equal an earlier one are counted separately.
     pub(in crate::sim) fn metrics(&self) -> ExternalMetrics {
         let never_fetched = self.stored.without(&self.fetched);
         ExternalMetrics {

@@ -76,7 +76,8 @@ impl RecentRecords {
         let retried = self.retries.commit(partition, entry);
         retried.iter().for_each(|offset| found(*offset, DuplicateKind::Retry));
         let id = write_id(partition, &entry.batch);
-        // Only the batches of real clients have fingerprints, which are hashes of their records' content.
+        // Only the batches of real clients have fingerprints, which are hashes of their records' content. They are kept
+        // from the send until now, in one of two generations.
         let Some(fingerprints) = self.uncommitted.iter_mut().find_map(|map| map.remove(&id)) else {
             return;
         };

@@ -48,7 +48,8 @@ impl RetryTracker {
 
         let topic = real.partition.topic;
         let client = real.batch.producer;
-        // The keys of `in_doubt` are `((topic, client, fingerprint), record number)`. Stop if this client has none.
+        // `in_doubt` has the records that await a retry, keyed by `((topic, client, fingerprint), record number)`. Stop
+        // if this client has none.
         let of_client = ((topic, client, 0), 0)..=((topic, client, u64::MAX), u64::MAX);
         if self.in_doubt.range(of_client).next().is_none() {
             return;
@@ -62,6 +63,7 @@ impl RetryTracker {
             let first = alike.find(|(_, other)| producer.is_none() || **other != producer);
             let first = first.map(|(key, _)| *key);
             drop(alike);
+            // This is another attempt to send the oldest such record, so it shares its number.
             if let Some(key @ (_, number)) = first {
                 self.in_doubt.remove(&key);
                 self.attempts.insert((id, index), number);
@@ -69,7 +71,8 @@ impl RetryTracker {
         }
     }
 
-    /// Marks the records of a batch as in doubt, because its client has got an error for it, or no response.
+    /// Marks the records of a batch as in doubt, because its client has got an error for it, or no response. A later
+    /// record with the same content is then taken for a retry.
     pub(in crate::sim) fn doubt(&mut self, real: &RealWrite) {
         let id = real.id();
         let Some(write) = self.open.get_mut(&id).filter(|write| !write.is_in_doubt) else {
@@ -82,6 +85,7 @@ impl RetryTracker {
             let number = self.attempts.get(&(id, index)).copied().unwrap_or_else(|| {
                 self.last_number += 1;
                 self.attempts.insert((id, index), self.last_number);
+                // If the batch was stored after all, a retry will be a duplicate.
                 if let Some(offset) = committed_at {
                     self.stored.insert(self.last_number, (real.partition, offset));
                 }

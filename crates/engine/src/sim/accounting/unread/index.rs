@@ -86,8 +86,9 @@ impl IndexedRange {
 }
 
 impl UnreadIndex {
-    /// Brings the index up to date. `is_open` tells whether a record is forwarded and not finished, and `changes` lists
-    /// a record whenever that has changed.
+    /// Updates where each record of the unread `ranges` is, and which open records are in none of them. `is_open` tells
+    /// whether a record was forwarded to a retry topic or DLQ and is not finished. `changes` is an append-only list
+    /// that gets a record whenever that has changed.
     pub(crate) fn refresh(
         &mut self,
         ranges: &[UnreadRange],

@@ -111,9 +111,11 @@ impl<'w> Focus<'w> {
             }
             resumes_at.unwrap_or(0)
         } else {
+            // The next offset that the consumer of the partition will process, if it has one.
             position = self.owner_with_position(group, partition).map(|owned| owned.processed);
             let next = self.next_to_read(group, partition, log.start());
-            // If the log has diverged below the commit, the group reads again from there.
+            // If the log has diverged below the commit, the group reads again from there. Otherwise it continues at
+            // `next`, or at the log start if that is beyond the end.
             match resumes_at {
                 Some(offset) if commit.is_some_and(|commit| offset < commit.offset) => next.min(offset),
                 _ => resume_offset(&next.into(), log),
@@ -158,7 +160,8 @@ fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
 }
 
 impl World {
-    /// Returns the whole logs of the dead-letter topics whose names match. No redrive reads these topics.
+    /// Returns the whole logs of the dead-letter topics whose names match, because no redrive reads these topics. Share
+    /// groups have one DLQ between them, and `filter` selects among its dead letters.
     pub(crate) fn dead_letter_ranges(
         &self,
         has_name: impl Fn(&str) -> bool,

@@ -67,6 +67,7 @@ impl PassedRange<'_> {
                 skips_aborted: self.skips_aborted,
             },
             log_end: self.log.end(),
+            // The range ends at the share group's start offset.
             read_until: self.start.min(readable_end),
         }
     }
@@ -81,7 +82,8 @@ impl PassedRange<'_> {
 }
 
 impl PassedIndex {
-    /// Brings the index up to date. Once `is_handled` is true for a record, it must stay so.
+    /// Indexes the records that a share group's start offset has passed, but that the group has not handled. Once
+    /// `is_handled` is true for a record, it must stay so.
     pub(crate) fn refresh(&mut self, ranges: &[PassedRange], is_handled: impl Fn(RecordId) -> bool) {
         // A cursor tells how far a partition has been read. If the part before one has changed, as after a truncation,
         // start again from nothing.

@@ -36,6 +36,7 @@ impl World {
         // `touched` lists the nodes that this step changes. The residents are the nodes in the process.
         let residents = process.residents.iter().map(|resident| resident.node);
         self.touched = self.touched.union(residents.collect());
+        // A stop cancels a start that was waiting for the process to end.
         if fault == ProcessFault::Stop {
             self.change(node, |process| process.pending_start = None);
         }
@@ -85,7 +86,8 @@ impl World {
             .collect()
     }
 
-    /// `kill -9`: messages that were already sent still arrive, and the operating system closes the sockets.
+    /// Ends all nodes in the process of `node` at once, as `kill -9` does, and leaves the process in `state`. Messages
+    /// that were already sent still arrive, and the operating system closes the sockets.
     pub(in crate::sim) fn kill(&mut self, node: NodeId, state: ProcessState, cause: EventId) {
         let residents = self.residents(node);
         self.enter(node, state);
@@ -98,9 +100,10 @@ impl World {
             let died = self.trace.record(self.now, *resident, cause, Fact::ProcessCrashed);
             self.mark_dead(*resident, died);
         }
+        let is_clean_shutdown = false;
         for resident in residents {
             self.close_sockets(resident);
-            self.tell_killed(resident, false);
+            self.tell_killed(resident, is_clean_shutdown);
         }
     }
 
@@ -115,7 +118,8 @@ impl World {
         }
         let Some(id) = broker else { return };
         self.enter(node, ProcessState::DiskLost);
-        // If the command has just killed the broker, that crash is the later event, and so the direct cause.
+        // If the command has just killed the broker, that crash is the direct cause. It is then the later event, and so
+        // has the higher id.
         let cause = self
             .processes
             .resident(id.into())
@@ -147,8 +151,9 @@ impl World {
         let stopped = self.trace.record(self.now, node, cause, Fact::ProcessStopped);
         self.mark_dead(node, stopped);
         self.close_sockets(node);
-        // The node drops the state in its memory, as after a clean shutdown.
-        self.tell_killed(node, true);
+        // The node drops the state in its memory.
+        let is_clean_shutdown = true;
+        self.tell_killed(node, is_clean_shutdown);
         if self.residents(node).is_empty() {
             self.enter(node, ProcessState::Stopped);
             let pending_start = self.processes.of_mut(node).and_then(|it| it.pending_start.take());
@@ -196,6 +201,7 @@ impl World {
             self.trace.record(self.now, resident, cause, Fact::ProcessResumed);
         }
 
+        // Session timeouts come first, then messages, and then all other inputs.
         sort_by_key(&mut waiting, |waiting| match waiting.input {
             // The group coordinator's timer has a thread of its own. On Kafka 4.4.0 it beat the waiting heartbeats.
             Delivery::ToNode(Input::Timer(Timer::Coordinator(CoordinatorTimer::Session { .. }))) => 0,
@@ -212,7 +218,8 @@ impl World {
         } in waiting
         {
             // An earlier input may have ended the node. This one has already arrived, so it opens no new connection.
-            if self.processes.reach(node, incarnation, false) == Reachability::Handled {
+            let connects = false;
+            if self.processes.reach(node, incarnation, connects) == Reachability::Handled {
                 match input {
                     Delivery::ToNode(input) => self.hand_over(node, input, cause),
                     Delivery::ToApp(command) => self.tell_app(node, command, cause),
@@ -244,6 +251,7 @@ impl World {
             resident.incarnation += 1;
         }
 
+        // The nodes of a process are listed with the broker first, so start them in reverse.
         let residents: Vec<NodeId> = process.residents.iter().rev().map(|resident| resident.node).collect();
         for node in residents {
             if !self.processes.is_there(node) {
@@ -372,7 +380,8 @@ impl World {
             incarnation,
             ..
         } = parcel;
-        // A disconnect follows the requests of its connection, so it reaches the same incarnation of the receiver.
+        // A request can open a connection, so it can reach a node that has restarted since it was sent. A disconnect
+        // follows the requests of its connection, so it must reach the same incarnation.
         let connects = matches!(message, Message::Request(_) | Message::Disconnect(_));
         match (self.processes.reach(to, incarnation, connects), message) {
             (Reachability::Handled, message) => self.hand_over(to, Input::Message { from, message }, cause),
@@ -388,6 +397,7 @@ impl World {
                 self.network.never_heard(from, to, channel);
             }
             (Reachability::Refused(died), Message::Request(request)) => {
+                // A `Socket` is the connection of a real client.
                 if let Channel::Socket(socket) = request.channel {
                     self.close_external_sockets(to, Some(socket), died);
                 } else if self.network.refuse(from, to, request.channel) {
@@ -441,6 +451,7 @@ impl World {
 
     /// Delivers an input to a node, after updating what the world tracks of connections and heartbeats.
     pub(in crate::sim) fn hand_over(&mut self, to: NodeId, input: Input, cause: EventId) {
+        // A real client is outside the simulation, and gets only messages.
         if let NodeId::External(_) = to {
             if let Input::Message { message, .. } = input {
                 self.deliver_to_external(message, cause);

@@ -130,7 +130,7 @@ impl Network {
         let mut released = Vec::new();
         for (Direction { from, to, .. }, link) in self.links.iter_mut().filter(|(_, link)| link.faults.is_some()) {
             if faults.is_cut(*from, *to) {
-                // A machine without power stays cut off.
+                // Only a machine without power is still cut off. Its link stays cut, but loses its impairments.
                 let faults = link.faults();
                 faults.delay_us = 0;
                 faults.loss_permille = 0;

@@ -239,13 +239,13 @@ impl LinkFaults {
     pub(crate) fn give_up(&mut self, channel: Channel) -> bool {
         // A held disconnect has ended the connection that the other side knows. Any later one began during the cut.
         let closes = |parcel: &Parcel| matches!(parcel.message, Message::Disconnect(closed) if closed == channel);
-        let Some(earlier) = self.held.iter().rposition(closes) else {
+        let Some(last_disconnect) = self.held.iter().rposition(closes) else {
             return true;
         };
-        let mut count = 0;
+        let mut index = 0;
         self.held.retain(|parcel| {
-            count += 1;
-            let is_of_old_connection = count <= earlier + 1;
+            let is_of_old_connection = index <= last_disconnect;
+            index += 1;
             let is_request = matches!(&parcel.message, Message::Request(request) if request.channel == channel);
             is_of_old_connection || !is_request
         });

@@ -135,6 +135,7 @@ impl Network {
                 link.forget_all();
             } else if *to == node {
                 peers.extend(link.open.iter().map(|channel| (*from, channel)));
+                // The peer still takes these connections for open, until it gets the disconnect.
                 link.stale.add_all(link.open);
                 link.open = Channels::default();
                 if let Some(faults) = &mut link.faults {

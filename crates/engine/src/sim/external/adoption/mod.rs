@@ -27,13 +27,17 @@ impl World {
     /// Adds a topic that the controller has just created to the setup, if the limits allow, so that pictures show it.
     pub(in crate::sim) fn adopt_real_topic(&mut self, id: TopicId, name: &str) {
         let image = self.image();
-        let replicas = image.partitions_of(id).next().map_or(1, |(_, own)| own.replicas.len());
+        let replicas = image
+            .partitions_of(id)
+            .next()
+            .map_or(1, |(_, first)| first.replicas.len());
         let partitions = u16::try_from(image.partitions_of(id).count().max(1)).unwrap_or(u16::MAX);
         if partitions > Limits::MAX_PARTITIONS || is_internal_topic(name) {
             return;
         }
 
         let topic = match self.setup.find_topic(name) {
+            // A setup needs a topic, so a run that waits for real clients starts with a placeholder.
             _ if self.awaits_first_topic() => self.replace_placeholder(name),
             // A client has created the topic again, so its counts start afresh.
             Some(topic) if self.setup.topics[topic].is_created_by_client => {
@@ -41,6 +45,7 @@ impl World {
                 self.audits[topic] = Audit::default();
                 topic
             }
+            // A topic that the scenario itself creates, such as a retry topic, is drawn with its owner instead.
             None if self.has_capacity_to_draw(name, partitions) && !self.is_of_scenario(name) => {
                 // Use the slot of a deleted topic, or else a new one, or else that of a framework's internal topic.
                 let slot = self.take_over_deleted_topic(name).or_else(|| self.add_topic(name));
@@ -89,6 +94,7 @@ impl World {
         group.consumer.topics = vec![name.into()];
         group.is_stand_in = true;
         self.start_group(GroupIndex::FIRST);
+        // Once this topic is deleted, a later one may take over both slots.
         self.externals
             .adopted
             .topics
@@ -107,17 +113,18 @@ impl World {
         let group = self.slot_for_group(may_replace)?;
 
         let setup = Arc::make_mut(&mut self.setup);
-        let own = setup.topics.add(name);
-        own.producers = 0;
-        own.is_created_by_client = true;
-        own.share_groups.clear();
+        let topic_setup = setup.topics.add(name);
+        topic_setup.producers = 0;
+        topic_setup.is_created_by_client = true;
+        topic_setup.share_groups.clear();
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         self.sources.push(source);
         self.audits.push(Audit::default());
         // The topic has no simulated producers to count.
         self.trace.statistics.add_topic(0);
         self.put_stand_in(group, topic);
-        self.externals.adopted.groups.retain(|own| *own != group);
+        // The placeholder stays with its topic, so its slot is no longer among those that a new group may take.
+        self.externals.adopted.groups.retain(|other| *other != group);
         self.externals.adopted.topics.push((topic, group));
         Some(topic)
     }
@@ -154,7 +161,7 @@ impl World {
                 let setup = Arc::make_mut(&mut self.setup);
                 let topics = setup.topics_of(group).into_iter().chain([topic]);
                 setup.groups[group].consumer.topics =
-                    topics.map(|own| setup.topics[own].name.as_str().into()).collect();
+                    topics.map(|index| setup.topics[index].name.as_str().into()).collect();
                 self.trace.statistics.subscribe_later(topic, group);
             }
             // The group is new, and no share group has its name. In a full setup, it replaces a group without members,
@@ -163,7 +170,8 @@ impl World {
                 if let Some(group) = self.slot_for_group(self.has_members(&name)) {
                     self.put_group(group, &name, topic);
                     let groups = &mut self.externals.adopted.groups;
-                    groups.retain(|own| *own != group);
+                    // The list has the oldest group first, so a reused slot moves to its end.
+                    groups.retain(|other| *other != group);
                     groups.push(group);
                 }
             }
