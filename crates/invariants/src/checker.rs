@@ -98,7 +98,8 @@ impl<'a> CheckContext<'a> {
     pub(super) fn has_always(&self, node: NodeId, test: impl FnMut(&ProducerConfig) -> bool) -> bool {
         let world = self.world;
         let setup = self.world.setup();
-        // A system writes with the producer config of the service's topic.
+        // Find the topic whose producer config the node uses: its own, the service's topic for a system beside Kafka,
+        // or the first topic of its group for a relay.
         let topic = world
             .topic_of(node)
             .or_else(|| match node {
@@ -214,7 +215,8 @@ impl Checker {
         self.check_changes(world).map(|()| true)
     }
 
-    /// Checks all changes since the last call.
+    /// Checks each invariant against what has changed since the last call: the events after `seen`, and the nodes that
+    /// the last step has `touched`.
     ///
     /// # Errors
     /// The first violated invariant.

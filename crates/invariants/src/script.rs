@@ -94,6 +94,7 @@ pub(super) fn levels_of(feature: Feature, setup: &Setup) -> RangeInclusive<u8> {
 }
 
 impl Script {
+    /// Collects the initial settings of every topic that the storm can have, and queues its actions.
     pub(super) fn new(setup: &Setup) -> Self {
         let unclean = setup.controller.unclean_leader_election;
         let mut topics = BTreeMap::new();
@@ -102,28 +103,28 @@ impl Script {
             topics.insert(topic.name.clone(), script);
         }
 
-        // Retry topics, dead-letter topics and internal changelogs inherit `unclean.leader.election.enable` from their
-        // group's topic.
-        // A redeployment can add retry topics or a DLQ, so look at the setup after each one, too.
+        // Retry topics and DLQs inherit `unclean.leader.election.enable` from their group's first input topic, and an
+        // internal changelog from the input with the most partitions. A redeployment can add retry topics or a DLQ, so
+        // look at the setup after each one, too.
         let setups = setup.deployments().setups;
         for index in setup.group_indexes() {
             if let Some(name) = setup.internal_changelog(index) {
                 let inputs = setup.topics_of(index).into_iter().map(|topic| &setup.topics[topic]);
                 let widest = inputs.max_by_key(|input| input.partitions);
-                let enables_unclean = widest.and_then(|like| like.unclean_leader_election).unwrap_or(unclean);
+                let enables_unclean = widest.and_then(|it| it.unclean_leader_election).unwrap_or(unclean);
                 topics.insert(
                     name,
                     TopicScript::new(setup.internal_changelog_config(index), enables_unclean),
                 );
             }
             for role in setups.iter().flat_map(|own| own.groups[index].side_roles()) {
-                let like = &setup.topics[setup.topics_of(index)[0]];
-                let script = TopicScript::new(LogConfig::default(), like.unclean_leader_election.unwrap_or(unclean));
+                let input = &setup.topics[setup.topics_of(index)[0]];
+                let script = TopicScript::new(LogConfig::default(), input.unclean_leader_election.unwrap_or(unclean));
                 topics.entry(setup.topic_for(index, role)).or_insert(script);
             }
         }
-        if let Some((name, like)) = setup.share_dead_letter_topic() {
-            let enables_unclean = setup.topics[like].unclean_leader_election.unwrap_or(unclean);
+        if let Some((name, input)) = setup.share_dead_letter_topic() {
+            let enables_unclean = setup.topics[input].unclean_leader_election.unwrap_or(unclean);
             topics.insert(name.to_owned(), TopicScript::new(LogConfig::default(), enables_unclean));
         }
 
@@ -135,6 +136,7 @@ impl Script {
         coming.sort_by_key(|(at, _)| *at);
         // The next action comes last, so that it can be popped.
         coming.reverse();
+        // `compacted` stands for the internal topics, and `plain` for any other topic that is not in `topics`.
         Self {
             coming,
             topics,
@@ -221,6 +223,7 @@ impl Script {
             }
             Command::RedeployConsumers(_) | Command::Consumers(_) => {
                 self.stopped.extend(addressed_ids()?);
+                // An interrupted group may read records again.
                 self.interrupted.extend(addressed_ids()?);
             }
             Command::Process { node, fault } => match fault {
@@ -301,6 +304,7 @@ impl Script {
             (Command::Admin { call, resource, .. }, _)
                 if *call == AdminCall::ElectLeaders && resource.0 == "unclean" =>
             {
+                // This election names no topic. `compacted` and `plain` stand for those that are not in `topics`.
                 let all = self.topics.values_mut().chain([&mut self.compacted, &mut self.plain]);
                 all.for_each(|topic| topic.asks_unclean = true);
             }
@@ -308,6 +312,7 @@ impl Script {
             (Command::ElectLeaders { unclean: true }, Some(topic)) => topic.asks_unclean = true,
             (Command::MinInsyncReplicas(_), Some(topic)) => topic.sets_minimum = true,
             (Command::Retention(time), Some(topic)) => {
+                // `None` is an unlimited retention.
                 topic.log.retention.0 = topic.log.retention.0.into_iter().chain(time.0).min();
             }
             (Command::CleanupPolicy(policy), Some(topic)) => {

@@ -83,7 +83,8 @@ impl fmt::Display for Violation {
             write!(f, ", at {seconds}.{micros:06}")?;
         }
         write!(f, ": {message}")?;
-        // Long chains are mostly polling. The first and last lines say most.
+        // `lines` is the chain of causes, from the violation backwards. A long chain is mostly polling, so its middle
+        // is left out.
         let cut = lines.len() > MAX_CHAIN_LINES;
         for (index, line) in lines.iter().enumerate() {
             if cut && (MAX_CHAIN_LINES / 2..lines.len() - MAX_CHAIN_LINES / 2).contains(&index) {

@@ -61,6 +61,7 @@ pub(super) struct History {
 }
 
 impl History {
+    /// Creates the empty history of a storm with this setup.
     pub(super) fn new(setup: &Setup) -> Self {
         Self {
             script: Script::new(setup),
@@ -222,10 +223,12 @@ impl History {
         self.note_deletions(world);
         self.note_events(world, seen);
         self.note_changes(world, touched);
+        // `note_change` borrows all of `self`. The changes are put back, because the invariants read them.
         for change in std::mem::take(&mut self.changes) {
             self.note_change(world, &change, seen);
             self.changes.push(change);
         }
+        // Restore the durability guarantee of the partitions that are fully replicated again.
         self.renew_promises(world);
     }
 
@@ -261,8 +264,9 @@ impl History {
                 Fact::ProcessResumed => self.has_resumed = true,
                 Fact::Sent(sent) if sent.response && sent.api == Api::Fetch => {
                     if let NodeId::Consumer(consumer) = sent.to {
-                        // A stale leader may have served a consumer that restores its state.
-                        self.note_fetch(world, (broker, consumer), |id| new_roles.contains_key(&(broker, id)));
+                        // A consumer that restores its state from a stale leader may miss committed records.
+                        let has_new_role = |id: PartitionId| new_roles.contains_key(&(broker, id));
+                        self.note_fetch(world, (broker, consumer), has_new_role);
                     }
                 }
                 Fact::BecameLeader { partition, epoch } => _ = new_roles.insert((broker, partition), Some(epoch)),
@@ -349,8 +353,9 @@ impl History {
                 if let Some(history) = self.partitions.get_mut(&partition)
                     && (history.script.enables_unclean || history.script.asks_unclean)
                 {
-                    // The durability guarantee ends for good.
+                    // The storm has allowed this election, so the durability guarantee ends for good.
                     history.promise.break_off(Waiver::UncleanElection);
+                    // The trackers must learn that the partition may have lost records.
                     self.read_committed(partition, world);
                 }
             }
@@ -362,6 +367,7 @@ impl History {
                 if let Some(history) = self.partitions.get_mut(&partition)
                     && self.script.may_lose_unflushed(broker, &history.topic, world.setup())
                 {
+                    // The replica counts as `emptied` until it has all committed records again.
                     self.emptied.insert((broker, partition));
                     history.promise.note_lost_records(broker, Waiver::PowerCut);
                 }
@@ -372,7 +378,8 @@ impl History {
 
     /// Records a broker's unclean shutdown or lost disk in the durability guarantee of each of its partitions.
     fn note_end_of(&mut self, broker: BrokerId, fact: Fact, world: &World) {
-        // A broker that stops before it knows its registration epoch cannot write the clean shutdown file.
+        // A clean shutdown weakens nothing. But a broker that stops before it knows its registration epoch cannot write
+        // the clean shutdown file.
         let knew_its_epoch = world.broker_of(broker).and_then(Broker::registered_epoch).is_some();
         if fact == Fact::ProcessStopped && knew_its_epoch {
             return;
@@ -384,7 +391,7 @@ impl History {
                 self.emptied.insert((broker, *id));
             }
             // The active controller applies a record before it is committed. So a replica that it has just deleted or
-            // moved away may be back under the next controller.
+            // moved away may be back under the next controller. `holds` is `None` for a deleted partition.
             let holds = |image: &MetadataImage| Some(image.partitions.get(id)?.replicas.contains(&broker));
             let has_replica = holds(image).unwrap_or(true)
                 || (world.controllers()).any(|controller| holds(controller.image()) == Some(true));
@@ -413,11 +420,13 @@ impl History {
             }
             return;
         };
+        // A leader that was paused may have committed and removed records within this one step.
+        let was_paused = self.has_resumed;
         if epoch >= history.epoch {
-            history.commit(replica, to, self.has_resumed);
+            history.commit(replica, to, was_paused);
         } else {
             // A stale leader does not know of its successor yet, which must have these records too.
-            history.commit_late(replica, to, successor(world, id, history.epoch), self.has_resumed);
+            history.commit_late(replica, to, successor(world, id, history.epoch), was_paused);
         }
         self.read_committed(id, world);
     }
@@ -496,6 +505,7 @@ impl History {
             let withdrawn = races::withdrawn(change, world.trace().since(seen));
             let known_at = || world.authoritative_image().offset;
             if !withdrawn.is_empty() {
+                // Add them to those that this leader has withdrawn earlier in the same partition epoch.
                 let all = withdrawn
                     .iter()
                     .chain(partition.withdrawn_by(change.broker, replica).iter());
@@ -504,6 +514,7 @@ impl History {
             } else if races::missed_a_leader(change, partition.epoch) {
                 partition.promise.suspend(Waiver::MissedLeader, known_at());
             }
+            // The history follows the newest leader. A stale one does not change its epoch.
             if now.epoch >= partition.epoch {
                 partition.epoch = now.epoch;
                 if change.became_leader() {
@@ -519,7 +530,7 @@ impl History {
         };
         // Once more, because the deleted records may include those that were just committed.
         partition.note_log_start(replica, world.now());
-        // Compaction can hide a divergent batch or a transaction marker from a follower. Both are noted as waivers.
+        // Compaction can hide from a follower that one of its batches diverges from the leader's log. That is a waiver.
         if !now.leads
             && partition.script.log.cleanup.compact
             && let Some(leader) = successor(world, id, now.epoch)
@@ -528,11 +539,12 @@ impl History {
             let checked_to = change.before.map_or(0, |before| before.high_watermark);
             partition.note_divergence(replica, checked_to, leader, world.now());
         }
+        // So is a transaction marker that the cleaner removed before this replica could fetch it.
         if let Some(before) = change.before.filter(|before| before.end != now.end) {
             partition.note_replicated(replica, before.high_watermark, world.now());
         }
-        // Until the broker has registered again, its leader assumes that it still has its earlier records, including
-        // uncommitted ones.
+        // A replica that lost its log counts as `emptied` until it is complete, and its broker has registered again.
+        // Until then, its leader assumes that it still has its earlier records, including uncommitted ones.
         if partition.is_complete(replica) && broker.registered_epoch().is_some() {
             self.emptied.remove(&(change.broker, id));
         }
@@ -566,8 +578,8 @@ impl History {
                 continue;
             }
 
-            // The broker's current incarnation must be registered with the controller. Losses of earlier incarnations
-            // then no longer matter.
+            // The broker's current incarnation must be registered and unfenced, so that losses of earlier ones no
+            // longer matter. It must also know the metadata up to the offset at which the guarantee was suspended.
             let is_known = |broker: &Broker| {
                 let registered = image.brokers.get(&broker.id()).filter(|state| !state.fenced);
                 let has_metadata = broker.image().offset >= partition.promise.known_at();

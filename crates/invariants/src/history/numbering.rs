@@ -41,7 +41,7 @@ pub(crate) struct SequenceTracker {
     restarted_at: BTreeMap<(BrokerId, PartitionId), Offset>,
     /// For each leader epoch, the offset at which its leader last started an empty log. That leader has no producer
     /// state from before this offset.
-    knows_from: BTreeMap<(PartitionId, LeaderEpoch), Offset>,
+    producer_state_from: BTreeMap<(PartitionId, LeaderEpoch), Offset>,
     /// The producers with a batch that was [`Follows::Unchecked`].
     unordered: BTreeSet<(PartitionId, NodeId)>,
     /// The batches of the workload's producers that were committed in the last step.
@@ -51,7 +51,7 @@ pub(crate) struct SequenceTracker {
 #[derive(Debug, Clone, Default)]
 struct ProducerHistory {
     /// The producer id and epoch of the producer's last committed batch.
-    numbers: Option<(ProducerId, ProducerEpoch)>,
+    id_and_epoch: Option<(ProducerId, ProducerEpoch)>,
     /// The base offset of the producer's last committed batch.
     last_offset: Offset,
     /// Whether the batches of the current producer epoch are [`Follows::Unchecked`].
@@ -87,7 +87,8 @@ impl SequenceTracker {
         self.unordered.contains(&(partition, producer))
     }
 
-    /// Records which replicas lose producer state, and which batches are rejected for that reason.
+    /// Records which replicas lose producer state, and which batches are rejected for that reason. The producer sends
+    /// such a batch again in a new epoch, so the rejection excuses duplicates.
     pub(super) fn note_event(
         &mut self,
         event: &Event,
@@ -106,8 +107,9 @@ impl SequenceTracker {
             Fact::Truncated { partition, to, .. } => _ = self.loaded_at.insert((broker, partition), to),
             Fact::LogRestarted { partition, to, .. } => _ = self.restarted_at.insert((broker, partition), to),
             Fact::BecameLeader { partition, epoch } => {
+                // If this leader once started over with an empty log, it has no producer state from before that.
                 let restarted_at = self.restarted_at.get(&(broker, partition));
-                self.knows_from
+                self.producer_state_from
                     .extend(restarted_at.map(|offset| ((partition, epoch), *offset)));
             }
             Fact::BatchRetried {
@@ -159,6 +161,7 @@ impl SequenceTracker {
             return;
         };
         let known = self.producers.entry((partition, event.node)).or_default();
+        // An ordinal identifies a batch, and earlier batches have lower ones. Each of these events ends an attempt.
         known.retried.remove(&ordinal);
         match event.fact {
             Fact::BatchRetried { .. } => _ = known.retried.insert(ordinal),
@@ -183,6 +186,7 @@ impl SequenceTracker {
             .flat_map(|replica| replica.log.entries_from(history.committed_end()));
         let all = history.committed().iter().chain(uncommitted);
         let batches: Vec<&LogEntry> = all.filter(|entry| entry.batch.producer == producer).collect();
+        // A batch may be stored more than once. Take its latest copy.
         let index = batches.iter().rposition(|entry| entry.batch.ordinal == ordinal)?;
         let offset = batches[index].base_offset;
         let later = &batches[index + 1..];
@@ -194,6 +198,8 @@ impl SequenceTracker {
             next.base_offset < offset_in(&self.loaded_at)
                 || history.script.log.cleanup.compact && history.may_have_removed(offset, world.now())
         };
+        // A replica also knows only a producer's last few batches, and none from before it started over with an empty
+        // log.
         let is_forgotten = later.len() >= BATCHES_KEPT
             || offset < offset_in(&self.restarted_at)
             || later.first().is_some_and(is_replaced);
@@ -218,15 +224,15 @@ impl SequenceTracker {
             return Follows::Directly;
         };
         let known = self.producers.entry((partition, entry.batch.producer)).or_default();
-        // A leader that has restarted with an empty log knows no producer from before that offset. `numbers` are the id
-        // and epoch of the producer's last batch.
-        let knows_from = self.knows_from.get(&(partition, entry.leader_epoch));
-        let leader_has_forgotten = known.numbers.is_some() && knows_from.is_some_and(|from| known.last_offset < *from);
+        // A leader that has restarted with an empty log knows no producer from before that offset.
+        let state_from = self.producer_state_from.get(&(partition, entry.leader_epoch));
+        let leader_has_forgotten =
+            known.id_and_epoch.is_some() && state_from.is_some_and(|from| known.last_offset < *from);
         known.last_offset = entry.base_offset;
 
-        let numbers = Some((sequence.producer_id, sequence.epoch));
+        let id_and_epoch = Some((sequence.producer_id, sequence.epoch));
         let mut may_repeat = false;
-        if known.numbers == numbers {
+        if known.id_and_epoch == id_and_epoch {
             known.unchecked |= leader_has_forgotten;
         } else {
             // The batch begins a new producer epoch, which uses up the rejections before it.
@@ -238,8 +244,8 @@ impl SequenceTracker {
                 || known.renumbered.contains(&entry.batch.ordinal);
             // A leader accepts any first sequence number from a producer id that it does not know.
             known.unchecked = sequence.base != 0
-                && (leader_has_forgotten || known.numbers.is_none_or(|(id, _)| id != sequence.producer_id));
-            known.numbers = numbers;
+                && (leader_has_forgotten || known.id_and_epoch.is_none_or(|(id, _)| id != sequence.producer_id));
+            known.id_and_epoch = id_and_epoch;
             known.refused = refused_later;
         }
 

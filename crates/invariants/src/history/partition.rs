@@ -17,7 +17,7 @@ pub(crate) struct PartitionHistory {
     /// All batches below the highest high watermark that any leader has reached.
     committed: Vec<LogEntry>,
     /// Number of committed batches that [`PartitionHistory::take_unread`] has returned.
-    read: usize,
+    taken_batches: usize,
     /// Whether committed records were lost in the last step, which Kafka allowed.
     pub(super) cut: bool,
     /// Whether committed records were ever lost.
@@ -30,7 +30,7 @@ pub(crate) struct PartitionHistory {
     deleted_before: Offset,
     /// The highest offset that `delete-records` was called with, among the calls that were not beyond the high
     /// watermark.
-    asked_before: Offset,
+    delete_requested_before: Offset,
     has_missed_marker: bool,
     /// Whether an action has asked to delete the partition's topic, and a controller has done so.
     pub(super) is_deleted: bool,
@@ -44,17 +44,19 @@ pub(crate) struct PartitionHistory {
 }
 
 impl PartitionHistory {
+    /// Creates the history of a partition without committed records. `script` has the settings and actions that weaken
+    /// the guarantees of its topic, and `promise` tracks whether a new leader must have all committed records.
     pub(super) fn new(topic: Arc<str>, script: TopicScript, promise: DurabilityGuarantee) -> Self {
         Self {
             topic,
             script,
             committed: Vec::new(),
-            read: 0,
+            taken_batches: 0,
             cut: false,
             has_lost: false,
             unseen: None,
             deleted_before: 0,
-            asked_before: 0,
+            delete_requested_before: 0,
             has_missed_marker: false,
             is_deleted: false,
             epoch: 0,
@@ -207,7 +209,7 @@ impl PartitionHistory {
 
     /// The batches that were committed since the last call.
     pub(super) fn take_unread(&mut self) -> Vec<LogEntry> {
-        let from = std::mem::replace(&mut self.read, self.committed.len());
+        let from = std::mem::replace(&mut self.taken_batches, self.committed.len());
         self.committed[from..].to_vec()
     }
 
@@ -218,7 +220,7 @@ impl PartitionHistory {
         for (at, partition, offset) in &script.deletions {
             // Kafka refuses an offset beyond the high watermark (`Partition.deleteRecordsOnLeader`).
             if (*at, *partition) == (now, index) && *offset <= self.committed_end() && script.log.cleanup.delete {
-                self.asked_before = self.asked_before.max(*offset);
+                self.delete_requested_before = self.delete_requested_before.max(*offset);
             }
         }
     }
@@ -231,8 +233,8 @@ impl PartitionHistory {
             return;
         }
 
+        // `unseen` is the first committed offset whose record the leader removed before the history could copy it.
         let has_deleted_unseen = leader.log.start() > end && self.loss().is_some();
-        // The first offset of which the leader no longer has the record.
         let mut unseen = has_deleted_unseen.then_some(end);
         let new = leader.log.entries_from(end);
         for entry in new.take_while(|entry| entry.end_offset() <= high_watermark) {
@@ -245,6 +247,7 @@ impl PartitionHistory {
             end = entry.end_offset();
             self.committed.push(entry.clone());
         }
+        // The leader's batches end before its high watermark, so the history lacks the rest.
         if end < high_watermark {
             unseen.get_or_insert(end);
         }
@@ -252,19 +255,21 @@ impl PartitionHistory {
         if let Some(offset) = unseen {
             self.unseen.get_or_insert(offset);
             let log = &self.script.log;
-            if was_paused && (log.cleanup.compact || log.retention.0.is_some() || log.retention_bytes.0.is_some()) {
+            let removes_records = log.cleanup.compact || log.retention.0.is_some() || log.retention_bytes.0.is_some();
+            if was_paused && removes_records {
                 // The history can no longer tell a removed record from a lost one, so losses are waived from now on.
                 self.promise.break_off(Waiver::Paused);
             }
         }
     }
 
-    /// Handles a high watermark advance by a stale leader that does not know of its successor yet. The successor must
-    /// have the records, unless a waiver such as a lost disk applies. In that case, records that it lacks count as
-    /// lost, although no log of the new epoch ever had them.
+    /// Handles a high watermark advance to `to` by a stale leader that does not know of its successor yet. The
+    /// successor must have the records, unless a waiver such as a lost disk applies. In that case, records that it
+    /// lacks count as lost, although no log of the new epoch ever had them. `was_paused` is as in [`Self::commit`].
     pub(super) fn commit_late(&mut self, former: &Replica, to: Offset, successor: Option<&Replica>, was_paused: bool) {
         let is_lost = |successor| {
-            // The successor may have committed other records at these offsets. The last batch shows that.
+            // Look at the batches that are new to the history, but at least at the last one below `to`: the successor
+            // may already have committed other records at these offsets.
             let new = former.log.entries_from(self.committed_end().min(to.saturating_sub(1)));
             new.take_while(|entry| entry.end_offset() <= to)
                 .any(|entry| !self.has(successor, entry))
@@ -284,8 +289,9 @@ impl PartitionHistory {
         let Some(why) = self.promise.waiver() else { return };
         // The number of committed batches, from the first, that the leader has or may have removed.
         let agreed = self.agreed_with(leader);
-        // The leader may also have divergent records at offsets that its predecessor had deleted. If its cleaner has
-        // removed them, its leader epochs still show this: in its log, the epoch of our batch ends before that offset.
+        // `agreed_with` accepts anything at offsets that the previous leader had deleted, but the new one may have
+        // divergent records there. If its cleaner has removed them, its leader epochs still show this: in its log, the
+        // epoch of the committed batch (`ours`) ends before that batch.
         let is_replaced = |ours: &LogEntry| match stored_at(leader, ours.base_offset) {
             Some(theirs) => !is_same(theirs, ours),
             None => {
@@ -295,7 +301,7 @@ impl PartitionHistory {
         let agreed = self.committed[..agreed].iter().position(is_replaced).unwrap_or(agreed);
         if agreed < self.committed.len() {
             self.committed.truncate(agreed);
-            self.read = self.read.min(agreed);
+            self.taken_batches = self.taken_batches.min(agreed);
             self.deleted_before = self.deleted_before.min(self.committed_end());
             self.lose(why);
         }
@@ -315,7 +321,8 @@ impl PartitionHistory {
             return;
         }
         if self.transaction_waiver().is_some() {
-            // The replicas may have different records, so the history cannot tell what each may delete.
+            // The replicas may have different records, so the history cannot tell what each may delete. It accepts the
+            // offset unchecked, but after a loss of records only from a leader.
             if replica.is_leader() || self.loss().is_none() {
                 self.deleted_before = start;
             }
@@ -323,7 +330,7 @@ impl PartitionHistory {
         }
 
         // `delete-records` needs no other reason. After that offset, retention must allow each batch in turn.
-        let mut allowed = self.deleted_before.max(self.asked_before.min(start));
+        let mut allowed = self.deleted_before.max(self.delete_requested_before.min(start));
         // `retention.bytes` allows a deletion if enough bytes remain after the batch, so first compute the log's size.
         let size = |entry: &LogEntry| u64::from(entry.batch.size_bytes());
         let uncommitted = replica.log.entries_from(self.committed_end());
@@ -353,11 +360,13 @@ impl PartitionHistory {
     /// As leader, it then reports too high an end offset for the previous epoch
     /// (`findings/copy-of-a-compacted-log-moves-an-epoch.sh`).
     pub(super) fn note_divergence(&mut self, follower: &Replica, from: Offset, leader: &Replica, now: Micros) {
+        // `theirs` is the follower's batch, and `ours` the committed one at its offset. The divergence stays hidden if
+        // the leader says that the older epoch of `theirs` covers the batch, and compaction may have removed `ours`.
         let is_kept = |theirs: &LogEntry| {
-            let ends = leader.log.end_offset_for(theirs.leader_epoch);
+            let epoch_end = leader.log.end_offset_for(theirs.leader_epoch);
             self.committed_at(theirs.base_offset).is_some_and(|ours| {
                 ours.leader_epoch > theirs.leader_epoch
-                    && ends.is_some_and(|end| end.end_offset >= theirs.end_offset())
+                    && epoch_end.is_some_and(|end| end.end_offset >= theirs.end_offset())
                     // After a loss, the history no longer tracks what the cleaner may remove.
                     && (self.loss().is_some() || ours.records().all(|(offset, _)| self.may_have_removed(offset, now)))
             })

@@ -13,9 +13,11 @@ use partitura_engine::trace::{Event, Fact};
 /// already have accepted. `events` are those of the step.
 pub(super) fn withdrawn<'a>(change: &ChangedReplica, events: impl Iterator<Item = &'a Event>) -> BrokerSet {
     let before = change.before.filter(|before| before.leads);
+    // The maximal ISR is the committed one plus the replicas of the proposal in flight.
     let mut pending = before.map_or_else(BrokerSet::default, |before| without(before.maximal, before.isr));
     let mut dropped = BrokerSet::default();
-    // A paused process handles many inputs in one step, and may get several partition states.
+    // Whether applied metadata may repeat a partition state that the leader already has. A paused process handles many
+    // inputs in one step, and may get several states, so after a resume this is always assumed.
     let mut is_same_state = before.is_some_and(|before| before.partition_epoch == change.now.partition_epoch);
     for event in events.filter(|event| event.node == NodeId::from(change.broker)) {
         match event.fact {
@@ -25,6 +27,7 @@ pub(super) fn withdrawn<'a>(change: &ChangedReplica, events: impl Iterator<Item 
             _ => {}
         }
     }
+    // A replica that is in the maximal ISR after the step was not dropped after all.
     without(dropped, change.now.maximal)
 }
 

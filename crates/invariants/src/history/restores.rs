@@ -16,14 +16,14 @@ impl History {
         self.short_restores.contains(group).then_some(Waiver::DeposedLeader)
     }
 
-    /// Marks the consumer's group if a stale leader that lacks committed records has served its fetch during a state
-    /// restore. `has_learned` tells whether the broker has got a new role for a partition earlier in this step, so that
-    /// the replica's recorded state is out of date.
+    /// Notes that the group's state restore may end too early, if a stale leader that lacks committed records has
+    /// served the consumer's fetch during the restore. `has_new_role` tells whether the broker has got a new role for a
+    /// partition earlier in this step, so that the replica's recorded state is out of date.
     pub(super) fn note_fetch(
         &mut self,
         world: &World,
         (broker, consumer): (BrokerId, u8),
-        has_learned: impl Fn(PartitionId) -> bool,
+        has_new_role: impl Fn(PartitionId) -> bool,
     ) {
         let restoring = world.consumer_app(consumer);
         let Some(app) = restoring.filter(|app| app.restore_progress().is_some()) else {
@@ -32,17 +32,17 @@ impl History {
         let config = app.consumer().config();
         // Without a changelog, the state is restored from the input topic.
         let source = app.config().changelog.as_ref().or(config.topics.first());
-        let is_short = self.topic(source.map_or("", |topic| topic)).any(|(id, history)| {
-            let is_awaited = |store: &StateStore| store.partition.index == id.index && !store.is_restored;
+        let may_end_early = self.topic(source.map_or("", |topic| topic)).any(|(id, history)| {
+            let is_being_restored = |store: &StateStore| store.partition.index == id.index && !store.is_restored;
             let is_stale_leader = self.replicas.get(&(broker, id)).is_some_and(|replica| {
-                !has_learned(id)
+                !has_new_role(id)
                     && replica.leads
                     && replica.epoch < history.epoch
                     && replica.end < history.committed_end()
             });
-            is_stale_leader && app.stores().iter().any(is_awaited)
+            is_stale_leader && app.stores().iter().any(is_being_restored)
         });
-        if is_short {
+        if may_end_early {
             self.short_restores.insert(config.group.clone());
         }
     }

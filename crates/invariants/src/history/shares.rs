@@ -20,6 +20,8 @@ pub(crate) struct MemberHistory {
 }
 
 impl ShareHistory {
+    /// Records for each share consumer which records it has processed, failed on, or given up. A record is given up
+    /// when it is rejected, or archived after too many deliveries.
     pub(super) fn note_event(&mut self, event: &Event) {
         match event.fact {
             Fact::ShareProcessed { subject, sequence, .. } => {

@@ -78,6 +78,7 @@ impl Transactions {
     /// Records a client that disconnects while `EndTxn` or `TxnOffsetCommit` is in flight. The broker may still handle
     /// the request, and only a new epoch for each transaction protects the next one from it (KIP-890).
     pub(super) fn note_event(&mut self, event: &Event) {
+        // With `transaction.version` 2, each transaction has its own epoch.
         if self.bumps_epochs {
             return;
         }
@@ -101,6 +102,7 @@ impl Transactions {
 
     /// Applies a committed batch. If the batch is a marker, returns the part of the transaction that it ends.
     pub(super) fn note(&mut self, partition: PartitionId, entry: &LogEntry) -> Option<&TransactionPart> {
+        // A batch of `__transaction_state` has the coordinator's states and decisions.
         for record in entry.batch.coordinator_records() {
             if let CoordinatorRecord::Transaction {
                 metadata: Some(state), ..
@@ -110,6 +112,7 @@ impl Transactions {
             }
         }
 
+        // A transactional batch joins its producer's open part: what the transaction has written to this partition.
         let producer_id = entry.batch.transaction()?;
         let Some(marker) = entry.batch.marker() else {
             let new = || TransactionPart {
@@ -131,7 +134,8 @@ impl Transactions {
             let clients = self.producer_ids.iter().filter(|(_, id)| *id == producer_id);
             self.late.extend(clients.map(|(client, _)| *client));
         }
-        Some(&self.ended.push_mut((part, marker)).0)
+        let (ended_part, _) = &*self.ended.push_mut((part, marker));
+        Some(ended_part)
     }
 
     fn note_state(&mut self, log: PartitionId, state: &TransactionMetadata) {

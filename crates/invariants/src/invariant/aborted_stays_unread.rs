@@ -19,14 +19,15 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
             continue;
         }
         for offset in offsets {
+            // Offsets without a record, such as markers and compacted gaps, have nothing to check.
             let Some(entry) = history
                 .committed_at(offset)
                 .filter(|entry| entry.record_at(offset).is_some())
             else {
                 continue;
             };
-            let is_hidden = context.reads_committed(event.node) && history.removal().is_aborted(entry);
-            let what = match (is_dropped, is_hidden) {
+            let must_be_hidden = context.reads_committed(event.node) && history.removal().is_aborted(entry);
+            let what = match (is_dropped, must_be_hidden) {
                 (false, true) => "processed the aborted record",
                 (true, false) if !context.may_have_removed(partition, offset) => "dropped the valid record",
                 _ => continue,

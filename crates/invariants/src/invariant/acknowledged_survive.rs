@@ -62,7 +62,7 @@ impl Invariant for Rule {
 }
 
 impl Rule {
-    /// Checks that an acknowledged batch is committed.
+    /// Checks that an acknowledged batch is committed, and remembers it for the check of later leaders.
     fn note(&mut self, event: &Event, context: &CheckContext) -> Result<(), InvariantError> {
         let Fact::BatchAcknowledged {
             partition,
@@ -85,8 +85,9 @@ impl Rule {
         let entry = history.committed_at(base_offset);
         let is_committed = entry.is_some_and(|entry| is_same_batch(entry.base_offset, &entry.batch, &batch));
 
-        // A coordinator that has lost its log reuses a producer epoch. The leader then mistakes new batches for
-        // duplicates.
+        // The batch need not be committed if the producer has ever run without `acks=all`, or if the partition has lost
+        // records. Nor if its transaction coordinator has lost its log: that reuses a producer epoch, and the leader
+        // then mistakes new batches for duplicates.
         let waiver = (!context.has_always(event.node, |config| config.acks == Acks::All))
             .then_some(Waiver::Settings)
             .or(history.loss())

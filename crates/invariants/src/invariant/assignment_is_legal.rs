@@ -28,8 +28,8 @@ fn check_group(group: &Group, context: &CheckContext) -> Result<(), InvariantErr
     let image = context.world.authoritative_image();
     let mut seen: Vec<PartitionId> = Vec::new();
     for (node, _, assigned) in group.members() {
-        // A replayed member has this placeholder as its node until its own record is replayed. If `__consumer_offsets`
-        // may have lost that record, its subscription cannot be checked.
+        // When a coordinator loads a group, a member has the placeholder `NodeId::User` until its own record is
+        // replayed. If `__consumer_offsets` may have lost that record, its subscription cannot be checked.
         let is_node_unknown = node == NodeId::User;
         let loss_waiver = || {
             if is_node_unknown {
@@ -53,9 +53,9 @@ fn check_group(group: &Group, context: &CheckContext) -> Result<(), InvariantErr
                     .any(|broker| broker.replica(*partition).is_some())
             };
             let exists = image.partitions.contains_key(partition) || is_on_a_broker();
-            let is_subscribed =
+            let is_subscribed_or_waived =
                 || context.world.subscribes(node, partition.topic) || !context.count_unless_waived(loss_waiver());
-            if !exists || !is_subscribed() {
+            if !exists || !is_subscribed_or_waived() {
                 let message = format!("{node} has {} in {}, which is not to be had", name(), group.id());
                 return Err(InvariantError::new(message));
             }

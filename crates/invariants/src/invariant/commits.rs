@@ -43,7 +43,8 @@ pub(super) struct Commits {
 }
 
 impl Commits {
-    /// The commits of this step. Of several commits for the same partition the last one counts.
+    /// Returns the changes of committed offsets in this step. Of several commits for the same partition, only the last
+    /// one counts. Also counts the offset resets that administrators request, each of which excuses a later commit.
     pub(super) fn of_step(&mut self, context: &CheckContext) -> Vec<Commit> {
         let mut commits = Vec::new();
         for event in context.events() {
@@ -73,16 +74,18 @@ impl Commits {
                     NodeId::Broker(number),
                 ) => {
                     let name = context.world.dictionary().key_text(name);
-                    // A stale coordinator is late: it reports commits that its successor has loaded long ago.
+                    // Skip a commit that a later one of this step has overwritten. Also skip a stale coordinator, which
+                    // reports commits that its successor has loaded long ago.
                     for (broker, group) in coordinated(context, number).filter(|(_, group)| group.id() == name) {
-                        if group.committed(partition) == Some(offset) && !self.is_late(context, broker, group.id()) {
-                            commits.extend(self.take(context, group.id(), (partition, offset), event.id));
+                        let is_last = group.committed(partition) == Some(offset);
+                        if is_last && !self.is_stale_coordinator(context, broker, group.id()) {
+                            commits.extend(self.store(context, group.id(), (partition, offset), event.id));
                         }
                     }
                 }
                 (Fact::CoordinatorLoaded { .. }, NodeId::Broker(number)) => {
                     for (broker, group) in coordinated(context, number) {
-                        if !self.is_late(context, broker, group.id()) {
+                        if !self.is_stale_coordinator(context, broker, group.id()) {
                             // A loaded offset below the known one comes from a commit that was never reported.
                             commits.extend(self.loaded_rewinds(context, group, event.id));
                         }
@@ -94,8 +97,8 @@ impl Commits {
         commits
     }
 
-    /// Stores a committed offset. Returns `None` if it is unchanged.
-    fn take(
+    /// Stores the offset that `event` has committed, and describes the change. Returns `None` if it is unchanged.
+    fn store(
         &mut self,
         context: &CheckContext,
         group: &GroupId,
@@ -108,6 +111,7 @@ impl Commits {
             return None;
         }
 
+        // Several requests may have caused the commit. Take the group's newest, which has the highest event id.
         let requests = requests_of(context.world, event).into_iter();
         let of_group = |asked: &CommitRequest| context.world.group_of(asked.by) == Some(group);
         Some(Commit {
@@ -116,8 +120,9 @@ impl Commits {
             partition,
             offset,
             before,
-            // The offset may go back if this commit was requested before the last one, from another broker.
-            overtaken: last.is_some_and(|(before, last)| offset < before && overtaken(context.world, event, last)),
+            // The offset may go back if this commit was requested before the previous one, at another broker.
+            overtaken: last
+                .is_some_and(|(before, last_event)| offset < before && overtaken(context.world, event, last_event)),
             was_reset: self.may_be_reset(group, partition),
             event,
         })
@@ -134,13 +139,13 @@ impl Commits {
         let back: Vec<(PartitionId, Offset)> = group.offsets().filter(is_back).collect();
         let commits = back
             .into_iter()
-            .filter_map(|rewind| self.take(context, group.id(), rewind, event));
+            .filter_map(|rewind| self.store(context, group.id(), rewind, event));
         commits.collect()
     }
 
     /// Whether the broker is a stale coordinator that was paused, and only now reports commits that were replicated
     /// before it was replaced. Its successor has loaded them and may have committed more since.
-    fn is_late(&mut self, context: &CheckContext, broker: &Broker, group: &GroupId) -> bool {
+    fn is_stale_coordinator(&mut self, context: &CheckContext, broker: &Broker, group: &GroupId) -> bool {
         let Some(replica) = offsets_partition_of(context, group).and_then(|partition| broker.replica(partition)) else {
             return false;
         };
@@ -186,7 +191,7 @@ struct CommitRequest {
 fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
     /// The maximum number of causes to follow back from a commit: the request, the append, two events for each
     /// follower, the high watermark and the commit.
-    const STEPS: usize = 12;
+    const MAX_CAUSES: usize = 12;
     let trace = world.trace();
     let Some(committed) = trace.get(commit) else {
         return Vec::new();
@@ -195,7 +200,7 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
     if let Fact::OffsetCommitted { partition, offset, .. } = committed.fact
         && let Some(Fact::HighWatermarkMoved {
             partition: offsets_log,
-            to,
+            to: high_watermark,
         }) = trace.get(committed.cause).map(|cause| cause.fact)
     {
         // Looks back for the appends that lie between the previous high watermark and this one.
@@ -221,10 +226,10 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
                     let cause = trace.get(event.cause);
                     let held = cause.filter(|cause| matches!(cause.fact, Fact::RequestHeld { .. }));
                     let request = held.map_or(cause, |held| trace.get(held.cause));
-                    // An event names only the first partition of its request.
+                    // An event names only the first partition of its request, so one with `more` may commit any offset.
                     let may_name_offset =
                         |sent: &Sent| sent.more > 0 || (sent.partition, sent.offset) == (Some(partition), offset);
-                    if base_offset < to
+                    if base_offset < high_watermark
                         && let Some((request, sent)) = request.and_then(as_commit_request)
                         && may_name_offset(&sent)
                     {
@@ -239,7 +244,12 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
     // Otherwise the request is among the causes of the commit itself.
     if requests.is_empty() {
         let chain = std::iter::successors(Some(committed), |event| trace.get(event.cause));
-        requests.extend(chain.take(STEPS).find_map(as_commit_request).map(|(asked, _)| asked));
+        requests.extend(
+            chain
+                .take(MAX_CAUSES)
+                .find_map(as_commit_request)
+                .map(|(asked, _)| asked),
+        );
     }
     requests
 }

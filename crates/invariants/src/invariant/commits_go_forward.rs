@@ -40,13 +40,14 @@ pub(super) struct Rule {
 }
 
 impl Rule {
-    /// Records changes of an application's position.
+    /// Records the changes of an application's position that allow its group to commit a lower offset later.
     fn note(&mut self, event: &Event, context: &CheckContext) {
         let Some(group) = context.world.group_of(event.node) else {
             return;
         };
+        // An application that commits ahead of its work can seek back to its first unprocessed record without an event.
         if may_have_put_back(event, context) {
-            for (partition, offset) in processed(group, event.node, context) {
+            for (partition, offset) in processed_offsets(group, event.node, context) {
                 self.put_back.insert((group.clone(), partition), offset);
             }
             return;
@@ -58,6 +59,7 @@ impl Rule {
             // the processed offsets stop rising.
             Fact::RecordProcessed { partition, offset, .. } if !self.processed_since.is_empty() => {
                 let key = (group.clone(), partition);
+                // Only a truncated partition has an entry.
                 let last = self.processed_since.get_mut(&key).and_then(|last| last.replace(offset));
                 if last.is_some_and(|last| offset <= last) {
                     self.processed_since.remove(&key);
@@ -75,7 +77,7 @@ impl Rule {
             }
             // An application that commits ahead of its work continues from its first unprocessed record.
             Fact::PartitionPaused { partition, .. } | Fact::SoughtBack { partition, .. } => {
-                let processed = processed(group, event.node, context);
+                let processed = processed_offsets(group, event.node, context);
                 match processed.into_iter().find(|(owned, _)| *owned == partition) {
                     None => return,
                     Some((_, offset)) => (partition, Some(offset)),
@@ -85,6 +87,7 @@ impl Rule {
         };
 
         let key = (group.clone(), partition);
+        // `truncated` allows one step back to any offset, and `position` one as far as that position.
         if matches!(event.fact, Fact::LogTruncationDetected { .. }) {
             self.truncated.insert(key.clone());
             self.processed_since.insert(key.clone(), None);
@@ -94,6 +97,7 @@ impl Rule {
                 self.position.remove(&key);
             }
             Some(offset) => {
+                // Keep the lowest position that no commit has used yet.
                 let from = self.position.entry(key.clone()).or_insert(offset);
                 if offset < *from {
                     // The application may already have committed its previous position, such as an offset
@@ -101,6 +105,7 @@ impl Rule {
                     self.truncated.insert(key.clone());
                     *from = offset;
                 }
+                // After a move back, a commit of the higher position before it may still be in flight.
                 let before = self.set_to.insert(key.clone(), (offset, event.id));
                 if let Some((before, _)) = before.filter(|(before, _)| offset < *before) {
                     self.earlier_position.insert(key, before);
@@ -110,7 +115,8 @@ impl Rule {
     }
 
     /// Whether the commit is allowed: it goes forward, or back at most to a position that the application was set to.
-    fn is_right(&mut self, commit: &Commit) -> bool {
+    /// Each reason to go back allows one step, so this call also uses up the reasons that apply.
+    fn is_allowed(&mut self, commit: &Commit) -> bool {
         let key = (commit.group.clone(), commit.partition);
         // The position that the application was set to, unless the commit goes back even further.
         let from = self.position.get(&key).copied().filter(|from| *from <= commit.offset);
@@ -124,6 +130,7 @@ impl Rule {
         // A commit that was requested before the last `seek()` does not use up the step back that the seek allows.
         let set_at = self.set_to.get(&key).map(|(_, event)| *event);
         let is_before_seek = commit.request.zip(set_at).is_some_and(|(asked, set)| asked < set);
+        // A consumer whose log was truncated commits its old position, and then goes back.
         let was_truncated = goes_back && self.truncated.contains(&key);
         if was_truncated && !is_before_seek {
             self.truncated.remove(&key);
@@ -139,7 +146,9 @@ impl Rule {
         }
 
         // After one commit from the new position, that position allows no further step back.
-        if !is_before_seek && from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from)) {
+        let is_from_new_position =
+            from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from));
+        if is_from_new_position && !is_before_seek {
             self.position.remove(&key);
         }
         // An overtaken commit was sent before the previous one, but to another broker.
@@ -161,7 +170,7 @@ fn may_have_put_back(event: &Event, context: &CheckContext) -> bool {
 
 /// Returns how far a consumer has processed each of its partitions. Empty unless its commits may be ahead of the
 /// work.
-fn processed(group: &GroupId, node: NodeId, context: &CheckContext) -> Vec<(PartitionId, Offset)> {
+fn processed_offsets(group: &GroupId, node: NodeId, context: &CheckContext) -> Vec<(PartitionId, Offset)> {
     let mut members = context.world.consumer_apps_of(group);
     let member = members.find(|(number, _)| node == NodeId::Consumer(*number));
     let app = member.map(|(_, app)| app);
@@ -178,6 +187,7 @@ fn processed(group: &GroupId, node: NodeId, context: &CheckContext) -> Vec<(Part
 }
 
 impl Invariant for Rule {
+    /// Checks that no group's committed offset goes back, unless its application or an administrator has moved it.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for event in context.events() {
             self.note(event, context);
@@ -185,7 +195,7 @@ impl Invariant for Rule {
         for commit in self.commits.of_step(context) {
             // The invariant is waived if the coordinator has lost records.
             let applies = context.count_unless_waived(context.history.commit_waiver(&commit.group, context.world));
-            if self.is_right(&commit) {
+            if self.is_allowed(&commit) {
                 continue;
             }
             if commit.was_reset {

@@ -23,6 +23,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         if !context.count_unless_waived(history.loss()) {
             continue;
         }
+        // A subject and a sequence number identify a record.
         let committed = history.record_at(offset);
         if committed.is_none_or(|record| (record.subject, record.sequence) != (subject, sequence)) {
             let partition = context.name_of(partition);

@@ -16,6 +16,7 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that no group commits an offset beyond the highest high watermark that the partition has had.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for event in context.events() {
             // An action can move a group beyond the end of the log. A commit up to that position is waived below.
@@ -37,9 +38,11 @@ impl Invariant for Rule {
                 .history
                 .partition(partition)
                 .map_or(0, PartitionHistory::committed_end);
-            let was_set = offset > end && self.set_to.get(&partition).is_some_and(|set_to| offset <= *set_to);
+            let was_moved_beyond_end =
+                offset > end && self.set_to.get(&partition).is_some_and(|set_to| offset <= *set_to);
+            let moved = was_moved_beyond_end.then_some(Waiver::Moved);
             // The check is also waived if the partition was allowed to lose committed records.
-            let waiver = context.history.loss(partition).or(was_set.then_some(Waiver::Moved));
+            let waiver = context.history.loss(partition).or(moved);
             if context.count_unless_waived(waiver) && offset > end {
                 let name = context.name_of(partition);
                 let message =

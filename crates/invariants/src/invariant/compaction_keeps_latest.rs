@@ -17,13 +17,15 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         let Some((history, replica)) = context.history.partition(id).zip(context.replica(change.broker, id)) else {
             continue;
         };
-        // Unless the cleaner has run, only newly replicated batches need a check.
+        // `before` and `now` are the replica's state around this step. Unless retention or the cleaner has rewritten
+        // the log, only newly replicated batches need a check.
         let checked = change.before.filter(|before| before.rewrites == now.rewrites);
         let from = checked.map_or(0, |before| before.end).max(history.deleted_before());
         for entry in history.committed_between(from.max(now.start), now.end) {
             let stored = stored_at(replica, entry.base_offset);
             let size = |entry: &LogEntry| (entry.batch.len(), entry.batch.marker());
-            // A different batch at this offset is left to the invariant `log-matching`.
+            // Look closer if the batch is gone, or has lost records or its marker. A different batch at this offset is
+            // left to the invariant `log-matching`.
             let is_reduced = stored.is_none_or(|stored| is_same(stored, entry) && size(stored) != size(entry));
             if is_reduced
                 && context.count_unless_waived(history.transaction_waiver())

@@ -62,6 +62,8 @@ struct Processed {
 }
 
 impl Invariant for Rule {
+    /// Follows what each consumer fetches and processes, and checks that none reads on past a truncation without
+    /// noticing it (KIP-320).
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for event in context.events() {
             match event.fact {
@@ -70,6 +72,7 @@ impl Invariant for Rule {
                     offset,
                     why: PositionWhy::Committed,
                 } => {
+                    // The consumer must validate the committed offset against the leader epoch stored with it.
                     let reading = ReaderProgress {
                         resumed: committed_epoch(event.node, partition, offset, context).map(|epoch| (offset, epoch)),
                         ..ReaderProgress::default()
@@ -79,6 +82,7 @@ impl Invariant for Rule {
                 Fact::PositionSet { partition, .. }
                 | Fact::PartitionRevoked { partition }
                 | Fact::PartitionLost { partition } => {
+                    // The next record need not follow the last one.
                     self.readings.remove(&(event.node, partition));
                 }
                 Fact::LogTruncationDetected { partition, to } => {
@@ -124,14 +128,14 @@ impl Invariant for Rule {
                     // The log must still have the previous record, unless both were fetched from a log that is now
                     // replaced.
                     if let Some(before) = before.filter(|before| before.offset + 1 == offset) {
-                        compare(event, partition, now, context, |history| {
+                        check_continuity(event, partition, now, context, |history| {
                             has(history, before) == Some(false) && !reading.is_of_former_log(history)
                         })?;
                     }
                     // After a start from a committed offset, the record before it must not be of a later epoch than the
                     // commit.
                     if let Some((_, epoch)) = reading.resumed.take().filter(|(at, _)| *at == offset && offset > 0) {
-                        compare(event, partition, now, context, |history| {
+                        check_continuity(event, partition, now, context, |history| {
                             history
                                 .committed_at(offset - 1)
                                 .is_some_and(|entry| entry.leader_epoch > epoch)
@@ -155,7 +159,7 @@ fn has(history: &PartitionHistory, record: Processed) -> Option<bool> {
 
 /// Fails if the consumer has read past a truncation without noticing: the log has the record `now`, but `is_replaced`
 /// says that the record before it was replaced.
-fn compare(
+fn check_continuity(
     event: &Event,
     id: PartitionId,
     now: Processed,
@@ -169,8 +173,8 @@ fn compare(
     if !context.count_unless_waived((now.offset <= history.deleted_before()).then_some(Waiver::Removed)) {
         return Ok(());
     }
-    // Records fetched before the election, or from the previous leader, may be lost too. Then the
-    // consumer cannot know yet.
+    // If the log lacks `now` too, it was fetched before the election or from the previous leader, and the consumer
+    // cannot know yet. Some client libraries never detect a truncation.
     if has(history, now) == Some(true)
         && is_replaced(history)
         && detection(event.node, context) != Some(TruncationDetection::Never)
@@ -206,9 +210,10 @@ fn committed_epoch(
 ) -> Option<LeaderEpoch> {
     let group = context.world.group_of(node)?;
     let committed = context.history.offsets().of(group, partition)?;
-    let is_promised = detection(node, context) == Some(TruncationDetection::Always)
+    // Not every client validates a committed offset. And under a waiver, the stored commit may not be the one it got.
+    let must_validate = detection(node, context) == Some(TruncationDetection::Always)
         && context.history.commit_waiver(group, context.world).is_none();
-    if is_promised && committed.offset == offset {
+    if must_validate && committed.offset == offset {
         committed.leader_epoch
     } else {
         None

@@ -12,6 +12,7 @@ use partitura_engine::wire::Feature;
 /// `group.instance.id` (KIP-345), `auto.offset.reset` is `none`, its user may lack a permission, `group.version` is
 /// switched off, or its group was deleted or lost.
 pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    // Look for fatal errors only in a step in which a consumer may have ended.
     let is_about_an_end = |fact| matches!(fact, Fact::CoordinatorRefused { .. } | Fact::ConsumerClosed);
     if !context.events().any(|event| is_about_an_end(event.fact)) {
         return Ok(());
@@ -30,13 +31,13 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
                 by_settings(!config.instance_id.is_empty())
             }
             FatalError::Refused(ErrorCode::GroupIdNotFound | ErrorCode::IllegalGeneration) => {
-                (context.history.group_loss(&config.group, context.world)).or(context
-                    .history
-                    .script()
-                    .has_moved(&config.group)
-                    .then_some(Waiver::Moved))
+                // An action that deletes the group counts as one that moves its offsets.
+                let may_be_deleted = context.history.script().has_moved(&config.group);
+                let loss = context.history.group_loss(&config.group, context.world);
+                loss.or(may_be_deleted.then_some(Waiver::Moved))
             }
             FatalError::Refused(ErrorCode::UnsupportedVersion) => {
+                // `group.version` is 0, which is off, at some time in the run.
                 by_settings(levels_of(Feature::Group, context.world.setup()).contains(&0))
             }
             FatalError::Refused(error) => by_settings(error.is_auth_error() && config.login.is_some()),

@@ -13,6 +13,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
     let loads = |change: &&ChangedReplica| change.now.leads && change.before.is_none_or(|before| !before.leads);
     for change in context.changes().filter(loads) {
         let log = change.partition;
+        // Only the current leader of a partition of `__consumer_offsets` is checked, not one of an older epoch.
         let history = context.history.partition(log);
         let history = history.filter(|history| history.topic() == OFFSETS_TOPIC && history.epoch() == change.now.epoch);
         let broker = context.world.broker_of(change.broker);

@@ -15,17 +15,19 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
+    /// Checks that a sink which deduplicates has applied each processed record exactly once, however often the group in
+    /// `focus` has processed it.
     fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
-        let mut last = None;
+        let mut last_processed = None;
         for event in context.events() {
             if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
                 && focus.is_of_group(event)
             {
                 self.processed.insert((subject, sequence));
-                last = Some(event.id);
+                last_processed = Some(event.id);
             }
         }
-        let Some(event) = last else { return Ok(()) };
+        let Some(event) = last_processed else { return Ok(()) };
         context.count_check();
         let SinkMetrics { applied, repeated, .. } = focus.sink();
         let records = self.processed.len() as u64;

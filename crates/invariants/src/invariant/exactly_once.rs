@@ -34,15 +34,18 @@ pub(crate) fn results_of<'a>(
     output: TopicIndex,
     focus: Focus<'a>,
 ) -> impl Iterator<Item = RecordId> {
-    let is_own = focus.application_of(entry.batch.producer) == Some(focus.group);
+    let is_written_by_group = focus.application_of(entry.batch.producer) == Some(focus.group);
     // If `output` also has records from elsewhere, the subject of a result is that of its input, tagged with a `source`
     // name. Keep only the results with this tag, and remove it.
     let source = focus.setup().source_name(focus.group, focus.topic, output);
     let records = entry.batch.records().iter();
     let texts = focus.world().dictionary();
-    records.filter(move |_| is_own).filter_map(move |record| {
+    records.filter(move |_| is_written_by_group).filter_map(move |record| {
         let subject = match &source {
-            Some(source) => texts.source_of(record.subject).filter(|(_, own)| own == source)?.0,
+            Some(source) => {
+                let (untagged, _) = texts.source_of(record.subject).filter(|(_, tag)| tag == source)?;
+                untagged
+            }
             None => record.subject,
         };
         Some((subject, record.sequence))
@@ -70,15 +73,16 @@ pub(super) fn results_in(part: &TransactionPart, context: &CheckContext, focus: 
 pub(crate) fn waiver(input: PartitionId, history: &History, focus: Focus) -> Option<Waiver> {
     let setup = focus.setup();
     let group = focus.group();
-    // A result that is not hashed goes to the partition with its input's index, so only that one matters.
+    // Without a stream operation, retry topics or a DLQ, a result goes to the partition with its input's index, so only
+    // that one matters. Otherwise, or if it is tagged with a source name, it is hashed and can go to any partition.
     let keeps_index =
         group.application.stream.operation == StreamOperation::None && !group.application.forwards_records();
     let output_waiver = |output: TopicIndex| {
         let partitions = || history.topic(&setup.topics[output].name);
         let is_hashed = !keeps_index || setup.source_name(focus.group, focus.topic, output).is_some();
         let index = usize::from(input.index) % partitions().count().max(1);
-        let mut own = partitions().filter(|(id, _)| is_hashed || usize::from(id.index) == index);
-        own.find_map(|(_, output)| output.loss())
+        let mut targets = partitions().filter(|(id, _)| is_hashed || usize::from(id.index) == index);
+        targets.find_map(|(_, partition)| partition.loss())
     };
     let side_topic_waiver = |role| {
         let topic = focus.topic_for(role);

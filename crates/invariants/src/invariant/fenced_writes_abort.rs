@@ -7,7 +7,9 @@ use crate::{CheckContext, InvariantError};
 /// neither the partition nor the coordinator's log has lost a committed record.
 pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
     let transactions = context.history.transactions();
+    // How far a marker's epoch may be above that of its batches.
     let bump = u16::from(transactions.may_bump_epochs());
+    // `ended` has each marker of this step with its part: the transaction's batches in that partition.
     let committed = transactions.ended.iter().filter(|(_, marker)| marker.commit);
     let mut not_waived =
         committed.filter(|(part, _)| context.count_unless_waived(transactions.coordinator_loss(part.producer_id)));

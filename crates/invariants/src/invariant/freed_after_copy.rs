@@ -8,6 +8,7 @@ use partitura_engine::log::LogEntry;
 /// still part of the log, the remote store has each of them (KIP-405). Always holds.
 pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
     for change in context.changes() {
+        // Only a replica whose local log start offset has advanced has freed anything.
         let Some(before) = change
             .before
             .filter(|before| before.local_start < change.now.local_start)
@@ -20,14 +21,15 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         };
         let stored = context.world.remote_store().segments(change.partition);
         let is_copied = |entry: &LogEntry| {
-            let around = stored
+            let segments = stored
                 .iter()
                 .filter(|remote| (remote.segment.base..remote.end).contains(&entry.base_offset));
-            around
+            segments
                 .flat_map(|remote| &remote.entries)
                 .any(|remote_entry| is_same(remote_entry, entry))
         };
-        // A follower may not know yet that its leader has deleted records.
+        // Records that are deleted from the whole log need no copy. A follower may not know yet that its leader has
+        // deleted them.
         let from = before.local_start.max(change.now.start).max(history.deleted_before());
         if from >= change.now.local_start {
             continue;

@@ -23,6 +23,8 @@ impl Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that a leader advances its high watermark only while its ISR has at least `min.insync.replicas` members,
+    /// or all replicas if there are fewer (KIP-966).
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         // A resumed process handles many inputs in one step, so its state when the high watermark advanced is unknown.
         if context.events().any(|event| event.fact == Fact::ProcessResumed) {
@@ -30,12 +32,12 @@ impl Invariant for Rule {
         }
         for change in context.changes() {
             let Some(before) = change.before else { continue };
-            let moved = before.leads
+            let has_advanced = before.leads
                 && change.now.leads
                 && before.epoch == change.now.epoch
                 && change.now.high_watermark > before.high_watermark;
             // Logs get a changed `min.insync.replicas` only after the rest of the metadata is applied
-            // (`Broker::refresh_min_isr`).
+            // (`Broker::refresh_min_isr`). So in such a step, the old value may still have counted.
             let is_metadata_update = |event: &Event| {
                 event.node == NodeId::from(change.broker) && matches!(event.fact, Fact::MetadataApplied { .. })
             };
@@ -43,7 +45,7 @@ impl Invariant for Rule {
                 continue;
             }
             // If the ISR has changed in the same step, it may have been large enough when the high watermark advanced.
-            if !moved || before.isr != change.now.isr {
+            if !has_advanced || before.isr != change.now.isr {
                 continue;
             }
 

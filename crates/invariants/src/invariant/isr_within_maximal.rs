@@ -30,7 +30,7 @@ fn compare(id: PartitionId, state: &PartitionState, context: &CheckContext) -> R
     let Some(replica) = context.replica(leader, id) else {
         return Ok(());
     };
-    // A standby controller may have older metadata than the leader.
+    // Compare only within one leader epoch. A standby controller may also have older metadata than the leader.
     let is_controller_behind = state.partition_epoch < replica.partition_epoch();
     if !replica.is_leader() || replica.leader_epoch != state.leader_epoch || is_controller_behind {
         return Ok(());

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     /// The keys that were sent to an explicit partition.
-    given: BTreeSet<KeyId>,
+    explicit_keys: BTreeSet<KeyId>,
 }
 
 /// Returns the partition that the partitioner computes for a key, or `None` if it does not partition by key.
@@ -26,10 +26,11 @@ fn partition_for_key(ignores_keys: bool, class: &PartitionerClass, key: &str, pa
 }
 
 impl Invariant for Rule {
+    /// Checks that a producer sends each keyed record to the partition that its partitioner computes from the key.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         let world = context.world;
         for event in context.events() {
-            let (partition, key, number) = match (event.fact, event.node) {
+            let (partition, key, producer) = match (event.fact, event.node) {
                 (
                     Fact::Commanded(CommandFact::Send {
                         key: Some(key),
@@ -39,7 +40,7 @@ impl Invariant for Rule {
                     _,
                 ) => {
                     // A key that was sent to an explicit partition is exempt from then on.
-                    self.given.insert(key);
+                    self.explicit_keys.insert(key);
                     continue;
                 }
                 (
@@ -48,13 +49,13 @@ impl Invariant for Rule {
                         key: Some(key),
                         ..
                     },
-                    NodeId::Producer(number),
-                ) if !self.given.contains(&key) => (partition, key, number),
+                    NodeId::Producer(producer),
+                ) if !self.explicit_keys.contains(&key) => (partition, key, producer),
                 _ => continue,
             };
 
             let focus = world.on_topic(world.topic_of(event.node).unwrap_or(TopicIndex::FIRST));
-            let class = focus.partitioner_of(number);
+            let class = focus.partitioner_of(producer);
             let initial_count = focus.topic().partitions.into();
             let ignores_keys = focus.topic().producer.partitioner_ignore_keys;
             let text = world.dictionary().key_text(key);
@@ -66,6 +67,7 @@ impl Invariant for Rule {
             let mut candidates = (initial_count..=current_count)
                 .filter_map(|count| partition_for_key(ignores_keys, &class, text, count))
                 .peekable();
+            // There is no candidate if the partitioner does not choose by key.
             let hashes_keys = candidates.peek().is_some();
             let is_expected = candidates.any(|candidate| candidate == u32::from(partition.index));
             if context.count_unless_waived((!hashes_keys).then_some(Waiver::Settings)) && !is_expected {

@@ -21,19 +21,19 @@ pub(super) struct Rule {
     /// Partitions that already have a reader.
     read: BTreeSet<(GroupId, PartitionId)>,
     /// The indexes of the original partitions that are exempt, because their records may be read again.
-    disturbed: Intervals,
+    exempt_indexes: Intervals,
     /// Whether a relay has failed, which ends the check.
-    is_over: bool,
+    has_relay_failed: bool,
 }
 
 impl Rule {
     /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the original
     /// topic, so one of its partitions can hold records of several.
-    fn disturb(&mut self, partition: PartitionId, context: &CheckContext) {
+    fn exempt(&mut self, partition: PartitionId, context: &CheckContext) {
         let topics = &context.world.authoritative_image().topics;
         let count = topics.get(&partition.topic).map_or(0, |topic| topic.partitions).max(1);
         for index in (partition.index..Limits::MAX_PARTITIONS).step_by(count.into()) {
-            self.disturbed.add(u32::from(index)..u32::from(index) + 1);
+            self.exempt_indexes.add(u32::from(index)..u32::from(index) + 1);
         }
     }
 }
@@ -53,13 +53,16 @@ fn origin(context: &CheckContext, partition: PartitionId, offset: Offset) -> Opt
 }
 
 impl GroupInvariant for Rule {
+    /// Checks that the group processes the records of each key in their original order, also across retry topics. A
+    /// partition whose records may be read again is exempt.
     fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         for event in context.events().filter(|event| focus.is_of_group(event)) {
-            if self.is_over {
+            if self.has_relay_failed {
                 break;
             }
             match (event.fact, event.node) {
-                (Fact::RecordsFailed { .. }, NodeId::Relay(_)) => self.is_over = true,
+                // A relay is the producer of retry records. Once it fails to send one, no order is guaranteed.
+                (Fact::RecordsFailed { .. }, NodeId::Relay(_)) => self.has_relay_failed = true,
                 // A retry record whose `send()` has timed out is sent again, after the records that were passed to the
                 // producer meanwhile.
                 (
@@ -70,13 +73,12 @@ impl GroupInvariant for Rule {
                     }
                     | Fact::LogTruncationDetected { partition, .. },
                     _,
-                ) => self.disturb(partition, context),
+                ) => self.exempt(partition, context),
                 (Fact::PositionSet { partition, .. }, node) => {
-                    // A second position in a partition may lead the group to read records again. `disturb` exempts the
-                    // partition from the check.
+                    // A second position in a partition may lead the group to read records again.
                     let group = context.world.group_of(node).cloned();
                     if group.is_some_and(|group| !self.read.insert((group, partition))) {
-                        self.disturb(partition, context);
+                        self.exempt(partition, context);
                     }
                 }
                 (Fact::RecordProcessed { partition, offset, .. }, _) => {
@@ -85,9 +87,8 @@ impl GroupInvariant for Rule {
                         continue;
                     };
                     let last = self.last.entry((index, key)).or_insert(original_offset);
-                    let is_disturbed = self.disturbed.contains(index.into());
-                    if context.count_unless_waived(is_disturbed.then_some(Waiver::ReadAgain)) && original_offset < *last
-                    {
+                    let is_exempt = self.exempt_indexes.contains(index.into());
+                    if context.count_unless_waived(is_exempt.then_some(Waiver::ReadAgain)) && original_offset < *last {
                         let text = context.world.dictionary().key_text(key);
                         let message = format!(
                             "the record of {text} at offset {original_offset} of partition {index} is processed \

@@ -28,6 +28,8 @@ impl Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that a leader proposes in time to remove a follower that has not caught up for `replica.lag.time.max.ms`.
+    /// `behind` has the lagging follower of each leader and partition, and when it was first seen to lag.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         let now = context.world.now();
         for event in context.events() {
@@ -37,8 +39,9 @@ impl Invariant for Rule {
                     .retain(|(leader, _), _| partitura_engine::base::NodeId::from(*leader) != event.node);
             }
         }
-        let running = context.touched_brokers();
-        for broker in running.filter(|broker| context.world.is_running(broker.id().into())) {
+        // Only a broker that has handled an input in this step can have noticed anything.
+        let touched = context.touched_brokers();
+        for broker in touched.filter(|broker| context.world.is_running(broker.id().into())) {
             let leader = broker.id();
             for (id, replica) in broker.replicas() {
                 let Some(lagging) = replica.lagging_member(leader, now, self.lag_time_max_us) else {
@@ -51,7 +54,6 @@ impl Invariant for Rule {
                     continue;
                 }
 
-                // Count this as a case that the invariant has checked.
                 context.count_check();
                 // The leader checks its ISRs every half of `replica.lag.time.max.ms`, so it may take that long to
                 // notice. It gets one more millisecond as a margin.

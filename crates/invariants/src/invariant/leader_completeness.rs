@@ -16,6 +16,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         return Ok(());
     }
     let image = context.world.authoritative_image();
+    // New metadata can change any ISR or ELR. Otherwise, only partitions with a changed replica need a check.
     if context.history.image_changed() {
         return image
             .partitions

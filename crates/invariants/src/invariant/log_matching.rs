@@ -19,6 +19,8 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that each changed replica has the committed batches below its own high watermark. `matched` has the
+    /// offset up to which each replica is checked, or `None` while a loss of records exempts it.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for change in context.changes() {
             let broker = change.broker;
@@ -55,6 +57,7 @@ impl Invariant for Rule {
             let from = matched.unwrap_or(0).min(replica.log.end());
             match mismatch(history, replica, from) {
                 None => *matched = Some(replica.high_watermark.min(replica.log.end())),
+                // An exempt replica may differ.
                 Some(_) if matched.is_none() => {}
                 Some(offset) => {
                     return Err(InvariantError::new(format!(
@@ -72,12 +75,13 @@ impl Invariant for Rule {
 
 /// The first offset from `from` on, below the replica's high watermark, that differs from the committed records.
 fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Option<Offset> {
-    let below = replica.high_watermark.min(replica.log.end());
-    // A follower keeps divergent batches before the log start offset, because its leader has forgotten those epochs.
+    let end = replica.high_watermark.min(replica.log.end());
+    // Skip what is before the log start offset. A follower keeps divergent batches there, because its leader has
+    // forgotten those epochs.
     let from = from.max(replica.log.start());
-    let mut at = from;
+    let mut matched_to = from;
     for entry in replica.log.entries_from(from) {
-        if entry.end_offset() > below {
+        if entry.end_offset() > end {
             break;
         }
         // A divergent batch is also tolerated where another replica has deleted the records, because a replica may
@@ -93,9 +97,9 @@ fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Opti
                 is_same(committed, entry) || is_left_over(committed)
             });
         if !same {
-            return Some(at);
+            return Some(matched_to);
         }
-        at = entry.end_offset();
+        matched_to = entry.end_offset();
     }
     None
 }

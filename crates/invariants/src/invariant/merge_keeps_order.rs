@@ -12,11 +12,13 @@ use std::collections::BTreeMap;
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     /// The sequence numbers of each subject that have reached the merge step.
-    came: BTreeMap<KeyId, Intervals>,
+    arrived: BTreeMap<KeyId, Intervals>,
     processed: u64,
 }
 
 impl GroupInvariant for Rule {
+    /// Checks the merge step of `order.repair`, which holds processed records back to release those of each subject in
+    /// sequence. It must lose none, and release none before an earlier one that it still waits for.
     fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         let reads = focus.reads();
         let before = self.processed;
@@ -25,7 +27,7 @@ impl GroupInvariant for Rule {
                 && focus.is_of_group(event)
             {
                 self.processed += 1;
-                self.came.entry(subject).or_default().add(sequence..sequence + 1);
+                self.arrived.entry(subject).or_default().add(sequence..sequence + 1);
             }
         }
         if before == self.processed {
@@ -57,13 +59,14 @@ impl GroupInvariant for Rule {
             let Some((released_to, given_up)) = reads.merged_about(subject) else {
                 continue;
             };
+            // Sequence numbers start at 1.
             let sequences = 1..released_to.saturating_add(1);
-            let came_ranges = self
-                .came
+            let arrived_ranges = self
+                .arrived
                 .get(&subject)
                 .into_iter()
-                .flat_map(|came| came.common(&sequences));
-            let came: u64 = came_ranges.map(|range| u64::from(range.end - range.start)).sum();
+                .flat_map(|arrived| arrived.common(&sequences));
+            let came: u64 = arrived_ranges.map(|range| u64::from(range.end - range.start)).sum();
             if came + given_up != u64::from(released_to) {
                 let name = context.world.dictionary().key_text(subject);
                 let message = format!(

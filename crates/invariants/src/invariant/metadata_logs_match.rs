@@ -36,7 +36,8 @@ impl Invariant for Rule {
 }
 
 impl Rule {
-    /// Compares a controller's log with the committed records, and adds those that it is the first to commit.
+    /// Compares a controller's log with the committed records, and adds those that it is the first to commit. If it is
+    /// a new leader of the quorum, also checks that it has all of them.
     fn compare(&mut self, controller: &Controller) -> Result<(), InvariantError> {
         let log = controller.metadata_log();
         let number = controller.number();
@@ -44,7 +45,8 @@ impl Rule {
         let high_watermark = usize::try_from(controller.high_watermark())
             .unwrap_or(usize::MAX)
             .min(log.len());
-        // After a restart the high watermark starts at 0, and the log is checked again.
+        // Check only what is newly committed. After a restart the high watermark starts at 0, so the log is checked
+        // again.
         for (index, entry) in log.iter().enumerate().take(high_watermark).skip(matched_to) {
             match self.committed.get(index) {
                 None => {
@@ -52,10 +54,10 @@ impl Rule {
                     self.committed_in.push(controller.epoch());
                 }
                 Some(committed) if *committed == identity(entry) => {}
-                Some(committed) => {
+                Some((committed_epoch, _)) => {
                     return Err(InvariantError::new(format!(
                         "ctrl{number} has committed record {index} of epoch {}, where one of epoch {} was committed",
-                        entry.epoch, committed.0
+                        entry.epoch, committed_epoch
                     )));
                 }
             }

@@ -15,6 +15,8 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that a change of a topic's `min.insync.replicas` clears its eligible leader replicas (ELR, KIP-966). They
+    /// may lack what is committed under the new minimum.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         let has_acted =
             |own: &&Controller| own.is_active() && context.touched.contains(NodeId::Controller(own.number()));

@@ -11,6 +11,7 @@ use partitura_engine::base::Intervals;
 pub(super) struct Rule(Sequences<Intervals>);
 
 impl Invariant for Rule {
+    /// Checks that no record of an idempotent producer is committed twice.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         // This runs for each newly committed batch. Ordinals number the records of one producer in one partition, and
         // `stored` has those committed so far. `add` returns how many are new.

@@ -93,9 +93,12 @@ impl Rule {
 }
 
 impl Invariant for Rule {
+    /// Tracks which records each group has handled, and checks that it commits an offset only after it has handled all
+    /// records below.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for event in context.events() {
             match (event.fact, event.node) {
+                // A relay is the producer of the consumer with the same number.
                 (Fact::TransactionEnding { commit }, NodeId::Relay(number)) => {
                     self.end_transaction(number, commit, context);
                 }
@@ -130,6 +133,7 @@ impl Invariant for Rule {
                     if let Some(from) = from
                         && !from.is_empty()
                     {
+                        // The same record may have been forwarded more than once. Take the oldest.
                         let (partition, offset) = from.remove(0);
                         self.finish((event.node, group), partition, offset, context);
                     }
@@ -143,6 +147,7 @@ impl Invariant for Rule {
                     ..
                 } => {
                     let from = self.forwarded_from.entry((event.node, subject, sequence)).or_default();
+                    // The record will not be stored, so it stays unhandled.
                     from.retain(|origin| *origin != (partition, offset));
                 }
                 // Unfinished records are lost with the process.
@@ -158,14 +163,14 @@ impl Invariant for Rule {
         }
 
         for commit in self.commits.of_step(context) {
-            // MirrorMaker commits what the group has processed in the other region. The end of a storm compares both.
+            // The remote topic is exempt: there MirrorMaker commits what the group has processed in the other region.
+            // The end of a storm compares both.
             let remote_topic = context.world.remote_topic().and_then(Focus::topic_id);
             let is_promised =
                 commits_after_processing(&commit.group, context) && remote_topic != Some(commit.partition.topic);
             let waiver = (!is_promised).then_some(Waiver::Settings);
-            if !context
-                .count_unless_waived(waiver.or_else(|| context.history.member_waiver(&commit.group, context.world)))
-            {
+            let waiver = waiver.or_else(|| context.history.member_waiver(&commit.group, context.world));
+            if !context.count_unless_waived(waiver) {
                 continue;
             }
             let Err(broken) = self.check_commit(&commit, context) else {
@@ -174,7 +179,7 @@ impl Invariant for Rule {
             if !commit.was_reset {
                 return Err(broken);
             }
-            // Take the commit for the reset that an administrator has requested. That may skip records.
+            // Count the commit as the reset that an administrator has requested, which may skip records.
             self.commits.excuse(&commit);
             self.mark_handled(&commit.group, commit.partition, 0, commit.offset);
         }

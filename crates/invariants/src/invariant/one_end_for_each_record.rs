@@ -33,7 +33,7 @@ pub(super) struct Rule {
     /// log that was truncated since has other gaps.
     gaps_in_hand: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
     /// For consumers that finish records in any order: how often each record was fetched but not yet finished.
-    unended: BTreeMap<(NodeId, PartitionId, Offset), u32>,
+    unfinished: BTreeMap<(NodeId, PartitionId, Offset), u32>,
     /// The current process of each consumer. A redeployment can replace it in the step in which it finishes its last
     /// record, so the world may already have the settings of its successor.
     processes: BTreeMap<NodeId, Process>,
@@ -61,10 +61,11 @@ impl Process {
 }
 
 impl Rule {
-    /// Checks that a finished record is the next one of its consumer, and moves on to the one after it.
-    fn end(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) -> Result<(), String> {
+    /// Checks that a finished record is the next one of its consumer, and moves on to the one after it. There are two
+    /// candidates: `next` counts from the current position, and `in_hand` through the records polled before it was set.
+    fn finish(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) -> Result<(), String> {
         let key = (node, partition);
-        // Passes over the offsets that have no record for the application.
+        // Pass over the gaps: ranges of offsets that have no record for the application, such as markers.
         for (next, gaps) in [(&mut self.in_hand, &self.gaps_in_hand), (&mut self.next, &self.gaps)] {
             let Some(next) = next.get_mut(&key) else { continue };
             while let Some(to) = gaps.get(&(node, partition, *next))
@@ -161,7 +162,7 @@ impl Rule {
             Fact::RecordProcessed { partition, offset, .. }
             | Fact::RecordSkipped { partition, offset, .. }
             | Fact::RecordSentOn { partition, offset, .. } => {
-                return self.end(node, (partition, offset)).map_err(|text| (partition, text));
+                return self.finish(node, (partition, offset)).map_err(|text| (partition, text));
             }
             _ => {}
         }
@@ -173,7 +174,7 @@ impl Rule {
     fn count(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
         let (partition, offset) = match fact {
             Fact::ConsumerStarted => {
-                self.unended.retain(|(of, ..), _| *of != node);
+                self.unfinished.retain(|(of, ..), _| *of != node);
                 return Ok(());
             }
             Fact::RecordsFetched {
@@ -182,7 +183,7 @@ impl Rule {
                 records,
             } => {
                 for offset in base_offset..base_offset + u64::from(records) {
-                    *self.unended.entry((node, partition, offset)).or_default() += 1;
+                    *self.unfinished.entry((node, partition, offset)).or_default() += 1;
                 }
                 return Ok(());
             }
@@ -193,7 +194,7 @@ impl Rule {
                 is_resent: false,
                 ..
             } => {
-                *self.unended.entry((node, partition, offset)).or_default() += 1;
+                *self.unfinished.entry((node, partition, offset)).or_default() += 1;
                 return Ok(());
             }
             Fact::RecordProcessed { partition, offset, .. }
@@ -201,14 +202,14 @@ impl Rule {
             | Fact::RecordSentOn { partition, offset, .. } => (partition, offset),
             _ => return Ok(()),
         };
-        let unended = self.unended.entry((node, partition, offset)).or_default();
+        let unfinished = self.unfinished.entry((node, partition, offset)).or_default();
         let too_often = || {
             (
                 partition,
                 format!("{node} is done more often than it has fetched offset {offset}"),
             )
         };
-        *unended = unended.checked_sub(1).ok_or_else(too_often)?;
+        *unfinished = unfinished.checked_sub(1).ok_or_else(too_often)?;
         Ok(())
     }
 
@@ -226,7 +227,7 @@ impl Rule {
     }
 
     /// Checks that a record which is reported as stored in a retry topic or the DLQ is there.
-    fn stored(context: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
+    fn check_stored(context: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
         let Fact::RecordStoredOn {
             partition,
             offset,
@@ -249,6 +250,8 @@ impl Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that each record that a consumer reads gets exactly one outcome: it is processed, skipped, or forwarded
+    /// to a retry topic or the DLQ.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for event in context.events() {
             let NodeId::Consumer(_) = event.node else { continue };
@@ -265,6 +268,7 @@ impl Invariant for Rule {
                 .processes
                 .entry(event.node)
                 .or_insert_with(|| app.map(Process::of).unwrap_or_default());
+            // Such an application does not go back to the record, or only with an abort, which sets its position.
             if matches!(event.fact, Fact::ForwardFailed { .. }) && process.ignores_failed_forward {
                 continue;
             }
@@ -277,7 +281,7 @@ impl Invariant for Rule {
                 let name = context.name_of(partition);
                 InvariantError::at(event.id, format!("{message} of {name}"))
             })?;
-            Self::stored(context, event.id, event.fact)?;
+            Self::check_stored(context, event.id, event.fact)?;
         }
         Ok(())
     }

@@ -13,6 +13,7 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that no two brokers lead a partition in the same leader epoch.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for change in context.changes().filter(|change| change.became_leader()) {
             let id = change.partition;

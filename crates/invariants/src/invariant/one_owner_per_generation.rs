@@ -31,10 +31,12 @@ pub(super) struct Rule {
 }
 
 impl Invariant for Rule {
+    /// Checks that no two members of a group own a partition in the same generation. Forgets the known owners wherever
+    /// generation numbers may be reused.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for event in context.events() {
             match event.fact {
-                // A coordinator that loads existing groups has taken them over.
+                // A coordinator that loads existing groups has taken them over. They count as moved from now on.
                 Fact::CoordinatorLoaded { partition, groups: 1.. } => _ = self.moved.insert(partition),
                 // The group's generations start over. That also happens if a coordinator had responded from a
                 // generation that was written but never committed, as Kafka's does for a `SyncGroup` in a stable group
@@ -96,6 +98,7 @@ impl Rule {
         if !context.count_unless_waived(context.history.group_loss(group, context.world)) {
             return Ok(());
         }
+        // Another owner was given the partition in this generation, or still has it from an earlier one.
         let Some(other) = earlier_owner.or_else(|| self.still_owns(context, group, given, event.node)) else {
             return Ok(());
         };
@@ -107,7 +110,8 @@ impl Rule {
         Err(InvariantError::at(event.id, message))
     }
 
-    /// Another member of this generation that still owns the partition.
+    /// Returns another member of this generation that still owns the partition. Always `None` once the group has moved
+    /// to another coordinator.
     fn still_owns(
         &self,
         context: &CheckContext,

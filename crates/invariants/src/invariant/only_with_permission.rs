@@ -26,6 +26,8 @@ pub(super) struct Rule {
 type AclHistory = Vec<(Arc<[Acl]>, Micros)>;
 
 impl Invariant for Rule {
+    /// Checks that a broker appends or returns records only if its ACLs allow the client's user to write or read the
+    /// topic.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         if !context.world.setup().broker.is_secured {
             return Ok(());
@@ -78,7 +80,8 @@ struct Access {
 }
 
 impl Rule {
-    /// Returns the write or read that the event shows, if any. Also pairs each fetch response with its request.
+    /// Returns the write or read that the event shows, if any, with the earliest time at which its request can have
+    /// been sent. For that, it pairs each fetch response with its request.
     fn access_in(&mut self, event: &Event, context: &CheckContext) -> Option<Access> {
         let read = |(broker, since_us), client, partition| Access {
             broker,
@@ -102,11 +105,16 @@ impl Rule {
                     .next()?
                     .batch;
                 Some(Access {
+                    broker,
+                    client: batch.producer,
                     operation: AclOperation::Write,
-                    ..read((broker, batch.last_sent_us()), batch.producer, partition)
+                    partition,
+                    // The request cannot have left before `send()` took the batch's last record.
+                    since_us: batch.last_sent_us(),
                 })
             }
             Fact::Sent(sent) if matches!(sent.api, Api::Fetch | Api::ShareFetch) => match (event.node, sent.to) {
+                // Replication is not checked.
                 (NodeId::Broker(_), NodeId::Broker(_)) => None,
                 (NodeId::Broker(broker), client) => {
                     // A response belongs to the oldest pending fetch. Keep its broker and the time at which it was
@@ -122,6 +130,7 @@ impl Rule {
                     self.responses.insert(event.id, request);
                     (sent.error == ErrorCode::None).then(|| read(request, client, partition))
                 }
+                // A request shows no access yet. Remember its time for the response.
                 (client, broker) => {
                     let asked = self.pending_fetches.entry((client, BrokerId(broker.number())));
                     asked.or_default().push_back(event.at);

@@ -11,6 +11,7 @@ use partitura_engine::trace::Fact;
 pub(super) struct Rule;
 
 impl GroupInvariant for Rule {
+    /// Checks that the partial counts of a subject add up to the number of its records that the group has processed.
     fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         for event in context.events() {
             let Fact::RecordProcessed { subject, .. } = event.fact else {

@@ -11,6 +11,7 @@ use crate::{CheckContext, Invariant, InvariantError};
 pub(super) struct Rule(Sequences<u32>);
 
 impl Invariant for Rule {
+    /// Checks that the records of an idempotent producer are committed in the order in which it sent them.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         // The closure gets each newly committed batch. A batch's ordinal counts the records that its producer sent to
         // the partition before it, and `next` is the lowest ordinal that may still follow.

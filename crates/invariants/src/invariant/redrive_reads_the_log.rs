@@ -17,7 +17,7 @@ pub(super) struct Rule {
 }
 
 impl Rule {
-    fn begin(&mut self, focus: Focus) {
+    fn note_log_starts(&mut self, focus: Focus) {
         let image = focus.authoritative_image();
         let Some((topic, _)) = image.topic(&focus.topic_for(ConsumerRole::DeadLetter)) else {
             return;
@@ -31,12 +31,13 @@ impl Rule {
 }
 
 impl GroupInvariant for Rule {
+    /// Checks that a redrive, which sends dead letters back for another attempt, sends none that the DLQ had already
+    /// deleted when the redrive began.
     fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         for event in context.events() {
             match event.fact {
                 Fact::Commanded(CommandFact::Redrive(_)) if !self.was_redriving => {
-                    // Notes where each partition of the DLQ starts as the redrive begins.
-                    self.begin(focus);
+                    self.note_log_starts(focus);
                     self.was_redriving = true;
                 }
                 Fact::RecordSentOn {
@@ -56,6 +57,7 @@ impl GroupInvariant for Rule {
                 _ => {}
             }
         }
+        // Once the redrive is over, the next command begins a new one.
         if self.was_redriving {
             self.was_redriving = focus.redrive_client().is_some_and(|(_, client)| client.is_redriving());
         }

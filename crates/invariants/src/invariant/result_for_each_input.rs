@@ -75,6 +75,7 @@ impl Rule {
     /// Records which inputs need no result: those that the policy, a reset or a `seek()` has skipped.
     fn note_events(&mut self, context: &CheckContext, focus: Focus) {
         let group = focus.group();
+        // Without a DLQ, every policy but `Stop` drops a record that keeps failing.
         let policy_skips = group.application.policy != FailurePolicy::Stop && !group.application.has_dead_letters();
         for event in context.events() {
             match event.fact {
@@ -118,6 +119,8 @@ impl Rule {
 }
 
 impl GroupInvariant for Rule {
+    /// Checks that each input record below the committed offset of an exactly-once group has a committed result, retry
+    /// record or dead letter.
     fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         self.note_events(context, focus);
         let transactions = context.history.transactions();
@@ -132,7 +135,8 @@ impl GroupInvariant for Rule {
         }
         let name = focus.group().name();
         for (group, partition, offset) in commits {
-            // A dead letter is redriven without a transaction.
+            // A commit counts if it is by the group that reads this topic of the retry chain. The DLQ is left out,
+            // because a dead letter is redriven without a transaction.
             let role = stage(*partition, context, focus).filter(|(_, role)| *role != ConsumerRole::DeadLetter);
             if role.is_some_and(|(_, role)| **group == *focus.group().name_for(role)) {
                 self.note_commit(*partition, *offset, context, focus);

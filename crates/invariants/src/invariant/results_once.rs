@@ -97,6 +97,7 @@ impl Rule {
                     .is_some_and(|entry| is_input(entry, own, focus))
             })
         };
+        // Each repeated redrive delivers the record once more.
         let inputs = occurrences.iter().filter(is_read).count() + self.redriven_again.get(&record).unwrap_or(&0);
 
         // The check is waived if a log that it depends on has lost records, or if a reset has moved the consumer back.
@@ -104,6 +105,7 @@ impl Rule {
             waiver(*id, context.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
         };
         let waiver = match occurrences {
+            // The record is not in the input at all, which only a loss in that topic explains.
             [] => context.history.topic_loss(&focus.topic().name),
             _ => occurrences.iter().find_map(waiver_of_occurrence),
         };
@@ -111,11 +113,12 @@ impl Rule {
         let results = self.results.entry((output, record)).or_default();
         *results += 1;
         if context.count_unless_waived(waiver) && *results > inputs {
+            let (subject, sequence) = record;
             return Err(InvariantError::new(format!(
                 "{} has committed {results} results of {}#{}, which it can read {inputs} times",
                 focus.group().name(),
-                context.world.dictionary().key_text(record.0),
-                record.1
+                context.world.dictionary().key_text(subject),
+                sequence
             )));
         }
         Ok(())

@@ -19,14 +19,15 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
             return Err(InvariantError::new(message));
         }
 
-        let has_moved = change.now.start > change.before.map_or(0, |before| before.start);
+        let has_start_advanced = change.now.start > change.before.map_or(0, |before| before.start);
+        // The history works out by itself how far retention and `delete-records` allow a deletion.
         let deletable_before = history.deleted_before();
         // A broker that has not learnt of the deletion finds the topic's segments gone from the remote store.
         let deleted = context
             .history
             .is_deleted(change.partition)
             .then_some(Waiver::DeletedTopic);
-        if has_moved
+        if has_start_advanced
             && context.count_unless_waived(history.transaction_waiver().or(deleted))
             && change.now.start > deletable_before
         {

@@ -27,6 +27,8 @@ pub(super) struct Rule {
 }
 
 impl GroupInvariant for Rule {
+    /// Checks that the group handles the records that one producer has sent with one key to one partition in the order
+    /// in which they were sent.
     fn check(&mut self, context: &CheckContext, focus: Focus) -> Result<(), InvariantError> {
         for event in context.events() {
             let (partition, offset, record) = match event.fact {
@@ -63,7 +65,8 @@ impl GroupInvariant for Rule {
                 }
                 _ => continue,
             };
-            // A redriven dead letter is a duplicate of its original, and comes after later records.
+            // Skip a redriven dead letter, which no producer of the workload has written. It is a duplicate of its
+            // original, and comes after later records.
             let entry = context
                 .history
                 .partition(partition)
@@ -82,8 +85,9 @@ impl GroupInvariant for Rule {
             let last = self.last.entry((partition, producer, key)).or_insert((sent, offset));
             let (last_sent, last_offset) = *last;
             let is_late = sent < last_sent;
-            // A consumer that has lost its partition still processes the records that it has polled. The next owner may
-            // have found those records removed. And the group sees a record late if only its duplicate is left.
+            // A record may come late if retention or compaction may have removed any copy of it. The group may have
+            // found only its duplicate. Or a consumer that has lost its partition still processes it, after the next
+            // owner has found it removed.
             let is_removed = || {
                 let offsets = context
                     .history
@@ -117,6 +121,7 @@ impl GroupInvariant for Rule {
 fn waiver(context: &CheckContext, focus: Focus, partition: PartitionId, producer: NodeId) -> Option<Waiver> {
     let group = focus.group();
     let history = context.history;
+    // The group must not commit ahead of its work or reset past records, and its workers must keep an order.
     let keeps_order = |group: &GroupSetup| {
         !group.consumer.commits_unfinished()
             && (group.application.workers == 1 || group.application.worker_order != WorkerOrder::None)
@@ -132,6 +137,7 @@ fn waiver(context: &CheckContext, focus: Focus, partition: PartitionId, producer
         .or(history.script().has_moved(group.name()).then_some(Waiver::Moved))
         // The partition has lost records, or has missed a transaction marker.
         .or(history.transaction_waiver(partition))
+        // A leader that did not know the producer may have stored its batches out of order.
         .or(is_unordered.then_some(Waiver::ForgottenBatch))
 }
 

@@ -37,7 +37,8 @@ impl Rule {
         }
     }
 
-    /// Applies a step of a share partition to each of its records, and checks those that are acquired.
+    /// Applies a change of state in a share partition to each of its records. Fails if a member acquires a record that
+    /// another one holds, that is done, or that has reached the delivery limit.
     fn note(&mut self, event: &Event, fact: ShareFact, context: &CheckContext) -> Result<(), String> {
         let NodeId::ShareConsumer(number) = fact.member else {
             return Ok(()); // The record was acquired under an earlier leader.
@@ -57,6 +58,7 @@ impl Rule {
                         return Err(format!("offset {offset} goes to {}, and {other} has it", fact.member));
                     }
                     let done = self.done.get(&(group, fact.partition));
+                    // A record that is done may come again after a loss of records, or from a stale leader.
                     let has_lost = !context.count_unless_waived(context.history.loss(fact.partition));
                     let may_come_again = has_lost || !leads(context, event.node, fact.partition);
                     if done.is_some_and(|done| done.contains(narrow(offset))) && !may_come_again {
@@ -101,6 +103,8 @@ fn leads(context: &CheckContext, node: NodeId, partition: PartitionId) -> bool {
 }
 
 impl Invariant for Rule {
+    /// Checks that a share group gives each record to one member at a time, and not again once it is done. `held` has
+    /// the record locks of each broker.
     fn check(&mut self, context: &CheckContext) -> Result<(), InvariantError> {
         for event in context.events() {
             match event.fact {
@@ -108,7 +112,7 @@ impl Invariant for Rule {
                     let name = context.name_of(fact.partition);
                     InvariantError::at(event.id, format!("{name}: {message}"))
                 })?,
-                // A new leader starts with a new state.
+                // Locks do not outlive a change of the broker's role, or its process.
                 Fact::BecameLeader { partition, .. } | Fact::BecameFollower { partition, .. } => {
                     self.held
                         .retain(|(node, _, of, _), _| (*node, *of) != (event.node, partition));

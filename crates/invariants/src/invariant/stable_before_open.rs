@@ -7,6 +7,7 @@ use partitura_engine::trace::Fact;
 /// Holds as long as the partition has lost no committed record and no replica has missed a marker, and until retention
 /// deletes the transaction's first record.
 pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
+    // A part is an open transaction's records in one partition.
     for part in context.history.transactions().open() {
         let id = part.partition;
         let first = part.first_offset();
@@ -23,6 +24,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
                 context.name_of(id)
             )
         };
+        // No leader may report a last stable offset beyond the transaction's first record.
         for change in context
             .changes()
             .filter(|change| change.partition == id && change.now.leads)
@@ -38,6 +40,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
                 )));
             }
         }
+        // No `read_committed` consumer may process that record, or a later one.
         for event in context.events() {
             if let Fact::RecordProcessed { partition, offset, .. } = event.fact
                 && partition == id

@@ -34,7 +34,9 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         // Look for records of the completed transaction, or of an earlier one, that still have no marker.
         let mut open = transactions.open();
         let open = open.find(|part| part.producer_id == state.producer_id && part.epoch() <= last_epoch);
-        if context.count_unless_waived(open.map_or(transactions.coordinator_loss(state.producer_id), waiver))
+        // Without such records nothing fails, and the waiver only decides how the check is counted.
+        let state_waiver = open.map_or(transactions.coordinator_loss(state.producer_id), waiver);
+        if context.count_unless_waived(state_waiver)
             && let Some(part) = open
         {
             return Err(InvariantError::new(format!(

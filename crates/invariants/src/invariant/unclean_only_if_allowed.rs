@@ -27,7 +27,8 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         let script = context.history.script().topic(&topic.name);
         // The setting must have been on at some time in the run, and the topic must not override it with `false` now.
         let is_enabled = script.enables_unclean && topic.unclean != Some(false);
-        if !(is_enabled || script.asks_unclean && is_commanded(event, context)) {
+        let is_by_administrator = || script.asks_unclean && is_commanded(event, context);
+        if !is_enabled && !is_by_administrator() {
             let name = context.name_of(partition);
             let message = format!("{name} had an unclean election, which no setting and no administrator has allowed");
             return Err(InvariantError::at(event.id, message));

@@ -12,7 +12,7 @@ use partitura_engine::sim::Command;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
 
 /// The percentage of storms whose applications get random settings and faults.
-const SHARE_PERCENT: u32 = 50;
+const STORM_PERCENT: u32 = 50;
 
 /// The `batch.size` in bytes below which a batch holds only one or two records. Each batch takes a round trip.
 const SMALL_BATCH: u32 = 2_000;
@@ -32,14 +32,17 @@ pub(super) struct Applications {
 }
 
 impl Applications {
-    /// Gives the applications in `setup` random settings, derived from `seed`. Returns `None` if this storm leaves them
+    /// Gives the applications in `setup` random settings, derived from `seed`, and draws which kinds of fault they get.
+    /// With `always_fails`, processing failures are among them. Returns `None` if this storm leaves the applications
     /// unchanged.
     pub(super) fn draw(seed: u64, always_fails: bool, setup: &mut Setup) -> Option<Self> {
         let mut draw = StormRng::named(seed, "storm applications");
-        if !draw.percent(SHARE_PERCENT) && !always_fails {
+        if !draw.percent(STORM_PERCENT) && !always_fails {
             return None;
         }
         setup.stormy_group_mut().consumers = setup.stormy_group().consumers.max(draw.small(1, 3));
+        // The kinds of fault: records that cannot be processed, seeks and offset resets, and crashed or paused
+        // consumers.
         let fails = draw.percent(75) || always_fails;
         let rewinds = draw.percent(25);
         let dies = draw.percent(60);
@@ -132,7 +135,7 @@ impl Applications {
         }
     }
 
-    /// Adds the faults of applications and their consumers before `calm_us`.
+    /// Adds the faults of applications and their consumers before `calm_us`, when all faults end.
     pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         if self.fails {
             for _ in 0..self.draw.small(1, 5) {
@@ -178,7 +181,7 @@ impl Applications {
             faults.push((until, ends));
         }
         // A lock or a delay in the sink comes on top of the failure, so that attempts fail while they wait. The random
-        // `at` decides whether there is one, and how long it is.
+        // `at` serves as a draw: one failure in three gets a lock, and one in five a delay, of 1 to about 100 ms.
         if at.is_multiple_of(3) {
             faults.push((at, Command::SinkLock(1_000 + at % 100_000)));
         }
@@ -226,6 +229,7 @@ impl Applications {
             2 => ResetTo::All(OffsetSpec::Timestamp(self.draw.millis(1_000, 20_000))),
             _ => ResetTo::Offset { partition, offset },
         };
+        // Take the second group if there is one, or else the storm's main group.
         let chosen = setup.groups.get(1).unwrap_or(setup.stormy_group());
         let group = chosen.name().to_owned();
         let members = chosen.consumers;
@@ -247,7 +251,7 @@ impl Applications {
         faults.push((at + 2_000_000, resize(members)));
     }
 
-    /// Crashes or pauses a consumer, and brings it back.
+    /// Crashes or pauses a consumer, and brings it back before `calm_us`, when all faults end.
     fn add_death(&mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let at = self.moment(calm_us);
         let until = at + self.draw.millis(0, 2_900);
@@ -255,7 +259,8 @@ impl Applications {
         let (begins, ends) = match self.draw.below(3) {
             0 | 1 => (ProcessFault::Crash, ProcessFault::Start),
             _ => {
-                // A slow consumer still holds polled records when it is paused.
+                // Slow the consumer down from 1 s before the pause to 0.5 s after it, so that it still holds polled
+                // records when it is paused.
                 let slow = |processing_us| Command::Slow {
                     consumer: node.number(),
                     processing_us,
@@ -298,11 +303,12 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
                 Command::Poison(Vec::new())
             }
             _ => {
-                // This asks whether the fault revokes a permission or a password.
-                may_end_consumers |= super::permissions::ending(command).is_some();
+                let revokes_access = super::permissions::ending(command).is_some();
+                may_end_consumers |= revokes_access;
                 continue;
             }
         };
+        // The command goes to the same topic or group as the fault.
         let ends = addressee.map_or(ends.clone(), |addressee| ends.given_to(addressee));
         if !relief.contains(&ends) {
             relief.push(ends);
@@ -310,9 +316,9 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
     }
     if may_end_consumers {
         // Restart the consumers that a poison record has crashed, or that have stopped after a denied request.
-        let sharers = setup.share_consumer_count();
+        let share_consumers = setup.share_consumer_count();
         let killed = (1..=consumers(setup) + MAX_ADDED_CONSUMERS).map(NodeId::Consumer);
-        let killed = killed.chain((1..=sharers).map(NodeId::ShareConsumer));
+        let killed = killed.chain((1..=share_consumers).map(NodeId::ShareConsumer));
         relief.extend(killed.map(|node| Command::Process {
             node,
             fault: ProcessFault::Start,

@@ -58,6 +58,7 @@ pub(super) fn may_lose_retries(focus: Focus, checker: &Checker) -> Option<Waiver
         .group_so_far()
         .flat_map(GroupSetup::side_roles)
         .map(|role| focus.topic_for(role));
+    // The main topic counts too, because a redrive can send dead letters back to it.
     let topics: Vec<String> = side_topics.chain([focus.topic().name.clone()]).collect();
     let history = checker.history();
     let has_removed = |topic: &String| {

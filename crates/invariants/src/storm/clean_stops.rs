@@ -22,7 +22,8 @@ pub(super) fn dropped_records(focus: Focus, checker: &Checker) -> Option<String>
         return None;
     }
     let balance = focus.balance()?;
-    // A commit before processing can skip records without any fault of the stop, so that many are tolerated.
+    // A group that commits before it processes drops a poll if that commit fails, or if a heartbeat then reports a
+    // rebalance. That is not the fault of the stop, so these records are tolerated.
     let max_unread = max_skipped_by_failed_commits(focus) + checker.history().max_dropped_at_heartbeats(group);
     let is_wrong = checker.count_unless_waived("clean-stops-lose-nothing", waiver(focus, checker))
         && (balance.lost > 0 || balance.never_read > max_unread);
@@ -47,14 +48,14 @@ fn max_skipped_by_failed_commits(focus: Focus) -> u64 {
 fn waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let history = checker.history();
     let script = history.script();
-    let is_careful = |group: &GroupSetup| {
+    let skips_nothing = |group: &GroupSetup| {
         group.application.finishes_poll
             && !group.application.retries_start_at_latest
             && group.consumer.auto_offset_reset == Some(OffsetSpec::Earliest)
     };
     // `_so_far` gives every version of the settings that the run has had.
     let has_all_acks = focus.producer_so_far().all(|producer| producer.acks == Acks::All);
-    if !has_all_acks || !focus.group_so_far().all(is_careful) {
+    if !has_all_acks || !focus.group_so_far().all(skips_nothing) {
         return Some(Waiver::Settings);
     }
 

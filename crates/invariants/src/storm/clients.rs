@@ -96,6 +96,7 @@ fn one_transactional_id(setup: &Setup) -> Vec<String> {
     let Some(first_topic) = topics.next() else {
         return Vec::new();
     };
+    // Producers are numbered across all topics, and `producers_of` is an exclusive range of those numbers.
     let last_producer = setup.producers_of(topics.next_back().unwrap_or(first_topic)).end - 1;
     if last_producer <= setup.producers_of(first_topic).start {
         return Vec::new();

@@ -26,6 +26,7 @@ use std::collections::BTreeMap;
 /// readable as far as Kafka guarantees it, and every group stable and caught up.
 pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     checker.begin_recovery();
+    // Each named check is counted for the coverage report. `count_unless_waived` is false if a waiver excuses it.
     checker.count_unless_waived("all-is-well-again", None);
     let image = world.authoritative_image();
     if let Some(broker) = world
@@ -43,6 +44,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
         .partitions
         .iter()
         .filter(|(id, _)| {
+            // In these two known cases, a follower may never catch up.
             let waiver = ends_inside_a_batch(**id, world, checker).or_else(|| follower_in_a_gap(**id, world, checker));
             checker.count_unless_waived("replicas-catch-up", waiver)
         })
@@ -61,13 +63,14 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
         unsent(&view)
             .or_else(|| {
                 topic.groups().filter(catches_up).find_map(|focus| {
+                    // Where commits may stay behind for good, it is enough that the consumers have read to the end.
                     let by_position = judges_by_position(focus, checker);
                     let backlog = unread(focus, &view, by_position)
                         // The last offset of a transaction is its marker.
                         .or_else(|| unretried(focus, by_position || focus.group().application.has_transactions()));
                     // A group that was loaded from a damaged `__consumer_offsets` may keep its backlog. `unmerged`
                     // looks for records that a merge step still holds.
-                    if backlog.is_some() && !is_incomplete(focus, checker) {
+                    if backlog.is_some() && !has_damaged_offsets_log(focus, checker) {
                         backlog
                     } else {
                         unmerged(focus)
@@ -99,13 +102,13 @@ fn is_deleted(topic: Focus, checker: &Checker) -> bool {
 fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
     let name = &topic.topic().name;
     checker.count_unless_waived("deleted-topics-go", None);
-    let has = |broker: &&Broker| {
+    let has_replica = |broker: &&Broker| {
         checker
             .history()
             .topic(name)
             .any(|(id, _)| broker.replica(id).is_some())
     };
-    let broker = topic.world().brokers().find(has)?;
+    let broker = topic.world().brokers().find(has_replica)?;
     Some(format!(
         "{} still has a replica of the deleted topic {name}",
         broker.id()
@@ -114,11 +117,11 @@ fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
 
 /// Returns the waiver, if any, under which a group may never catch up with a topic.
 pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver> {
-    // If the registry's topic loses records, their schemas are lost, too.
+    // A consumer that waits for a schema may never get it if the registry's topic has lost records.
     let waits_for_schema = focus.own_apps().any(|(_, app)| app.waits_for_schema());
-    // The application still holds a key as being in retry, although that record is lost, or its consumer ended before
-    // it learned that the retry record was rejected. Later records of the key must follow it to the retry topic, and
-    // may not fit there.
+    // With `retry.keep.order`, later records of a key follow its retry record to the retry topic, and block the
+    // partition if they exceed a size limit there (`copies` has those limits). The key can stay in retry for good if
+    // that record is lost, or if its consumer ended before it learned that the record was rejected.
     let application = &focus.group().application;
     let is_key_stuck_in_retry = application.keep_order
         && application.copies != RetryRecordConfig::default()
@@ -190,7 +193,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let group = focus.group();
     let history = checker.history();
     let application = &group.application;
-    let offsets_logs = Vec::from_iter(logs_of(focus));
+    let offsets_logs = Vec::from_iter(offsets_partitions_of(focus));
     let side_topics: Vec<String> = group
         .side_roles()
         .into_iter()
@@ -198,8 +201,10 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
         .collect();
     let changelog = focus.setup().changelog_of(focus.group);
     let can_block = |id: PartitionId, partition: &PartitionHistory| {
-        partition.topic() == focus.topic().name && (group.reads_committed() || application.stream.is_stateful())
-            || application.has_output() && offsets_logs.contains(&id)
+        // A stateful application may restore from its input.
+        let waits_for_input = group.reads_committed() || application.stream.is_stateful();
+        (partition.topic() == focus.topic().name && waits_for_input)
+            || (application.has_output() && offsets_logs.contains(&id))
             || side_topics.iter().any(|topic| topic == partition.topic())
             || changelog.as_deref() == Some(partition.topic())
     };
@@ -211,6 +216,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
             return None;
         }
         let mut open = history.transactions().open().filter(|part| part.partition == id);
+        // Either the partition has lost the marker, or the coordinator has lost the transaction's state.
         (partition.transaction_waiver())
             .or_else(|| open.find_map(|part| history.transactions().coordinator_loss(part.producer_id)))
     })
@@ -306,7 +312,9 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
         let Some(other) = replica(*broker) else {
             return Some(format!("{broker} does not know that it has {name}"));
         };
-        // With `enable.auto.commit` consumers commit all the time, even the same offsets.
+        // With `enable.auto.commit` consumers commit all the time, even the same offsets. So the replicas of
+        // `__consumer_offsets` need not be level. All others must have the leader's whole log, and know that it is
+        // committed.
         let offsets = world.authoritative_image().topic(OFFSETS_TOPIC);
         let is_still_written = world.setup().groups.iter().any(|group| group.consumer.auto_commit)
             && offsets.is_some_and(|(topic, _)| topic == id.topic);
@@ -391,6 +399,7 @@ fn unread(focus: Focus, view: &ClusterView, by_position: bool) -> Option<String>
 /// timed out or overwritten by an older one, when a consumer was reset to the end of an empty partition, and when the
 /// last offsets have no records.
 fn judges_by_position(focus: Focus, checker: &Checker) -> bool {
+    // Transaction markers, retention and compaction can leave offsets without a record at the end of the log.
     let is_output = focus.setup().writers_of(focus.topic).next().is_some();
     let has_gaps =
         is_output || focus.topic().log != LogConfig::default() || !focus.topic().producer.transactional_id.is_empty();
@@ -399,7 +408,8 @@ fn judges_by_position(focus: Focus, checker: &Checker) -> bool {
         || !script.deletions.is_empty()
         // A timestamp in seconds looks like 1970, so retention deletes the record at its next check, with any settings.
         || focus.topic().workload.clocks.contains(&ProducerClock::Seconds)
-        || logs_of(focus).any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
+        || offsets_partitions_of(focus)
+            .any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
         || has_lost_retries(focus, checker)
         // A seek or an offset reset moves the position without a commit.
         || skips(focus)
@@ -426,7 +436,7 @@ fn lacked_permission_to_commit(focus: Focus) -> bool {
 
 /// Returns the partitions of `__consumer_offsets` for the group and for the groups that read its retry and dead-letter
 /// topics.
-fn logs_of(focus: Focus<'_>) -> impl Iterator<Item = PartitionId> {
+fn offsets_partitions_of(focus: Focus<'_>) -> impl Iterator<Item = PartitionId> {
     let ids = focus.group().ids().into_iter();
     ids.filter_map(move |id| partition_of(&id, OFFSETS_TOPIC, focus.authoritative_image()))
 }
@@ -461,8 +471,8 @@ fn was_overtaken(focus: Focus) -> bool {
 /// Whether an unclean election has truncated the group's partition of `__consumer_offsets` into its compacted part. The
 /// log then has neither the old nor the new record of some keys. A group that is loaded from it may never assign its
 /// partitions again.
-fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
-    let lost: Vec<PartitionId> = logs_of(focus)
+fn has_damaged_offsets_log(focus: Focus, checker: &Checker) -> bool {
+    let lost: Vec<PartitionId> = offsets_partitions_of(focus)
         .filter(|log| checker.history().loss(*log).is_some())
         .collect();
     // The offset up to which each replica is compacted, by broker and partition.

@@ -105,6 +105,7 @@ impl StormRng {
 /// Draws a storm. With `always_fails`, its applications are certain to have failures.
 pub(super) fn storm(seed: u64, always_fails: bool) -> Storm {
     let mut draw = StormRng::named(seed, "storm");
+    // The theme is the kind of fault that the storm prefers.
     let theme = if draw.percent(25) {
         Theme::Mixed
     } else {
@@ -142,6 +143,7 @@ pub(super) fn storm(seed: u64, always_fails: bool) -> Storm {
         sharing.add_faults(&setup, calm_us, &mut faults);
     }
 
+    // These features add their settings and faults in one go. The `fit_` functions adjust earlier settings to them.
     logs::add(&mut setup, calm_us, &mut faults);
     topics::add(&mut setup, calm_us, &mut faults);
     systems::add(&mut setup, calm_us, &mut faults);
@@ -193,6 +195,7 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
         Theme::Controllers => 3,
         _ => draw.one_of(&[1, 1, 3]),
     };
+    // In combined mode, each controller shares a process with a broker.
     setup.combined = setup.brokers >= setup.controllers && draw.percent(30);
 
     let racks = if draw.percent(25) {
@@ -201,6 +204,7 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
         0
     };
     if racks > 0 {
+        // The brokers take turns in the racks `a`, `b`, and so on.
         setup.racks = (0..setup.brokers)
             .map(|n| char::from(b'a' + n % racks).to_string())
             .collect();
@@ -235,6 +239,7 @@ fn timing(setup: &mut Setup, draw: &mut StormRng) {
     broker.heartbeat_interval_us = draw.millis(200, 700);
     broker.session_timeout_us = broker.heartbeat_interval_us * draw.between(3, 5);
     broker.replica_lag_time_max_us = draw.millis(600, 4_000);
+    // An idle follower's fetch must be back well before the follower counts as lagging.
     broker.replica_fetch_wait_max_us = draw.millis(50, 500).min(broker.replica_lag_time_max_us / 2);
     broker.replica_fetch_backoff_us = draw.millis(50, 1_000);
     broker.replica_socket_timeout_us = draw.millis(1_000, 5_000);
@@ -279,6 +284,7 @@ fn producers(setup: &mut Setup, theme: Theme, draw: &mut StormRng) {
     producer.linger_us = draw.one_of(&[0, 5_000, 50_000]);
     producer.batch_size = draw.one_of(&[300, 1_000, 16_384]);
     producer.request_timeout_us = draw.millis(500, 4_000);
+    // Kafka requires at least `request.timeout.ms` plus `linger.ms`.
     producer.delivery_timeout_us = Some(producer.request_timeout_us + producer.linger_us + draw.millis(500, 20_000));
     producer.retry_backoff_us = draw.millis(20, 200);
     producer.retry_backoff_max_us = producer.retry_backoff_us * draw.between(1, 8);
@@ -296,7 +302,8 @@ fn consumers(setup: &mut Setup, draw: &mut StormRng) {
     groups.initial_rebalance_delay_us = draw.millis(0, 500);
     groups.min_session_timeout_us = 1_000;
     // All clients get the producer's `request.timeout.ms`. An empty fetch must be back by then, or the consumer closes
-    // the connection, with all requests behind that fetch (`NetworkClient.handleTimedOutRequests`).
+    // the connection, with all requests behind that fetch (`NetworkClient.handleTimedOutRequests`). So leave three
+    // times the link's delay, which is more than a round trip.
     let link = &setup.network.client;
     let longest_wait_us = setup.stormy_topic().producer.request_timeout_us - 3 * (link.latency_us + link.jitter_us);
     let consumer = &mut setup.stormy_group_mut().consumer;

@@ -30,7 +30,7 @@ enum Kind {
     RollingRestart,
 }
 
-/// The relative frequency of each kind, by theme.
+/// Returns the relative frequency of each kind of fault in a storm with this theme.
 fn weights(theme: Theme) -> &'static [(Kind, u32)] {
     use Kind::*;
     #[rustfmt::skip]
@@ -66,7 +66,8 @@ struct Faults<'a> {
     partitions: u16,
 }
 
-/// Draws the faults before `calm_us`, sorted by time. The theme decides how often each kind is drawn.
+/// Draws the faults before `calm_us`, when all faults end, sorted by time. The theme decides how often each kind is
+/// drawn.
 pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let weights = weights(theme);
     let total_weight: u32 = weights.iter().map(|(_, weight)| weight).sum();
@@ -146,7 +147,8 @@ impl Faults<'_> {
             Kind::Cut | Kind::CutOneWay => {
                 let from = self.broker();
                 let to = self.other_end();
-                self.cut(at, NodeSet::only(from), to, kind == Kind::Cut);
+                let both_ways = kind == Kind::Cut;
+                self.cut(at, NodeSet::only(from), to, both_ways);
             }
             Kind::Impair => self.impair(at),
             Kind::CutClients => {
@@ -156,11 +158,13 @@ impl Faults<'_> {
                 let broker = NodeSet::only(self.broker());
                 // A cut only from the broker to the producer loses the response, so the retry is a duplicate. Otherwise
                 // the cut goes both ways.
-                if self.draw.percent(60) {
-                    self.cut(at, broker, clients, false);
+                let both_ways = !self.draw.percent(60);
+                let (from, to) = if both_ways {
+                    (clients, broker)
                 } else {
-                    self.cut(at, clients, broker, true);
-                }
+                    (broker, clients)
+                };
+                self.cut(at, from, to, both_ways);
             }
             Kind::Controller => {
                 let node = self.controller();
@@ -208,6 +212,7 @@ impl Faults<'_> {
         self.push(healed, Command::Heal);
     }
 
+    /// Adds delay and packet loss between a random broker and other nodes at `at`, and heals the network later.
     fn impair(&mut self, at: Micros) {
         let from = NodeSet::only(self.broker());
         let to = self.other_end();
@@ -253,6 +258,7 @@ impl Faults<'_> {
             (ProcessFault::Pause, ProcessFault::Resume),
         ]);
         for round in 0..rounds {
+            // Brokers are numbered from 1, and the first follows the last.
             let node = NodeId::Broker((first - 1 + round) % self.setup.brokers + 1);
             self.process(down_at, node, down);
             let down_for_us = self.duration_us();

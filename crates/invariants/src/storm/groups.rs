@@ -9,7 +9,7 @@ use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 
 /// Percentage of storms with more groups.
-const SHARE_PERCENT: u32 = 40;
+const STORM_PERCENT: u32 = 40;
 
 /// The generator of additional groups and consumer faults for a storm.
 pub(super) struct Groups {
@@ -21,7 +21,7 @@ impl Groups {
     /// unchanged.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = StormRng::named(seed, "storm groups");
-        if !draw.percent(SHARE_PERCENT) {
+        if !draw.percent(STORM_PERCENT) {
             return None;
         }
         setup.stormy_group_mut().consumers = draw.small(1, 4);
@@ -38,7 +38,7 @@ impl Groups {
         Some(Self { draw })
     }
 
-    /// Adds the faults of consumers before `calm_us`.
+    /// Crashes, stops, pauses or stalls random consumers. Each is back before `calm_us`, when all faults end.
     pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let consumers: u8 = setup.groups.iter().map(|group| group.consumers).sum();
         for _ in 0..self.draw.small(2, 8) {
@@ -81,6 +81,7 @@ pub(super) fn relief(faults: &[(Micros, Command)]) -> Vec<Command> {
                 node: node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_)),
                 fault,
             } if *fault != ProcessFault::Start => {
+                // The consumer may be paused or down, so it gets both commands.
                 let to = |fault| Command::Process { node: *node, fault };
                 relief.extend([ProcessFault::Resume, ProcessFault::Start].map(to));
             }

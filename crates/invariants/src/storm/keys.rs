@@ -65,10 +65,10 @@ impl Keys {
         producer.partitioner_availability_timeout_us = draw.one_of(&[0, 0, 200_000, 2_000_000]);
     }
 
-    /// Picks a low broker capacity and low quotas, which the load exceeds at times. The capacity stays in force after
-    /// the faults end, so it must be enough to clear the backlog within [`super::Storm::RECOVERY_TIMEOUT_US`]. Quotas
-    /// are lifted when the faults end, but a running throttle time stays. So the lowest quota is one that the highest
-    /// rate uses up in a minute.
+    /// Picks a low broker capacity and low quotas, which the load exceeds at times. A rate of 0 means no limit. The
+    /// capacity stays in force after the faults end, so it must be enough to clear the backlog within
+    /// [`super::Storm::RECOVERY_TIMEOUT_US`]. Quotas are lifted when the faults end, but a running throttle time stays.
+    /// So the lowest quota is one that the highest rate uses up in a minute.
     fn capacity(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         if draw.percent(30) {
@@ -90,6 +90,8 @@ impl Keys {
         }
     }
 
+    /// Draws the keys of the main topic, who sends them, and what happens while `send()` blocks. Sometimes also lets
+    /// the main group put records back in order (`order.repair`).
     fn workload(&mut self, setup: &mut Setup) {
         let rule = self.rule();
         let draw = &mut self.draw;
@@ -117,6 +119,8 @@ impl Keys {
         }
     }
 
+    /// Draws how a record's key is made from its subject: no key, the subject itself, with a salt for all subjects or
+    /// for one, or combined with a region.
     fn rule(&mut self) -> KeyRule {
         let draw = &mut self.draw;
         match draw.below(6) {

@@ -20,7 +20,8 @@ pub(super) const INPUT: &str = "transfers";
 const OUTPUT: &str = "balances";
 const PROCESSOR: &str = "bookkeeping";
 
-/// Adds two topics with their clients to some storms, and their faults before `calm_us`.
+/// Adds a pipeline to some storms, to test retention, compaction and transactions: a group processes the topic `INPUT`
+/// and writes to `OUTPUT`. Also adds its faults before `calm_us`, when all faults end.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = StormRng::named(setup.seed, "storm logs");
     if !draw.percent(PERCENT) {

@@ -89,6 +89,7 @@ fn new_broker(setup: &Setup, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micro
     let new = setup.brokers + 1;
     let added_us = draw.between(2_000_000, calm_us / 2);
     let leaving = draw.percent(60).then(|| draw.small(1, setup.brokers));
+    // The brokers that the partitions are reassigned to.
     let staying = (1..=new).filter(|broker| Some(*broker) != leaving);
     let staying = Vec::from_iter(staying.map(|broker| broker.to_string())).join(",");
     let mut actions = vec![(added_us, "add-broker".to_owned())];
@@ -96,6 +97,7 @@ fn new_broker(setup: &Setup, calm_us: Micros, draw: &mut StormRng) -> Vec<(Micro
     let mut at = added_us;
     for _ in 0..2 {
         at += draw.millis(200, 2_500);
+        // A broker that leaves must give up the replicas of all topics.
         let topics = if leaving.is_some() { "all" } else { "topic" };
         actions.push((at, format!("reassign-{topics}:{staying}")));
         at += draw.millis(200, 2_500);

@@ -13,7 +13,9 @@ pub(super) fn add(setup: &mut Setup) {
     for index in setup.group_indexes() {
         let group = setup.groups[index].name().to_owned();
         let application = setup.groups[index].application.clone();
+        // Only these policies can treat a failed record as a failure of its whole poll.
         let may_fail_poll = application.policy == FailurePolicy::Skip || application.policy.seeks_back();
+        // Each row has a setting, its value, whether it affects this application, and its chance in percent.
         let choices = [
             ("processing.batch.size", draw.one_of(&["2", "5", "100"]), true, 12),
             ("processing.call.ms", "0.2", true, 8),

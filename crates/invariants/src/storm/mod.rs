@@ -95,8 +95,7 @@ impl Storm {
     }
 
     /// Like [`Storm::from_seed`], but every tenth storm is long and busy before its first fault, so that the faults hit
-    /// packed logs, in half of them also those of `__consumer_offsets`. Such a cluster may be overloaded, and so need not
-    /// recover.
+    /// long logs. Such a cluster may be overloaded, and so need not recover.
     pub fn of_any_length(seed: u64) -> Self {
         let mut storm = Self::from_seed(seed);
         if seed.is_multiple_of(10) {
@@ -150,13 +149,14 @@ impl Storm {
             .commands
             .extend(self.relief().into_iter().map(|command| (self.calm_us, command)));
 
-        // A process that was still shutting down when the faults ended has stopped by these later times.
+        // Repeat the starts later, because a process that was still shutting down when the faults ended has stopped
+        // since.
         for later in Self::STARTED_AGAIN_US {
             // A request fails while there is no active controller, so quotas are lifted again, too.
             let starts = self.processes(&[ProcessFault::Start]);
             let commands = starts
                 .into_iter()
-                .chain(self.lifted())
+                .chain(self.lift_restrictions())
                 .chain(groups::relief(&self.faults))
                 .chain(upgrades::relief(&self.calm_setup, &self.faults))
                 .chain(systems::relief(&self.calm_setup))
@@ -166,6 +166,7 @@ impl Storm {
                 .extend(commands.map(|command| (self.calm_us + later, command)));
         }
 
+        // Send the dead letters back a few times, now that processing works again.
         let redrives = applications::redrives(&setup);
         for later in Self::REDRIVEN_AFTER_US {
             let timed = redrives.iter().map(|command| (self.calm_us + later, command.clone()));
@@ -192,6 +193,7 @@ impl Storm {
 
     /// Returns the commands that end all faults and stop the producers.
     fn relief(&self) -> Vec<Command> {
+        // A rate of 0 stops a topic's producers.
         let stop = |topic| self.calm_setup.addressed(Command::Rate(0), topic);
         let mut relief: Vec<Command> = (0..self.calm_setup.topics.len()).map(stop).collect();
         relief.push(Command::Heal);
@@ -200,7 +202,7 @@ impl Storm {
             broker: BrokerId(number),
             bytes_per_s: None,
         }));
-        relief.extend(self.lifted());
+        relief.extend(self.lift_restrictions());
         relief.extend(tiers::relief(&self.calm_setup));
         relief.extend(groups::relief(&self.faults));
         relief.extend(systems::relief(&self.calm_setup));
@@ -209,7 +211,7 @@ impl Storm {
     }
 
     /// Returns the commands that remove client quotas and send limits, and restore permissions.
-    fn lifted(&self) -> Vec<Command> {
+    fn lift_restrictions(&self) -> Vec<Command> {
         let setup = &self.calm_setup;
         let mut lifted = Vec::new();
         lifted.extend(clients::quotas_lifted(&self.faults));

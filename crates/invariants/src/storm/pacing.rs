@@ -8,9 +8,10 @@ use partitura_engine::base::GroupIndex;
 use partitura_engine::client::defaults::ClientLibrary::{Aiokafka, ConfluentKafka, KafkaGo};
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 
+/// Draws how long brokers take to start, and gives some groups another client library or a few slow records.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = StormRng::named(setup.seed, "storm pacing");
-    // An instant start races with the old process's connections, and leaves time for more faults.
+    // Most brokers start at once. That races with the old process's connections, and leaves time for more faults.
     setup.broker.startup_us = if draw.percent(30) { draw.millis(1, 3_000) } else { 0 };
 
     for index in setup.group_indexes() {

@@ -17,6 +17,7 @@ thread_local! {
 /// # Errors
 /// A violation of `no-panic`, with the message and the location of the panic. The panic is not printed.
 pub fn catch_panic<T>(seed: u64, work: impl FnOnce() -> T) -> Result<T, Box<Violation>> {
+    // While `IS_CATCHING` is set on this thread, the hook stores a panic in `MESSAGE` instead of printing it.
     static HOOK: Once = Once::new();
     HOOK.call_once(install_hook);
 

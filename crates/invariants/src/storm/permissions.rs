@@ -12,7 +12,8 @@ use partitura_engine::wire::{Acl, AclOperation, Login};
 /// Percentage of storms with a secured cluster.
 const PERCENT: u32 = 25;
 
-/// Secures some storms, and adds their faults before `calm_us`.
+/// Turns on authentication and ACLs in some storms, and revokes permissions or passwords for a while before `calm_us`,
+/// when all faults end.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = StormRng::named(setup.seed, "storm rights");
     if !draw.percent(PERCENT) {
@@ -48,13 +49,15 @@ fn fault(permission: &Acl, draw: &mut StormRng) -> Command {
         ..permission.clone()
     };
     match draw.below(12) {
-        // Delete the ACL, change the password, or delete the password.
+        // Delete the ACL.
         0..4 => return Command::for_acl(permission, false),
         4 => return password(permission.user(), "=changed"),
+        // Delete the password.
         5 => return password(permission.user(), ""),
         // Add a deny ACL, which may cover more operations, users or resources than `permission`.
         6 => deny.operation = draw.one_of(&[AclOperation::All, AclOperation::Describe]),
         7 => deny.principal = "User:*".into(),
+        // Deny all names with the same first letter, or all names.
         8 => (deny.name, deny.is_prefixed) = draw.one_of(&[(permission.name[..1].into(), true), ("*".into(), false)]),
         _ => {}
     }
@@ -98,6 +101,7 @@ pub(super) fn restarts(world: &World) -> Vec<Command> {
             .is_some_and(Producer::has_given_up_id)
     };
     let restart = |node| {
+        // A consumer that is down or paused is left alone.
         let faults = match world.process_state(node) {
             ProcessState::Running | ProcessState::ShuttingDown => &[ProcessFault::Crash, ProcessFault::Start][..],
             _ => &[],

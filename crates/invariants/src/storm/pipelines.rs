@@ -25,7 +25,8 @@ const TOTALS: &str = "view-totals";
 const COUNTER: &str = "counter";
 const MERGER: &str = "merger";
 
-/// Adds up to four topics with their applications to some storms, and their faults before `calm_us`.
+/// Adds up to four topics with their applications to some storms, and their faults before `calm_us`, when all faults
+/// end.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = StormRng::named(setup.seed, "storm pipeline");
     // Leave room for the topics and producers that are added here, and for one more topic with two producers that may
@@ -79,7 +80,7 @@ fn draw_fault(consumer: u8, setup: &Setup, draw: &mut StormRng) -> String {
 /// (`TransactionCoordinator.abortTimedOutTransactions`), and the application never advances. The backlog can also be
 /// one request. If that takes longer than `request.timeout.ms`, every attempt times out.
 pub(super) fn fit_transactions(setup: &mut Setup) {
-    const MIN_MS: u64 = 15_000;
+    const MIN_TIMEOUT_MS: u64 = 15_000;
     const BACKLOG_RECORDS: u64 = 2_000;
     // A rate of 0 means that the brokers have no limit.
     if setup.broker.records_per_s == 0 && setup.broker.bytes_per_s == 0 {
@@ -92,11 +93,12 @@ pub(super) fn fit_transactions(setup: &mut Setup) {
             continue;
         }
         if setup.broker.records_per_s > 0 {
+            // The brokers must take the whole backlog within one request timeout.
             let min_records_per_s = BACKLOG_RECORDS * 1_000_000 / input.producer.request_timeout_us.max(1);
             setup.broker.records_per_s = setup.broker.records_per_s.max(min_records_per_s);
         }
-        if input.producer.transaction_timeout_us < MIN_MS * 1_000 {
-            set(setup, &input.name.clone(), "transaction.timeout.ms", &MIN_MS);
+        if input.producer.transaction_timeout_us < MIN_TIMEOUT_MS * 1_000 {
+            set(setup, &input.name.clone(), "transaction.timeout.ms", &MIN_TIMEOUT_MS);
         }
     }
 }
@@ -200,7 +202,9 @@ fn salted_count(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     add_topic(TOTALS, false, setup, draw);
     let key = draw.one_of(&["salt:4", "salt:8:key-1", "compound:region:3"]);
     set(setup, VIEWS, "key", &key);
+    // A size of 0 means no windows.
     let window_ms = if draw.percent(35) { draw.between(500, 5_000) } else { 0 };
+    // The second counter is added one time in three.
     let counters = &[COUNTER, "second-counter"][..draw.one_of(&[1, 1, 2])];
     for counter in counters {
         add_step(counter, "count", (VIEWS, COUNTS), setup, draw);
@@ -209,6 +213,7 @@ fn salted_count(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
         set(setup, counter, "window.grace.ms", &3_600_000);
     }
     add_step(MERGER, "merge", (COUNTS, TOTALS), setup, draw);
+    // Scaling a group moves its partitions, and so its state.
     let mut possible_faults = vec![format!("{MERGER}/consumers:3"), format!("{COUNTER}/consumers:3")];
     if draw.percent(30) {
         add_topic(CHANGELOG, false, setup, draw);
@@ -239,6 +244,6 @@ fn add_step(group: &str, operation: &str, topics: (&str, &str), setup: &mut Setu
         setup,
         group,
         "statestore.cache.max.bytes",
-        &draw.one_of(&[0, 200, 10 << 20]),
+        &draw.one_of(&[0, 200, 10 * 1024 * 1024]),
     );
 }

@@ -10,14 +10,14 @@ const MAX_INPUTS: u64 = 6_000_000;
 /// The number of events kept for the causal chain of a failure.
 const KEPT_EVENTS: usize = 200_000;
 /// How often the run is checked for recovery.
-const LOOK_EVERY_US: Micros = 500_000;
+const CHECK_INTERVAL_US: Micros = 500_000;
 /// When groups with an unowned partition get another rebalance, from the end of the faults.
-const SECOND_REBALANCE_AFTER_US: Micros = Storm::FORCED_ELECTION_AFTER_US + 20 * LOOK_EVERY_US;
+const SECOND_REBALANCE_AFTER_US: Micros = Storm::FORCED_ELECTION_AFTER_US + 20 * CHECK_INTERVAL_US;
 
 /// After [`Storm::until_us`] a run continues as long as any work was done within this time.
-const AT_WORK_FOR_US: Micros = 5_000_000;
+const MIN_IDLE_LIMIT_US: Micros = 5_000_000;
 /// Dead letters are redriven again after this much time without progress.
-const REDRIVEN_AGAIN_US: Micros = 2_000_000;
+const REDRIVE_WHEN_IDLE_US: Micros = 2_000_000;
 /// The maximum number of extra redrives. Without a limit, a record that always fails would be redriven for ever.
 const MAX_REDRIVES: u32 = 10;
 
@@ -85,34 +85,38 @@ pub fn play(storm: &Storm) -> StormOutcome {
 /// as its administrator meanwhile.
 fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(), Box<Violation>> {
     let mut inputs = 0u64;
-    let mut check_at = storm.calm_us + LOOK_EVERY_US;
+    let mut check_at = storm.calm_us + CHECK_INTERVAL_US;
     let mut rebalance_at = Some(storm.calm_us + Storm::FORCED_ELECTION_AFTER_US);
     let mut work_done = 0;
     let mut last_progress_at = storm.calm_us;
     let mut redrives = 0;
+    // The number of events at the last check. The next one looks only at later events.
     let mut seen_events = 0;
     // Until this time, a throttled client or a slow disk explains a lack of progress.
     let mut may_idle_until = 0;
-    // `send()` handles one record after the other, and may block for `max.block.ms` with each.
+    // How long the run may go on without progress. `send()` handles one record after the other, and may block for
+    // `max.block.ms` with each.
     let send_blocks_us = storm
         .calm_setup
         .topics
         .iter()
-        .map(|topic| topic.producer.max_block_us + LOOK_EVERY_US);
-    let max_idle_us = send_blocks_us.fold(AT_WORK_FOR_US, Micros::max);
+        .map(|topic| topic.producer.max_block_us + CHECK_INTERVAL_US);
+    let max_idle_us = send_blocks_us.fold(MIN_IDLE_LIMIT_US, Micros::max);
 
     // Run until the planned end, and beyond it while the cluster still makes progress.
     while world
         .next_event_at()
         .is_some_and(|at| at <= storm.until_us.max(last_progress_at.max(may_idle_until) + max_idle_us))
     {
+        // Check for recovery once all events up to `check_at` are handled.
         if world.next_event_at().is_some_and(|at| at > check_at) {
             if converge::unconverged(world, checker).is_none() {
                 return Ok(());
             }
 
             // After the storm's last scheduled restart, start the applications that a late `crash-after` has killed.
-            if check_at > storm.calm_us + Storm::STARTED_AGAIN_US[2] {
+            let [.., last_restart_us] = Storm::STARTED_AGAIN_US;
+            if check_at > storm.calm_us + last_restart_us {
                 for command in logs::restarts(world, seen_events) {
                     world.schedule(check_at, command);
                 }
@@ -132,13 +136,15 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
                 }
             }
 
+            // Note any progress. If there is none for a while after the last scheduled redrive, redrive the dead
+            // letters again.
             let done = converge::work_done(world);
             if done != work_done {
                 work_done = done;
                 last_progress_at = check_at;
             } else if redrives < MAX_REDRIVES
                 && check_at > storm.calm_us + Storm::LAST_REDRIVEN_AFTER_US
-                && check_at == last_progress_at + REDRIVEN_AGAIN_US
+                && check_at == last_progress_at + REDRIVE_WHEN_IDLE_US
             {
                 redrives += 1;
                 // This includes the records that became dead letters since the last redrive.
@@ -146,7 +152,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
                     world.schedule(check_at, command);
                 }
             }
-            check_at += LOOK_EVERY_US;
+            check_at += CHECK_INTERVAL_US;
         }
 
         // Once, make the groups rebalance that Kafka may have left with a partition without an owner.

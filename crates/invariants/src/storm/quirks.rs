@@ -6,18 +6,19 @@ use partitura_engine::apps::workload::SourceKind;
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 
 /// Percentage of storms with client quirks.
-const SHARE_PERCENT: u32 = 35;
+const STORM_PERCENT: u32 = 35;
 
 /// Adds a random mix of client quirks to some storms, without changing their timeouts.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = StormRng::named(setup.seed, "storm habits");
-    if !draw.percent(SHARE_PERCENT) {
+    if !draw.percent(STORM_PERCENT) {
         return;
     }
     let groups: Vec<String> = setup.groups.iter().map(|group| group.name().to_owned()).collect();
     let shares_retry_topics = draw.percent(50);
     for group in &groups {
         let when = draw.one_of(&["on-timer", "on-timer", "on-timer-after-poll"]);
+        // Each row has a chance in percent, a setting and its value. Retry topics are shared by all groups or by none.
         let quirks = [
             (30, "heartbeats", "between-records"),
             (50, "poll.limit", "off"),
@@ -36,8 +37,8 @@ pub(super) fn add(setup: &mut Setup) {
             }
         }
     }
-    // Records that queue up before a producer that awaits each send would not drain within the storm's recovery
-    // deadline.
+    // Only a source that waits while `send()` blocks may await each send. One that queues its records would not drain
+    // within the storm's recovery deadline.
     let waiting = setup
         .topics
         .iter()

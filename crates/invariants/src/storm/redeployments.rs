@@ -10,7 +10,7 @@ use partitura_engine::setup::{Redeployment, Scope, Setting, Setup};
 use partitura_engine::sim::Command;
 
 /// Percentage of storms in which clients are stopped, scaled and redeployed.
-const SHARE_PERCENT: u32 = 45;
+const STORM_PERCENT: u32 = 45;
 /// Percentage of storms in which producers are killed.
 const KILL_PERCENT: u32 = 25;
 /// The time before a stop from which the consumers are slow, so that they hold polled records at the stop.
@@ -45,10 +45,11 @@ const OF_PRODUCERS: &[(&Setting, &[&str])] = &[
     (Setting::PARTITIONER_CLASS, &["default", "sarama"]),
 ];
 
-/// Adds the changes to some storms. Call it last, because a redeployment must fit all other settings.
+/// Adds redeployments, clean stops and scaling of one group's consumers and its topic's producers to some storms. Call
+/// it last, because a redeployment must fit all other settings.
 pub(super) fn add(storm: &mut Storm) {
     let mut draw = StormRng::named(storm.calm_setup.seed, "storm redeployments");
-    if !draw.percent(SHARE_PERCENT) {
+    if !draw.percent(STORM_PERCENT) {
         return;
     }
     let setup = &mut storm.calm_setup;
@@ -115,8 +116,8 @@ fn moment(storm: &Storm, draw: &mut StormRng) -> Micros {
     (after_us + draw.millis(0, 500)).clamp(first_us, last_us)
 }
 
-/// Draws up to three new settings for the clients of a topic or a group, and applies them to `deployed`. Returns `None`
-/// if the clients cannot be redeployed with them.
+/// Draws up to three new settings for the clients of the topic or group at `index`, and applies them to `deployed`.
+/// Returns the command, or `None` if the clients cannot be redeployed with these settings.
 fn draw_redeployment(deployed: &mut Setup, scope: Scope, index: usize, draw: &mut StormRng) -> Option<Command> {
     let choices = if scope == Scope::Topic {
         OF_PRODUCERS
@@ -153,12 +154,13 @@ fn consumers_of(setup: &Setup, group: GroupIndex) -> std::ops::Range<u8> {
     first..first + count(group)
 }
 
-/// Makes the group's consumers slow from shortly before `until` to shortly after it.
-fn slow_down(setup: &Setup, group: GroupIndex, until: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
+/// Returns timed commands that make the group's consumers slow from shortly before `stop_at` to shortly after it, so
+/// that they hold polled records at that time.
+fn slow_down(setup: &Setup, group: GroupIndex, stop_at: Micros, draw: &mut StormRng) -> Vec<(Micros, Command)> {
     let slow_us = draw.millis(20, 150);
     let slow = |consumer| {
         // `None` restores the normal processing time.
-        let changes = [(until - SLOW_FOR_US, Some(slow_us)), (until + 500_000, None)];
+        let changes = [(stop_at - SLOW_FOR_US, Some(slow_us)), (stop_at + 500_000, None)];
         changes.map(|(at, processing_us)| {
             (
                 at,

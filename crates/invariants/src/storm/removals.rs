@@ -25,7 +25,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         for _ in 0..draw.small(1, 3) {
             let at = moment(&mut draw);
             let broker = draw.small(1, setup.brokers);
-            // The disk is freed before the calm. A full disk halts its broker, which must then be started again.
+            // The disk is freed before all faults end, by the action that also ends a slow disk. A full disk halts its
+            // broker, which must then be started again.
             let freed_at = at + draw.millis(100, 2_900);
             faults.push((at, action(&format!("full-disk:b{broker}"))));
             faults.push((freed_at, action(&format!("slow-disk:b{broker}:off"))));
@@ -60,6 +61,8 @@ pub(super) fn speed_up_cleanup(setup: &mut Setup, draw: &mut StormRng) {
     }
 }
 
+/// Adds the topic that gets the tombstones and deletions, with a random cleanup policy, and a group that reads it. The
+/// group sometimes reads the storm's main topic too.
 fn add_topic_and_group(setup: &mut Setup, draw: &mut StormRng) {
     speed_up_cleanup(setup, draw);
     logs::add_topic(TOPIC, setup, draw);

@@ -33,10 +33,12 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     let application = &focus.group().application;
     let history = checker.history();
     let setup = focus.setup();
-    let mut past_and_present = focus.group_so_far().map(|group| &group.application);
-    let has_ever_skipped = past_and_present.any(|it| it.policy != FailurePolicy::Stop && !it.has_dead_letters());
+    // Redeployments change the settings. Without a DLQ, every policy but `Stop` skips a record that keeps failing.
+    let mut deployed = focus.group_so_far().map(|group| &group.application);
+    let has_ever_skipped = deployed.any(|it| it.policy != FailurePolicy::Stop && !it.has_dead_letters());
     let has_read_committed = focus.group_so_far().any(GroupSetup::reads_committed);
-    if !application.has_output() || application.stream.is_stateful() || has_ever_skipped || !is_at_work(focus) {
+    // The results of a stateful application do not correspond to single input records.
+    if !application.has_output() || application.stream.is_stateful() || has_ever_skipped || !has_all_consumers(focus) {
         return None;
     }
 
@@ -68,6 +70,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
             .flat_map(|entry| results_of(entry, output, focus))
             .collect();
         results.sort_unstable();
+        // The input records that the group must have received.
         let read = inputs().flat_map(|(_, own)| {
             let all = own.committed_between(0, Offset::MAX);
             let read = all.filter(move |entry| !(has_read_committed && own.removal().is_aborted(entry)));
@@ -83,6 +86,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
                 "{group} has written no result of {subject}#{sequence} to {topic}"
             ));
         }
+        // A transaction writes to all outputs or to none, so each must equal the first.
         if application.has_transactions() && *first_results.get_or_insert_with(|| results.clone()) != results {
             return Some(format!(
                 "{group} has committed other results to {topic} than to its first output"
@@ -108,7 +112,7 @@ fn deleted_after_failure(focus: Focus, history: &History) -> BTreeSet<RecordId> 
 }
 
 /// Whether the group has a consumer for its topic, for each retry topic, and for its dead letters.
-fn is_at_work(focus: Focus) -> bool {
+fn has_all_consumers(focus: Focus) -> bool {
     let runs = |role| {
         let group = focus.group().name_for(role);
         let mut apps = focus.world().consumer_apps_of(&group);
@@ -148,6 +152,8 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
         return None;
     }
 
+    // The check is waived if the merge or a counting application may have lost records, commits or state, or may never
+    // catch up.
     let waiver_of_step = |step: Focus| {
         let outputs = step.group().application.output_topics();
         let topics = outputs.chain([step.topic().name.as_str()]);
@@ -168,6 +174,7 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
         return None;
     }
 
+    // Compare the state stores of the live merge consumers with a count of the original records.
     let name = merge.group().name();
     let windows = Windows::new(&setup.stream_of(merge.group));
     let mut expected = Totals::new();
@@ -183,7 +190,8 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
         .chain(expected.keys())
         .find(|key| merged.get(key) != expected.get(key))
     {
-        let subject = merge.world().dictionary().key_text(key.1);
+        let (_, subject) = *key;
+        let subject = merge.world().dictionary().key_text(subject);
         let [merged, expected] = [&merged, &expected].map(|totals| totals.get(key).copied().unwrap_or(0));
         return Some(format!(
             "{name} has other totals than its counts have records: {merged} and {expected} for {subject}"

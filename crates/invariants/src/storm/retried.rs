@@ -14,7 +14,7 @@ use partitura_engine::wire::OffsetSpec;
 pub(super) fn unretried(focus: Focus, by_position: bool) -> Option<String> {
     let group = focus.group();
     let mut tiers = (1..=group.application.tiers()).map(ConsumerRole::Retry);
-    let unread = tiers.find_map(|role| unread_beside(&focus, &group.name_for(role), by_position));
+    let unread = tiers.find_map(|role| unread_in_side_topic(&focus, &group.name_for(role), by_position));
     unread.or_else(|| {
         let letters = focus.retries().dead;
         let can_redrive = focus.redrive_client().is_some() && !refuses_redrives(focus);
@@ -35,13 +35,14 @@ pub(super) fn refuses_redrives(focus: Focus) -> bool {
 /// Describes the records that the group of a retry topic has not finished, or returns `None` if there are
 /// none. Ignores consumers that are gone: a consumer whose `poll()` threw does not come back. With `by_position`, a
 /// partition only has to be processed to its end, and not committed.
-fn unread_beside(world: &World, group: &str, by_position: bool) -> Option<String> {
+fn unread_in_side_topic(world: &World, group: &str, by_position: bool) -> Option<String> {
     let reads_side_topic = |(_, app): &(u8, &ConsumerApp)| app.role() != ConsumerRole::Main;
     let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(reads_side_topic).collect();
     let alive: Vec<&(u8, &ConsumerApp)> = all
         .iter()
         .filter(|(number, _)| world.is_alive(NodeId::Consumer(*number)))
         .collect();
+    // All consumers of the group read the same single topic.
     let (_, first) = alive.first()?;
     let (topic, partitions) = partitions_of(world, first.consumer().config().topics.first()?)?;
     for index in 0..partitions {
@@ -51,6 +52,7 @@ fn unread_beside(world: &World, group: &str, by_position: bool) -> Option<String
             .iter()
             .flat_map(|(_, app)| app.consumer().owned())
             .filter(|owned| owned.partition == id);
+        // The partition must have exactly one owner.
         let (Some(owned), None) = (owners.next(), owners.next()) else {
             return Some(format!("not one consumer of {group} has partition {index}"));
         };
@@ -87,6 +89,7 @@ pub(super) fn unshared(focus: Focus) -> Option<String> {
     let world = focus.world();
     let from_start = world.setup().broker.sharing.auto_offset_reset == OffsetSpec::Earliest;
     for group in focus.share_groups() {
+        // A group without members cannot finish anything.
         if group.members.iter().all(|member| member.closed) {
             continue;
         }
@@ -98,8 +101,8 @@ pub(super) fn unshared(focus: Focus) -> Option<String> {
         }
         let (topic, partitions) = partitions_of(world, &focus.topic().name)?;
         let is_read = |index| group.partitions.iter().any(|partition| partition.partition == index);
-        let has_some = |index: &u16| end_of(world, topic.partition_at(*index)) > 0;
-        let unread = (0..partitions).filter(has_some).find(|index| !is_read(*index));
+        let has_records = |index: &u16| end_of(world, topic.partition_at(*index)) > 0;
+        let unread = (0..partitions).filter(has_records).find(|index| !is_read(*index));
         // With another reset policy, a group may rightly have read nothing.
         if from_start && let Some(index) = unread {
             return Some(format!("the share group {} has never read partition {index}", group.id));

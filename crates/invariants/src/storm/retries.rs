@@ -9,7 +9,8 @@ use partitura_engine::setup::Setup;
 /// A size limit in bytes that every retry record and dead letter exceeds, because its headers alone are larger.
 pub(super) const TOO_SMALL: u32 = 200;
 
-/// Changes how some of the groups handle their failures.
+/// Changes how some groups handle their failures: they seek back to retry, get size limits that reject their retry
+/// records and dead letters, or send poison pills to the DLQ without a retry.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = StormRng::named(setup.seed, "storm retries");
     for group in setup.group_indexes() {

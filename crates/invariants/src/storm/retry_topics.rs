@@ -42,7 +42,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// Sometimes returns a fault that removes records from the topic.
+/// Sometimes returns a timed action that removes records from the topic before `calm_us`: a short retention, or a
+/// `delete-records`. It then also makes the brokers clean their logs often.
 fn removal(topic: &str, setup: &mut Setup, calm_us: Micros, draw: &mut StormRng) -> Option<(Micros, Command)> {
     if !draw.percent(REMOVAL_PERCENT) {
         return None;

@@ -17,6 +17,7 @@ pub(super) fn unsettled(world: &World, checker: &Checker) -> Option<String> {
         return Some("the rolling restart has not ended".to_owned());
     }
     let mut groups = world.topics().flat_map(Focus::groups);
+    // In order: RabbitMQ, SQS and Pulsar, the service and its database, MirrorMaker, and the results of applications.
     System::OTHER_BROKERS
         .into_iter()
         .find_map(|product| undelivered(world, product))
@@ -136,6 +137,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     let counted: u64 = focus.counts(None).sum();
     // Kafka Streams drops a record without a key (see the recording `count-without-key`).
     let is_dropped = |(_, record): &(_, &Record)| application.stream.is_kafka_streams() && record.key.is_none();
+    // Each offset of the input is a record to count, unless it is dropped.
     let to_count = |log: &Log| {
         let dropped = log.entries_from(0).flat_map(LogEntry::records).filter(is_dropped);
         log.end() - dropped.count() as u64

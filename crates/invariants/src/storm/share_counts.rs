@@ -34,8 +34,8 @@ fn compare_never_read(focus: Focus, groups: &[ShareGroupView]) -> Result<(), Str
     expect("never read, on the page", on_page, in_report as usize)
 }
 
-/// Compares each class of the `shown` balance with a count of its records. A record counts only in the first class that
-/// it fits.
+/// Checks the share group's balance as `shown` to the user against a count from the trace and the logs. The classes are
+/// processed, in the DLQ, lost, skipped and unread. A record counts only in the first class that it fits.
 fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Checker) -> Result<(), String> {
     let history = checker
         .history()
@@ -72,7 +72,9 @@ fn compare(focus: Focus, group: &ShareGroupView, shown: Balance, checker: &Check
     let is_in = |offsets: &BTreeSet<_>, own: &LoggedRecord| offsets.contains(&(own.partition, own.offset));
     // With a DLQ, a record that was given up and not counted above has lost its dead letter.
     let lost = count_new(&records, &|own| !dlq.is_empty() && is_in(&history.given_up, own));
+    // The balance also includes the records that the topic's ledger counts as lost.
     expect("lost", shown.lost, lost + focus.ledger().outcomes.lost as usize)?;
+    // The metric covers all share groups of the topic, so it can be compared only if there is one.
     if topic.share_groups.len() == 1 {
         expect(
             "lost, on the page",
@@ -119,6 +121,7 @@ fn read<'w>(world: &'w World, topic: &str) -> Vec<LoggedRecord<'w>> {
         };
         for entry in leader.log.entries_from(leader.log.start()) {
             for (index, (offset, record)) in entry.records().enumerate() {
+                // `delete-records` can put the log start offset inside a batch.
                 if offset >= leader.log.start() {
                     let headers = entry.batch.dead_letter_headers().get(index);
                     records.push(LoggedRecord {

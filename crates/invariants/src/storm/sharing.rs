@@ -10,7 +10,7 @@ use partitura_engine::sim::Command;
 use partitura_engine::wire::{AcquireMode, OffsetSpec};
 
 /// Percentage of storms with share groups.
-const SHARE_PERCENT: u32 = 30;
+const STORM_PERCENT: u32 = 30;
 
 /// The share groups of a storm.
 pub(super) struct Sharing {
@@ -21,7 +21,7 @@ impl Sharing {
     /// Draws share groups for the storm with that seed, and adds them to `setup`. Returns `None` if it gets none.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = StormRng::named(seed, "storm sharing");
-        if !draw.percent(SHARE_PERCENT) {
+        if !draw.percent(STORM_PERCENT) {
             return None;
         }
         share_groups(setup, &mut draw);
@@ -30,12 +30,12 @@ impl Sharing {
 
     /// Adds the faults of share consumers before `calm_us`.
     pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-        let sharers = setup.share_consumer_count();
+        let share_consumers = setup.share_consumer_count();
         for _ in 0..self.draw.small(0, 6) {
             // A fault lasts less than three seconds, so it is over by `calm_us`.
             let at = self.draw.between(2_000_000, calm_us - 3_000_000);
             let until = at + self.draw.millis(0, 2_900);
-            let node = NodeId::ShareConsumer(self.draw.small(1, sharers));
+            let node = NodeId::ShareConsumer(self.draw.small(1, share_consumers));
             let (begins, ends) = match self.draw.below(3) {
                 0 => (ProcessFault::Crash, ProcessFault::Start),
                 1 => (ProcessFault::Stop, ProcessFault::Start),

@@ -27,6 +27,7 @@ pub fn shrink(
         tries,
         on_smaller: &mut on_smaller,
     };
+    // Drop the faults after the violation. Then simplify until a round changes nothing.
     search.end_at(violation.at);
     loop {
         let before = search.best.clone();
@@ -77,7 +78,8 @@ impl Search<'_> {
         self.keep(candidate)
     }
 
-    /// Leaves out half of the faults, then quarters, eighths, …, and at last single ones.
+    /// Tries to leave out half of the faults, then quarters, eighths, …, and at last single ones. Keeps each change
+    /// with which the storm still fails.
     fn fewer_faults(&mut self) {
         let mut length = self.best.faults.len().div_ceil(2);
         while length > 0 {
@@ -112,6 +114,7 @@ impl Search<'_> {
     fn smaller_setup(&mut self) {
         let default = Setup::default();
         let plain = default.clone();
+        // First remove whole groups and topics. Then simplify the settings, and at last remove brokers.
         while self.best.calm_setup.groups.len() > 1 && self.setup(|setup| drop(setup.groups.pop())) {}
         while self.best.calm_setup.topics.len() > 1 && self.setup(|setup| drop(setup.topics.pop())) {}
         let producer = ProducerConfig::default();

@@ -22,7 +22,7 @@ const CHANGELOG: &str = "tickets-changelog";
 /// followed by a space and the action that ends it, if any.
 type Kind = fn(&mut Setup, &mut StormRng) -> Vec<String>;
 
-/// Adds a system to some storms, and its faults before `calm_us`.
+/// Adds one of the systems around Kafka to some storms, and its faults before `calm_us`, when all faults end.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = StormRng::named(setup.seed, "storm systems");
     if !draw.percent(PERCENT) {
@@ -112,6 +112,7 @@ fn service(setup: &mut Setup, draw: &mut StormRng) -> Vec<String> {
     }
     // Separate random streams, so that these choices do not shift those of `draw`.
     let mut workers = StormRng::named(setup.seed, "storm connect workers");
+    // Kafka Connect publishes the rows of the outbox.
     if writes == "outbox" && workers.percent(50) {
         set_for_run(setup, "connect.workers", &"several");
         set_for_run(setup, "scheduled.rebalance.max.delay.ms", &workers.between(0, 3_000));
@@ -200,7 +201,7 @@ fn draw_kafka_streams(setup: &mut Setup) -> bool {
         setup,
         GROUP,
         "statestore.cache.max.bytes",
-        &draw.one_of(&[0, 200, 10 << 20]),
+        &draw.one_of(&[0, 200, 10 * 1024 * 1024]),
     );
     set(setup, GROUP, "leave.group.on.close", &draw.percent(50));
     true

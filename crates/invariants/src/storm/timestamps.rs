@@ -22,8 +22,8 @@ pub(super) fn add(setup: &mut Setup) {
         }
         let topic = setup.topics[index].name.clone();
         let has_windows = |group: GroupIndex| setup.groups[group].application.stream.window_us > 0;
-        // Only the first three of the five kinds of clock are roughly right. A window would drop records from 1970, but
-        // the check of the counts requires every record.
+        // `clock` draws from the first `kinds` of its five kinds of clock, of which only the first three are roughly
+        // right. A window would drop records from 1970, but the check of the counts requires every record.
         let kinds = if setup.groups_of(index).any(has_windows) { 3 } else { 5 };
         let clocks = [clock(kinds, &mut draw), clock(kinds, &mut draw)];
         set(setup, &topic, "producer.clock", &clocks.join(","));

@@ -18,6 +18,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if !draw.percent(PERCENT) {
         return;
     }
+    // One to three topics, most often one.
     for topic in &TOPICS[..draw.one_of(&[1, 1, 2, 3])] {
         let group = format!("{topic}-service");
         let first_consumer = consumers(setup) + 1;
@@ -65,8 +66,10 @@ pub(super) fn set(setup: &mut Setup, of: &str, setting: &str, value: &impl ToStr
     applied.expect("invariant storm-is-within-the-settings");
 }
 
+/// Adds a small topic with a low rate, and with random replication, `acks` and election settings.
 fn add_topic(topic: &str, setup: &mut Setup, draw: &mut StormRng) {
     setup.topics.add(topic);
+    // A draw of 4 becomes 3, which makes that the most common factor.
     let replication_factor = draw.small(1, 4).min(setup.brokers).min(3);
     set(setup, topic, "partitions", &draw.small(1, 3));
     set(setup, topic, "replication.factor", &replication_factor);

@@ -53,7 +53,7 @@ pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> V
         }
         if is_static && storm.faults.iter().any(may_hide_topic) {
             // The groups of its retry topics and its DLQ can have missed their topics too.
-            let has_nothing = |name: &String| {
+            let owns_nothing = |name: &String| {
                 world
                     .consumers_of(name)
                     .all(|(_, consumer)| consumer.owned().len() == 0)
@@ -63,7 +63,7 @@ pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> V
                     .side_roles()
                     .into_iter()
                     .map(|role| group.name_for(role))
-                    .filter(has_nothing),
+                    .filter(owns_nothing),
             );
         }
     }

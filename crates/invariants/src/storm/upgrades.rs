@@ -32,12 +32,14 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     };
     let release = draw.one_of(releases);
     set_for_run(setup, "release.version", &release);
-    // The nodes can start at the old version too, but of the releases above only 3.9 and 4.0 are simulated as such.
+    // `release.version` sets only the feature levels. The nodes can run the old version too, but of the releases above
+    // only 3.9 and 4.0 are simulated as such.
     if release < "4.1" && draw.percent(50) {
         set_for_run(setup, "kafka.version", &release);
     }
     if draw.percent(50) {
-        // Finalizing makes the controllers' value that of the cluster. In these storms, that changes nothing.
+        // Finalizing makes the controllers' own `min.insync.replicas` that of the cluster. Give them the brokers'
+        // value, so that it stays the same.
         setup.controller.own_min_insync_replicas = setup.broker.min_insync_replicas;
     }
 
@@ -85,6 +87,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> impl Iterat
         _ => None,
     });
     let mut nodes: Vec<NodeId> = restarted.collect();
+    // A broker that was added during the storm may have an old version too. Those are numbered after the initial ones.
     if setup.version < version || !nodes.is_empty() {
         let added = machines::brokers(setup, faults).skip(setup.brokers.into());
         nodes.extend(added.map(NodeId::from));
