@@ -182,6 +182,7 @@ impl JobRunner {
             Job::FollowUp(submission) => MockRuns::new(submission).map(JobReply::MockRuns),
             Job::FindRisks(design) => design.read()?.objections().map(JobReply::Objections),
             Job::Examine(design, run) => {
+                // Reuse the examiner of the same design, because it caches the fault-free start of its last seed.
                 let examiner = match self.examiner.take().filter(|(known, _)| known == design) {
                     Some((_, examiner)) => examiner,
                     None => Examiner::new(design.read()?),
@@ -192,6 +193,8 @@ impl JobRunner {
         }
     }
 
+    /// Returns the next chunk of the export in progress, or `ExportEnd` after the last one. Fails if the file gets too
+    /// large for a browser.
     fn continue_export(&mut self) -> Result<JobReply, String> {
         let export = self.export.as_mut().ok_or("No export was started.")?;
         let pieces: Vec<String> = std::iter::from_fn(|| export.piece()).take(PIECES_IN_A_REPLY).collect();

@@ -32,7 +32,8 @@ pub(crate) fn describe(metric: &StepMetric, before: Option<u64>, world: &World) 
     Some(metric.words.as_deref().unwrap_or("{}").replace("{}", &value))
 }
 
-/// Says where the lag of the measured partitions goes, at the rates of the last seconds.
+/// Returns whether the lag that the checkpoint measures is growing, shrinking or stable, at the rates of the last
+/// seconds. It measures one partition, given by index or by key, or else all.
 fn lag_trend(lag: &Checkpoint, world: &World) -> &'static str {
     let focus = world.focus(&lag.selection);
     let of_key =
@@ -40,6 +41,7 @@ fn lag_trend(lag: &Checkpoint, world: &World) -> &'static str {
     let partition = lag.partition.or(lag.key.as_ref().map(of_key));
 
     let mut growth_per_s = 0.0;
+    // Each `drain` has the rates at which records arrive in one partition and are consumed from it.
     for drain in focus.drain() {
         // Where the consumer keeps up, the two rates differ only by chance.
         if partition.is_none_or(|index| index == drain.partition) && drain.when != DrainTime::Empty {

@@ -12,6 +12,7 @@ impl Run {
         design.commands.clear();
         for setting in Setting::all().filter(|setting| setting.is_live()) {
             for name in self.world().setup().names(setting.scope()) {
+                // `of` is the topic or group that the value is for. A setting of the whole run has none.
                 let of = (setting.scope() != Scope::Run).then(|| name.to_owned());
                 let scoped = ScopedSetting { setting, of };
                 let value = self.value_of(&scoped);

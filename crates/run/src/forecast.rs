@@ -95,8 +95,8 @@ impl Forecast {
         self.run.is_none().then_some(&self.load)
     }
 
-    /// Plays on as long as `may_go_on` returns true. At each of the `moments`, records the log ends and the highest
-    /// lags so far.
+    /// Plays the clone of the run as long as `may_go_on` returns true. At each of the `moments`, which are stored with
+    /// the next one last, records the log ends and the highest lags so far. Drops the clone after the last moment.
     pub(crate) fn play(&mut self, may_go_on: &mut dyn FnMut() -> bool) {
         let Some(run) = &mut self.run else { return };
         while let Some(&at_us) = self.moments.last() {

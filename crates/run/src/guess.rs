@@ -108,6 +108,7 @@ impl Guess {
     /// Compares the user's answer with the solution. Returns `None` until the clip is over.
     pub fn verdict(&self, ask: &Ask) -> Option<Verdict> {
         let solution = self.solution?;
+        // `why_not` explains a wrong choice. `solution` becomes the text of the right answer, with its explanation.
         let (is_right, why_not, solution) = match &ask.answers {
             Answers::Choices(choices) => {
                 let given = match self.given {

@@ -159,10 +159,12 @@ fn forwarding_result(fact: &Fact) -> Option<(HeadlineTone, &'static str)> {
     }
 }
 
-/// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable. Of the events in
-/// the same microsecond, the one with the highest rank is shown.
+/// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable. Of the events in the
+/// same microsecond, the one with the highest rank is shown. The ranks go from 2, for routine work such as retention,
+/// to 9, for a partition without a leader.
 fn rank_tone_and_text(event: &Event, labels: &Labels) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
+    // The DLQ is another topic, so this comes before the check that ignores topics other than the shown one.
     if let Some((tone, text)) = forwarding_result(fact) {
         return Some((2, tone, text.to_owned()));
     }
@@ -312,10 +314,12 @@ fn rank_tone_and_text(event: &Event, labels: &Labels) -> Option<(u8, HeadlineTon
             let who = capitalised(&node(consumer));
             (6, HeadlineTone::Bad, format!("{who} is out of the group"))
         }
+        // The first election of a controller is no news either.
         Fact::QuorumChanged {
             role: QuorumRole::Leader,
             epoch,
         } if epoch > 1 => (5, HeadlineTone::Good, format!("{} is active now", who())),
+        // Connect continues at `position` of the database's log. At 0, it skips nothing.
         Fact::SnapshotTaken { position: 1.. } => (
             6,
             HeadlineTone::Warn,

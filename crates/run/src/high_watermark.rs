@@ -20,11 +20,12 @@ impl HighWatermark {
             (Fact::HighWatermarkMoved { to, .. }, node) => match self.leader {
                 Some(leader) if leader == node => self.offset = to,
                 Some(_) => {}
+                // The leader is not known yet, so the highest report counts.
                 None => self.offset = to.max(self.offset),
             },
             (Fact::BecameLeader { partition, .. }, NodeId::Broker(number)) => {
                 self.leader = Some(event.node);
-                // After an unclean election or a lost disk the log is shorter, and no event says so before the next write.
+                // After an unclean election or a lost disk the log is shorter. No event says so until the next write.
                 let broker = world.broker_of(BrokerId(number));
                 if let Some(replica) = broker.and_then(|broker| broker.replica(partition)) {
                     self.offset = self.offset.min(replica.log().end());

@@ -109,18 +109,19 @@ impl History {
     /// same kind of action in the previous five seconds.
     pub fn merge_drag(&mut self, now: Micros) {
         const SHORTLY_US: Micros = 5_000_000;
-        let action = |mark: &Mark| match (mark.kind, mark.event?.fact) {
+        let action_kind = |mark: &Mark| match (mark.kind, mark.event?.fact) {
             (MarkKind::You, Fact::Commanded(command)) => Some(std::mem::discriminant(&command)),
             _ => None,
         };
-        let is_new = |mark: &Mark| mark.at_us == now && action(mark).is_some();
+        let is_new = |mark: &Mark| mark.at_us == now && action_kind(mark).is_some();
         let Some(last) = self.marks.iter().rposition(is_new) else {
             return;
         };
-        let kind = action(&self.marks[last]);
+        let kind = action_kind(&self.marks[last]);
+        // Set the new marker and those after it aside, so that only earlier ones are removed.
         let later = self.marks.split_off(last);
         self.marks
-            .retain(|mark| action(mark) != kind || mark.at_us + SHORTLY_US < now);
+            .retain(|mark| action_kind(mark) != kind || mark.at_us + SHORTLY_US < now);
         self.marks.extend(later);
     }
 
@@ -129,9 +130,10 @@ impl History {
         bucket.records.saturating_mul(1_000_000) / self.width_us()
     }
 
-    /// Records per second, over the last second before `now`.
+    /// Returns the acknowledged records per second, from the buckets that cover the last second before `now`.
     pub fn recent_per_second(&self, now: Micros) -> u64 {
         const SPAN_US: Micros = 1_000_000;
+        // The indexes of the last and the first of those buckets. There are no buckets after the last recorded event.
         let last = usize::try_from(now / self.width_us())
             .unwrap_or(usize::MAX)
             .min(self.buckets.len().saturating_sub(1));
@@ -141,7 +143,7 @@ impl History {
         let Some(recent) = self.buckets.get(from..=last) else {
             return 0;
         };
-        // The last bucket has not ended yet.
+        // The last bucket has not ended yet, so the time is counted only up to `now`, but as at least one bucket.
         let span = (now - from as u64 * self.width_us()).max(self.width_us());
         let records: u64 = recent.iter().map(|bucket| bucket.records).sum();
         records.saturating_mul(1_000_000) / span
@@ -154,6 +156,7 @@ impl History {
         }
         let index = usize::try_from(at_us / self.width_us()).unwrap_or(Self::MAX_BUCKETS - 1);
         if index >= self.buckets.len() {
+            // The new buckets start with the last known lag.
             self.buckets.resize(
                 index + 1,
                 Bucket {

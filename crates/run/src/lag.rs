@@ -37,7 +37,8 @@ impl Lag {
         self.total
     }
 
-    /// Applies an event. Returns whether the lag may have changed.
+    /// Applies an event to the lag of the group `shown` in `topic`. Returns whether the lag may have changed. The lag
+    /// counts from the committed offset. Without one, it counts from the last offset reset or the log start offset.
     pub fn absorb(&mut self, event: &Event, focus: Focus, topic: TopicId, shown: Option<KeyId>) -> bool {
         match event.fact {
             Fact::HighWatermarkMoved { partition, .. } | Fact::BecameLeader { partition, .. }

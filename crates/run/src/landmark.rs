@@ -18,10 +18,11 @@ partitura_format::table! {
 }
 
 impl Landmark {
-    /// Returns the landmark that a fact is for the given topic or group, if any. Never returns `Loss`, which has no
-    /// fact and is detected by counting.
+    /// Returns the landmark, a moment that the user can jump to, that a fact is for `topic` or for the group `shown`.
+    /// Never returns `Loss`, which has no fact and is detected by counting.
     pub(super) fn from_fact(fact: &Fact, topic: Option<TopicId>, shown: Option<KeyId>) -> Option<Self> {
         match *fact {
+            // Epoch 0 is the first leader of a new partition, which replaces none.
             Fact::LeaderElected { partition, epoch, .. } if epoch > 0 && Some(partition.topic) == topic => {
                 Some(Self::Election)
             }

@@ -142,7 +142,7 @@ impl Legs {
                 // A forwarded record starts from the partition that it was last read from.
                 *from = Some(last.partition.index);
             }
-            // The tile would vanish in a gap that is too short to mean anything.
+            // The tile vanishes between two legs, so a very short gap is closed, unless the last leg is over already.
             let follows_closely = last.time.end >= now && leg.time.start < last.time.end + MAX_GAP_US;
             if follows_closely || leg.time.start < last.time.end {
                 leg.time.start = last.time.end;
@@ -171,7 +171,8 @@ pub(crate) fn entry_at(
         .next()
 }
 
-/// Returns the legs of named records that end with `event`.
+/// Returns the legs that end with `event`, each with the earliest time at which it can begin. Only named records have
+/// legs: those that the lesson highlights, or that have a text value.
 fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
     let focus = run.focus();
     let named = run.projections().traffic.named.all();
@@ -213,7 +214,7 @@ fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
         let records = entry.records();
         let mut legs = Vec::from_iter(records.filter_map(|(offset, record)| leg(record.id(), stop, partition, offset)));
         if stop == Stop::Forwarded(None) {
-            // A dead letter stays where it is until a redrive has read it.
+            // A forwarded record cannot leave before it is sent: a dead letter stays in its log until a redrive.
             let sent_us = entry.batch.sent_us(0).min(event.at.saturating_sub(SHORTEST_US));
             legs.iter_mut().for_each(|leg| leg.time.start = sent_us);
         }
@@ -235,7 +236,11 @@ fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
             Fact::DuplicateDropped {
                 partition, base_offset, ..
             },
-        ) => of_batch(BrokerId(broker), partition, base_offset, true),
+        ) => {
+            // A dropped duplicate has travelled to the leader, too.
+            let as_leader = true;
+            of_batch(BrokerId(broker), partition, base_offset, as_leader)
+        }
         (
             _,
             Fact::RecordProcessed {

@@ -208,6 +208,7 @@ impl Run {
 
     /// Advances the run by one slice, or up to the next action or keyframe. Returns whether it is at `target`.
     fn run_slice(&mut self, target: Micros) -> bool {
+        // A run that follows a server cannot go beyond the inputs that it has received.
         let target = target.min(self.horizon_us());
         let (_, later_keyframes) = self.travel.keyframes.split(self.now());
         let keyframe = later_keyframes.first();
@@ -240,6 +241,7 @@ impl Run {
         const MAX_SILENT: u32 = 10_000;
         let before = self.world.trace().count();
         for _ in 0..MAX_SILENT {
+            // A run that follows a server ends, for now, with the last input that it has received.
             if self.next_at().is_some_and(|next| next > self.horizon_us()) {
                 self.absorb(false);
                 return false;
@@ -335,6 +337,7 @@ impl Run {
             self.plan.clone()
         };
         self.set_in(&mut plan, setting, value)?;
+        // A continuous run, as in the free mode, has recorded earlier changes of the setting as actions.
         if self.is_continuous() {
             // Partitions added or values redeployed earlier in the run would override the new value.
             let index = live_change::index(self.focus(), setting.scope());
@@ -387,24 +390,25 @@ impl Run {
     /// The value of a setting of any topic or group at this moment, after all commands.
     pub fn value_of(&self, setting: &ScopedSetting) -> String {
         let current = self.world.setup();
+        // `index` finds the topic or group that the setting names. It fails for an unknown name.
         let Ok(index) = setting.index(current) else {
             return setting.read(current);
         };
-        let ScopedSetting { setting: own, of } = setting;
+        let ScopedSetting { setting: unscoped, of } = setting;
         // A setting without a name is read from the first topic or group.
         let index = index.unwrap_or(0);
         // A live setting changes by a command, and a redeployable one by restarting its clients.
-        if own.is_redeployable() && !own.is_live() && own.scope() == Scope::Group {
+        if unscoped.is_redeployable() && !unscoped.is_live() && unscoped.scope() == Scope::Group {
             // The value shows at once, although the old consumers are still stopping.
-            own.read_of(Some(index), self.world.desired_setup(GroupIndex(index)))
-        } else if own.is_redeployable() || own.is_live() {
-            own.read_of(Some(index), current)
-        } else if *own == Setting::PARTITIONS && self.is_continuous() {
+            unscoped.read_of(Some(index), self.world.desired_setup(GroupIndex(index)))
+        } else if unscoped.is_redeployable() || unscoped.is_live() {
+            unscoped.read_of(Some(index), current)
+        } else if *unscoped == Setting::PARTITIONS && self.is_continuous() {
             // In the free mode, partitions can be added to the running topic.
             let count = self.world.on_topic(TopicIndex(index)).partition_count();
             count.max(current.topics[index].partitions).to_string()
         } else if of.is_some() || self.is_live() {
-            // Only the world has the groups that were created during the run.
+            // The initial setup lacks the topics and groups that were created during the run.
             setting.read(current)
         } else {
             setting.read(&self.setup)
@@ -452,6 +456,7 @@ impl Run {
 
     /// Executes the next action if it is due by `target`. Returns whether there was one.
     fn do_next_action(&mut self, target: Micros) -> bool {
+        // In a run that follows a server, the entries of its journal take the place of the plan's actions.
         if let Some(feed) = self.feed.clone() {
             return self.do_next_entry(&feed, target);
         }

@@ -54,8 +54,8 @@ impl Run {
     }
 }
 
-/// Returns the commands that give the topic or group of `focus` these values from now on. They are not addressed yet.
-/// Returns `None` if one of the values needs a new run.
+/// Returns the commands that give the topic or group of `focus` these values from now on. The commands do not name that
+/// topic or group yet. Returns `None` if one of the values needs a new run.
 ///
 /// # Errors
 /// Returns a message if a value is invalid, or contradicts another setting.
@@ -69,6 +69,7 @@ pub fn live_commands(focus: Focus, values: &[(&'static Setting, &str)]) -> Resul
                 Ok(count) if count > focus.partition_count() => commands.push(Command::AddPartitions(count)),
                 _ => return Ok(None),
             },
+            // The loop below handles these.
             ChangeEffect::Redeployment => {}
             ChangeEffect::NewRun => return Ok(None),
         }

@@ -84,7 +84,9 @@ impl Run {
         self.lookahead.rate
     }
 
-    /// Moves the clone on, as far as `may_go_on` allows. `is_followed` gets the clone and a leg that it has found.
+    /// Plays a clone of the run a little ahead, as far as `may_go_on` allows, so that a picture can send records off
+    /// before their events happen. Collects the records that are about to be stored, and the legs that `is_followed`
+    /// accepts.
     pub(crate) fn play_ahead(
         &mut self,
         pace: &Pace,
@@ -94,8 +96,8 @@ impl Run {
         let now = self.now();
         let events = self.world().trace().count();
         let ahead = self.lookahead.ahead.take();
-        // Keep the clone unless the run has overtaken it, or the two have each recorded many events that they do not
-        // share.
+        // Make a new clone if the run has overtaken the old one. Also do so after many events, because the two share
+        // only the records from before the fork.
         let mut ahead = match ahead {
             Some(ahead) if events < ahead.forked + EVENTS_OF_CLONE && ahead.run.now() >= now => ahead,
             _ => {
@@ -130,7 +132,8 @@ impl Run {
     }
 }
 
-/// Adds the records that a producer has sent, if `event` stores any in the shown topic.
+/// If `event` is a leader's append of a producer's batch to the shown topic, adds its records to `arrivals`. `pause_us`
+/// is the time at which the playback pauses next.
 fn add_arrivals(arrivals: &mut Vec<Arrival>, event: &Event, run: &Run, pause_us: Micros) {
     if let NodeId::Broker(broker) = event.node
         && let Fact::Appended {

@@ -43,6 +43,7 @@ impl Awaited {
     /// command.
     fn from_command(command: &Command, partitions: u16) -> Option<Self> {
         match command.fact() {
+            // With more partitions, keys move to other ones.
             CommandFact::AddPartitions(_) => Some(Self::MovedKey(partitions)),
             CommandFact::Poison(1..) => Some(Self::DeadLetter),
             CommandFact::Process { node, fault } => match (node, fault) {
@@ -98,7 +99,9 @@ impl Outlook {
         self.found.as_ref()
     }
 
-    /// Simulates the cloned run further, as long as `may_go_on` returns true. Returns whether it has more to simulate.
+    /// Plays the clone of the run until the awaited result of the change occurs, and stores its headline in `found`.
+    /// Gives up after `HORIZON_US`. Returns `true` if `may_go_on` has stopped it earlier, so that it must be called
+    /// again.
     pub fn play(&mut self, mut may_go_on: impl FnMut() -> bool) -> bool {
         /// Virtual time between two looks at new events.
         const SLICE_US: Micros = 50_000;
@@ -117,6 +120,7 @@ impl Outlook {
                 // A result that comes sooner is not reported, because the user sees it without help.
                 if event.at >= self.since_us + Self::SOON_US {
                     self.found = match awaited {
+                        // The event is an ordinary `send()`, which has no headline of its own.
                         Awaited::MovedKey(_) => Some(Headline::plain(event, NEW_METADATA.to_owned())),
                         _ => Headline::from_event(event, focus, topic),
                     };

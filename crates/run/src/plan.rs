@@ -93,7 +93,7 @@ impl Plan {
     fn set_scoped(&mut self, scoped: &ScopedSetting, value: &str) -> Result<(), String> {
         let value = scoped.setting.canonical(value)?;
         let before = unscoped(&self.settings, &self.scenario);
-        let with_effect = self.settings_with_effect();
+        let had_effect = self.settings_with_effect();
         self.settings.retain(|(changed, _)| changed != scoped);
         // Without a choice of its own, a named topic or group inherits from the unscoped choices. Any other setting has
         // the scenario's value.
@@ -118,8 +118,9 @@ impl Plan {
         }
 
         // Switching a feature off also drops the settings that depend on it.
-        let still = self.settings_with_effect();
-        let is_off = |other: &ScopedSetting| other != scoped && with_effect.contains(other) && !still.contains(other);
+        let has_effect = self.settings_with_effect();
+        let is_off =
+            |other: &ScopedSetting| other != scoped && had_effect.contains(other) && !has_effect.contains(other);
         self.settings.retain(|(other, _)| !is_off(other));
         Ok(())
     }
@@ -157,7 +158,8 @@ impl Plan {
     /// In a new run they would override the value that was chosen for it.
     pub fn forget_changes_of(&mut self, setting: &Setting, setup: &Setup, index: usize) {
         self.actions.retain_mut(|action| {
-            if setup.addressee(setting.scope(), action.command.split().0) != Some(index) {
+            let (addressed_to, _) = action.command.split();
+            if setup.addressee(setting.scope(), addressed_to) != Some(index) {
                 return true;
             }
             let command = match &mut action.command {
@@ -167,6 +169,7 @@ impl Plan {
             match command {
                 Command::AddPartitions(_) => setting != Setting::PARTITIONS,
                 Command::RedeployProducers(fields) | Command::RedeployConsumers(fields) => {
+                    // A redeployment lists settings with their values. It stays if it changes any others.
                     fields.0.retain(|(name, _)| name != setting.name);
                     !fields.0.is_empty()
                 }

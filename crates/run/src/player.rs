@@ -68,6 +68,7 @@ impl Player {
             return None;
         }
         let before = self.last_frame_us.replace(wall_us).unwrap_or(wall_us);
+        // The limit keeps the run from jumping after its tab was hidden.
         let elapsed = wall_us.saturating_sub(before).min(Self::LONGEST_FRAME_US);
         Some(match speed {
             Speed::Max => now.saturating_add(Self::LONGEST_LEAP_US),

@@ -139,6 +139,7 @@ impl Preset {
         let is_hot =
             matches!(focus.distribution(), KeyDistribution::Hot { .. }) && *focus.key_rule() == KeyRule::Subject;
         let has_producers = focus.topic().producers > 0;
+        // The bug is that the consumers fail on some records, the poison pills.
         let has_bug = || run.value(Setting::POISON) != "none";
         match self {
             Self::HotKey => has_producers && !is_hot,
@@ -189,9 +190,11 @@ fn make_hot(run: &Run) -> Result<PresetActions, String> {
     let processing_us = run.focus().group().application.processing_us;
     // The rate must bring `HOT_WORK_MS` of work each second. If that takes more than `MAX_HOT_RATE` records, the
     // consumers are slowed down instead.
-    let is_too_fast = processing_us * MAX_HOT_RATE < 1_000 * HOT_WORK_MS;
+    let work_us = 1_000 * HOT_WORK_MS;
+    let is_too_fast = processing_us * MAX_HOT_RATE < work_us;
     let each_us = if is_too_fast { PROCESSING_US } else { processing_us };
-    let rate = (1_000 * HOT_WORK_MS).div_ceil(each_us).to_string();
+    let rate = work_us.div_ceil(each_us).to_string();
+    // The key rule `subject` uses each key as it is, which removes any salt.
     let hot = [
         (Setting::RATE, &*rate),
         (Setting::KEYS, HOT_KEYS),

@@ -67,7 +67,7 @@ pub fn drawing_time_us(step_us: u64) -> u64 {
 /// Takes the `steps` of a frame. `play` advances the playback to a display time, and returns whether the run has moved.
 pub fn play_steps(playback: &mut Playback, steps: &[u64], mut play: impl FnMut(&mut Playback, u64) -> bool) -> Motion {
     let mut has_moved = false;
-    // Without a pace to keep, one step does all that a frame has time for.
+    // At full speed, one step does all that a frame has time for, so only the last step is taken.
     let has_pace = playback.speed() != Speed::Max;
     let skipped = if has_pace { 0 } else { steps.len().saturating_sub(1) };
     for &step_us in &steps[skipped..] {
@@ -99,6 +99,7 @@ impl RedrawSchedule {
         match (std::mem::replace(&mut self.motion, motion), motion) {
             (Resting, Resting) => Vec::new(),
             (Resting | Playing, Playing) => {
+                // The pictures are drawn once in each tick.
                 let is_tick = step_us.is_multiple_of(TICK_US);
                 let mut due = Vec::new();
                 if is_tick {
@@ -121,6 +122,7 @@ impl RedrawSchedule {
                 self.progress_us = step_us;
                 vec![DuePart::Progress]
             }
+            // The run pauses, a seek begins or ends, or a long seek is due for a full redraw.
             (before, _) => {
                 self.controls_us = step_us;
                 self.progress_us = step_us;

@@ -47,11 +47,13 @@ impl Plan {
     pub fn to_file(&self) -> Result<(String, usize), String> {
         let mut scenario = self.scripted()?;
         let setup = &mut scenario.setup;
-        let mut lacking = 0;
+        let mut omitted_records = 0;
         for (at_us, command) in setup.commands.clone() {
+            // A command that can be written as an action needs no conversion.
             if write_action(&command).is_some() {
                 continue;
             }
+            // `split` separates the name of the command's topic, if it has one, from the command itself.
             match command.split() {
                 (
                     topic,
@@ -73,10 +75,10 @@ impl Plan {
                         timestamp_ms: None,
                     });
                 }
-                _ => lacking += 1,
+                _ => omitted_records += 1,
             }
         }
-        Ok((scenario.to_toml(), lacking))
+        Ok((scenario.to_toml(), omitted_records))
     }
 }
 

@@ -26,7 +26,7 @@ impl Run {
                 .any(|action| action.command.created_topic() == Some(name))
         };
         let has_topic = |name: &String| self.setup.find_topic(name).is_some() || creates(name);
-        // An action can create a group, also one that is still to come.
+        // A future action may create the group, so with any action in the plan the group cannot be ruled out.
         let may_have_group = |name: &String| self.world.setup().has_group_called(name) || !actions.is_empty();
         match (topic, group) {
             (Some(topic), _) if !has_topic(topic) => Selection::default(),
@@ -81,8 +81,9 @@ impl Run {
         let scope = setting.scope();
         // If the first topic or group has its own value, that would override a value set without a name.
         let name_of_first = || {
+            let first_index = 0;
             setting
-                .is_overridden(&self.setup, 0)
+                .is_overridden(&self.setup, first_index)
                 .then(|| self.setup.default_name(scope))
         };
         // The setting that names the first topic or group takes no prefix.

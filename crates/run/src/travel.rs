@@ -91,11 +91,11 @@ impl Run {
             return false;
         }
         let last = self.travel.keyframes.all().last();
-        // The run itself leaves keyframes, too, and may have passed the scout.
+        // The run itself leaves keyframes, too. If it has passed the scout, a new scout starts from the last one.
         let is_ahead = |scout: &Run| last.is_none_or(|last| last.at_us() <= scout.now());
         let scout = self.travel.scout.take().filter(|scout| is_ahead(scout));
         let mut scout = scout.unwrap_or_else(|| Box::new(self.clone_with(self.state_at(last))));
-        // Replaying an action depends on the control of the lesson step that it falls in.
+        // The scout needs the lesson step, whose control decides whether replayed actions share a timeline marker.
         scout.step = self.step_at(scout.now());
         let has_arrived = scout.run_slice(until);
         if self.travel.keyframes.is_due(&scout.world) {
@@ -125,7 +125,8 @@ impl Run {
             let before = keyframes.rfind(|keyframe| keyframe.events() < missing.start);
             Box::new(self.clone_with(self.state_at(before)))
         });
-        if earlier.run_slice(self.now()) || earlier.world.trace().count() >= missing.end {
+        let has_caught_up = earlier.run_slice(self.now());
+        if has_caught_up || earlier.world.trace().count() >= missing.end {
             self.world.recall_events(earlier.world);
         } else {
             self.travel.recall = Some(earlier);

@@ -91,7 +91,8 @@ impl Export {
         self.world.now() as f64 / self.end_us.max(1) as f64
     }
 
-    /// Plays a little further, and returns the new lines, which may be none. `None` when the file is complete.
+    /// Plays a little further, and returns the next piece of the file, which may be empty. `None` when the file is
+    /// complete. `line_us` is the time of the next line of metrics. An export of the trace advances in the same steps.
     pub fn piece(&mut self) -> Option<String> {
         let line_us = self.line_us?;
         let mut text = String::new();
@@ -114,7 +115,8 @@ impl Export {
             } else {
                 self.end_us
             };
-            self.line_us = (line_us < goal_us).then(|| (line_us + 1).next_multiple_of(LINE_EVERY_US).min(goal_us));
+            let next_second_us = (line_us + 1).next_multiple_of(LINE_EVERY_US);
+            self.line_us = (line_us < goal_us).then_some(next_second_us.min(goal_us));
         }
 
         if self.format == ExportFormat::Trace {

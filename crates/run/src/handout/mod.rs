@@ -135,7 +135,7 @@ impl OpenRun {
     pub fn copy_to_edit(&self, file: &str) -> Result<(Draft, Option<String>), String> {
         let mut draft = Draft::open(file)?;
         if self.own_file().is_none() {
-            // The copy gets an id of its own, from its title.
+            // A copy of a built-in lesson needs an id of its own, which `set_title` derives from the title.
             draft.set_title(&draft.title());
         }
         if !self.is_changed() {

@@ -145,6 +145,7 @@ impl Link {
             return Err(LinkTooLong { chars: plain.len() });
         }
         let mut fragment = format!("v1;{plain}");
+        // Packing compresses the text. An embedded file always needs it, because its text is not escaped for a URL.
         let must_pack = plain.len() > Self::LONG || self.origin.as_ref().is_some_and(|origin| origin.file.is_some());
         if must_pack || self.origin.is_some() {
             // A handout uses whichever form is shorter, to keep its QR code small.

@@ -46,14 +46,15 @@ impl MovedLink {
         // The link may be compressed. If a name occurs twice, its last value counts.
         let plain = plain_parts(fragment);
         let parts: Vec<(&str, &str)> = plain.split(';').filter_map(|part| part.split_once('=')).collect();
-        let last = |wanted: &str| Some(parts.iter().rfind(|(name, _)| *name == wanted)?.1);
+        let last = |wanted: &str| parts.iter().rfind(|(name, _)| *name == wanted).map(|(_, value)| *value);
         // A link with a file plays that file, whichever scenario it names.
         if last("file").is_some() {
             return None;
         }
         let id = decoded(last("scenario")?).ok()?;
         let old = moved.iter().find(|old| old.id == id)?;
-        // Steps count from 1, so a step that cannot be read becomes 0, and has no successor.
+        // A link without a step means step 1. An unreadable step becomes 0, which has no successor. Without a
+        // successor, the link leads to that of step 1.
         let successor = old.successor(last("step").map_or(Ok(1), str::parse).unwrap_or(0));
         let (lesson, step) = successor.or_else(|| old.successor(1))?;
 
@@ -63,7 +64,7 @@ impl MovedLink {
         for (name, value) in &parts {
             match *name {
                 "title" | "task" | "path" => fragment += &format!(";{name}={value}"),
-                // The new step has a view of its own.
+                // A link calls a view a `room`. The new step has a view of its own, so dropping it is no loss.
                 "scenario" | "step" | "room" => {}
                 _ => has_left_out |= !name.starts_with("room."),
             }

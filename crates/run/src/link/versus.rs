@@ -20,7 +20,8 @@ pub struct Versus {
 }
 
 impl Link {
-    /// Adds `right` to the link as the run on the right.
+    /// Adds `right` to the link as the right run of a comparison. Of its settings, only those that differ from the left
+    /// run's are stored.
     #[must_use]
     pub fn beside(self, right: &Plan) -> Self {
         let chosen = |settings: &[(ScopedSetting, String)], setting: &ScopedSetting| {
@@ -43,8 +44,8 @@ impl Link {
             setting.index(&right_base).ok()?;
             let left_value = chosen(&self.settings, setting);
             let right_value = chosen(&right.settings, setting);
-            // A value chosen for the whole run overrides the script. It therefore differs from the same value in a
-            // script that changes it later, and from the same value that is inherited.
+            // A value that only the right run has chosen is stored even if it equals the left one, as long as it
+            // overrides something: the value that a named topic or group inherits, the script, or a preset.
             let is_only_right = left_value.is_none() && right_value.is_some();
             let overrides = is_only_right
                 && (setting.of.is_some()

@@ -34,19 +34,18 @@ pub(super) fn parts(link: &Link) -> String {
     {
         let title = encoded(&task.title, VALUE);
         let task = encoded(&task.text, VALUE);
+        // `given` has the changes that came with the handout. They must precede its title.
         let _ = write!(text, "{};title={title};task={task}", origin.given);
     }
-    settings(
-        &mut text,
-        link,
-        link.origin.as_ref().map(|origin| origin.scenario.setup.seed),
-    );
+    let known_seed = link.origin.as_ref().map(|origin| origin.scenario.setup.seed);
+    settings(&mut text, link, known_seed);
 
     if let Some(path) = link.path {
         // The first column of a learning path's row is its name.
         let _ = write!(text, ";path={}", path.row()[0]);
     }
     if let Some(step) = link.step {
+        // A link counts steps from 1, and the values of a control, too.
         let _ = write!(text, ";step={}", step + 1);
     }
     if let Some(at_us) = link.at_us {
@@ -75,10 +74,12 @@ pub(super) fn parts(link: &Link) -> String {
         }
     }
 
+    // The actions of the left run have no prefix.
     actions(&mut text, "", link, &link.actions);
     if let Some(versus) = &link.versus {
         right(&mut text, link, versus);
     }
+    // Chats and mails would not count a final punctuation mark as part of the URL.
     protect_end(text)
 }
 

@@ -9,6 +9,7 @@ use partitura_engine::sim::Command;
 impl Playback {
     /// Executes commands now, in both runs if two are compared. Stops at the first one that is refused.
     pub(super) fn act(&mut self, commands: &[Command], origin: ActionOrigin) -> IntentOutcome {
+        // Finish any seek first, so that the commands run at the moment that the user sees.
         self.reach_moment();
         // A new action replaces the later actions that the user has already seen play. Unseen ones, as from a link,
         // stay.
@@ -22,12 +23,14 @@ impl Playback {
         // A command never restarts the run, so no message about a restart is needed.
         let outcome = self.change(TargetSides::Both, act, "");
         if let (IntentOutcome::Done | IntentOutcome::Said(_), Some(last)) = (&outcome, commands.last()) {
+            // Looks ahead in the background for the result of the command.
             self.await_result(last);
         }
         outcome
     }
 
-    /// Changes a setting: from now on if the run is continuous or on the stage, and can take it, or else as [`Run::set`] does.
+    /// Changes a setting. In the free mode, whose run is continuous, and on the stage, the value applies from now on if
+    /// the running system can take it. Otherwise this does what [`Run::set`] does, which may replay the run.
     pub(super) fn change_setting(&mut self, setting: &'static Setting, value: &str) -> IntentOutcome {
         // Finish any seek first, so that the change happens at the moment that the user sees.
         self.reach_moment();

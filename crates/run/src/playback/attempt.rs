@@ -69,7 +69,8 @@ impl Playback {
         }
     }
 
-    /// Plays the clip with an answer's actions. Only the first answer counts as the reader's guess.
+    /// Plays the clip with an answer's actions. Only the first answer counts as the reader's guess. Returns `None` if
+    /// there is no such answer, or if it cannot be played.
     pub(super) fn try_answer(&mut self, given: GivenAnswer) -> Option<()> {
         let index = match given {
             GivenAnswer::Choice(index) => index,
@@ -112,7 +113,7 @@ impl Playback {
         self.go_to_step(step);
         // The seek to the step starts at once, or the page would show the keyframe for one frame.
         self.arrive_soon();
-        // The page is drawn after each press. Without this, that picture would be wasted on the moment before the action.
+        // An answer acts shortly after the start of its clip. Go there now, so that the first picture shows the action.
         if self.is_playing() && self.seek.is_none() {
             self.advance_to(self.now() + ANSWER_DELAY_US, || true);
         }

@@ -34,8 +34,8 @@ impl Playback {
         if let Err(problem) = plan.hold_script(actions_done, now) {
             return IntentOutcome::Refused(problem);
         }
-        // A run in which nothing has happened looks the same at any time after its start-up (`ready_us`), so a long
-        // replay would be in vain.
+        // A run without actions or steps looks the same at any time after its start-up, so the replay stops there. In a
+        // challenge, it stops at the end of the healthy phase.
         let is_uneventful = plan.actions.is_empty() && plan.scenario.steps.is_empty();
         let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);
         let is_playing = self.is_playing();

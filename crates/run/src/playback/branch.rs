@@ -32,19 +32,22 @@ pub struct BranchLane {
 }
 
 impl Playback {
-    /// The branches, the oldest first.
+    /// Returns a lane of the timeline for each branch, the oldest first. A branch is a future that the user has left by
+    /// changing the past. Its label says how it differs from the current run.
     pub fn lanes(&self) -> Vec<BranchLane> {
         let own = self.run().plan();
         let lane = |branch: &Branch| {
             let other = &branch.plans.left;
             let until_us = branch.seen.until_us;
             let from_us = self.diverges_at(branch).unwrap_or(0).min(until_us);
-            let only_in = |one: &Plan, other: &Plan| {
-                let is_own =
-                    |action: &&Action| action.command != Command::HoldScript && !other.actions.contains(action);
-                Some(self.run().text_for(&one.actions.iter().find(is_own)?.command))
+            // The text of the first action that `plan` has and `base` lacks. `HoldScript` is not the user's action.
+            let only_in = |plan: &Plan, base: &Plan| {
+                let is_extra =
+                    |action: &&Action| action.command != Command::HoldScript && !base.actions.contains(action);
+                Some(self.run().text_for(&plan.actions.iter().find(is_extra)?.command))
             };
-            let label = match (own.starts_like(other), only_in(other, own), only_in(own, other)) {
+            let has_same_settings = own.starts_like(other);
+            let label = match (has_same_settings, only_in(other, own), only_in(own, other)) {
                 (true, Some(its), _) => format!("with “{its}”"),
                 (true, None, Some(ours)) => format!("without “{ours}”"),
                 (true, None, None) => "before your change".to_owned(),

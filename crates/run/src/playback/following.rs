@@ -67,7 +67,7 @@ impl Playback {
             pause_us: self.pause_at.unwrap_or(Micros::MAX),
         };
 
-        // Of two runs side by side, one would slow down the other.
+        // A followed record can slow its run down. In a comparison that would slow both runs, so none is followed.
         let view = if self.is_comparing() { None } else { self.own_view() };
         let highlighted = self.highlighted_records();
         let is_followed = |run: &Run, leg: &Leg| {

@@ -361,10 +361,10 @@ impl Playback {
             return;
         };
         let world = self.runs.left.world();
-        let counted = step.metric.as_ref().map(|metric| metric.observe.observe(world));
+        let start_value = step.metric.as_ref().map(|metric| metric.observe.observe(world));
         let ask = step.ask.clone();
         let has_clip = step.run_us.is_some();
-        self.counted = counted;
+        self.counted = start_value;
 
         let Some(ask) = ask else { return };
         let step = self.step;
@@ -374,6 +374,7 @@ impl Playback {
         }
         // If the question compares its answers with doing nothing, this plays the clip once without any action.
         self.measure_baseline();
+        // Without a clip there is nothing to wait for, so the question is solved at once.
         if !has_clip {
             self.end_clip();
         }

@@ -69,7 +69,8 @@ impl Playback {
         }
     }
 
-    /// Shows the application's topic with the most records, once the picture has caught up.
+    /// In a run that follows a server, switches to the application's topic with the most records. It waits until the
+    /// picture has caught up with the server, and until the run has `turns_from` events.
     pub(super) fn follow_busiest_topic(&mut self) {
         let run = self.run();
         let Mode::Live(following) = &self.mode else { return };
@@ -81,7 +82,7 @@ impl Playback {
         // `None` for a topic that does not exist yet, or that a framework such as Connect uses internally.
         let records =
             |topic: Focus| (topic.partition_count() > 0 && topic.framework().is_none()).then(|| topic.writes().sent);
-        // Require a margin, so that the picture does not flap between two topics with similar counts.
+        // After the first switch, require a quarter more records, so that the picture does not flap between two topics.
         let has_switched = run.selection().topic.is_some();
         let to_beat = records(run.focus()).map(|sent| if has_switched { sent + sent / 4 } else { sent });
         let busiest = run.world().topics().max_by_key(|topic| records(*topic));

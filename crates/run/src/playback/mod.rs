@@ -150,6 +150,7 @@ impl Playback {
         playback
     }
 
+    /// Creates a paused playback of `run` that has not gone to a lesson step yet.
     fn empty(run: Run) -> Self {
         let mode = if run.is_live() {
             Mode::Live(Following::default())
@@ -319,11 +320,13 @@ impl Playback {
         self.touched_us = None;
         self.resume_for(&intent);
         self.runs.iter_mut().for_each(|(_, run)| run.lookahead.forget_future());
+        // A search for an event survives only a change of the speed, or of the side that settings apply to.
         let ends_search = !matches!(intent, Intent::Speed(_) | Intent::On(_));
         if ends_search && self.search.is_some() {
             self.search = None;
             self.seek = None;
         }
+        // Any other intent drops the inputs to the step's control that have not changed the run yet.
         if !matches!(intent, Intent::Control(_) | Intent::Speed(_)) {
             self.control.cancel();
         }
@@ -333,7 +336,8 @@ impl Playback {
         }
         // This also records the intent for undo.
         let outcome = self.carry_out_and_keep(intent);
-        // Undo and redo can start a comparison, too.
+        // A comparison needs the workbench. This is checked after every intent, because undo and redo can start one,
+        // too.
         if self.is_comparing() && self.mode.is_stage() {
             self.enter_workbench();
         }
@@ -491,6 +495,7 @@ impl Playback {
         self.runs.left.now()
     }
 
+    /// Advances the run, or both compared runs, to `target` while `may_go_on` allows. Returns whether it got there.
     fn advance_to(&mut self, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
         self.keep_keyframes();
         // Stop on the way at the use of a control, because its metric and its outcomes count from there.

@@ -16,7 +16,8 @@ impl Playback {
         }
     }
 
-    /// The details of the last button's trouble. Those of earlier troubles are left out, to keep the logs large.
+    /// Returns the optional details that the stage's picture draws: those that explain what the last pressed button
+    /// causes or cures. Those for earlier buttons are left out, to keep the logs large.
     pub(super) fn stage_details(&self) -> Details {
         use Detail::{Buffer, CloseUp, Countdown, Hash, Heartbeats, Keys, OneTopic, OnlyDlq, Sync};
         let details: &[Detail] = match self.last_button().map(|preset| (preset, preset.trouble())) {
@@ -24,9 +25,10 @@ impl Playback {
             Some((Preset::FixBug | Preset::Redrive, _)) => &[OnlyDlq],
             Some((_, Trouble::Failover)) => &[CloseUp, Heartbeats, Countdown, Sync, Buffer, OneTopic],
             Some((_, Trouble::Retries)) => &[],
-            None if let Some(Step { details, .. }) = self.step() => return *details,
             Some((_, Trouble::Load)) => &[Keys, OneTopic],
-            // A link or a menu can add retry topics, too.
+            // Before any button, the open step decides.
+            None if let Some(Step { details, .. }) = self.step() => return *details,
+            // A link or a menu can add retry topics, too. The picture is then the one for `Trouble::Retries`.
             None if self.run().focus().group().application.forwards_records() => &[],
             None => &[Keys, OneTopic],
         };

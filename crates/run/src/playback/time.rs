@@ -92,7 +92,7 @@ impl Playback {
         }
         if self.plays_as_written() {
             let target_step = self.run().step_at(to);
-            // A step is revealed if it has no question, or if the user has responded to it.
+            // Going forward, stop at the first step whose question the user has not responded to.
             let step = (self.step.min(target_step)..target_step)
                 .find(|step| !self.is_revealed(*step))
                 .unwrap_or(target_step);
@@ -121,6 +121,7 @@ impl Playback {
             playback.go_to(moment, false);
             playback.advance_to(moment, || true);
         };
+        // `counted` is the metric's value at the start of the clip, once that has been visited.
         if needs_solution || (step.metric.is_some() && self.counted.is_none()) {
             visit(self, at);
             self.begin_clip();
@@ -142,19 +143,19 @@ impl Playback {
     /// Steps back to the time of the events before the newest ones.
     pub(super) fn step_back(&mut self) -> IntentOutcome {
         let last_before = |limit: Micros| {
-            let of = |run: &Run| {
+            let last_in = |run: &Run| {
                 run.world()
                     .trace()
                     .since(0)
                     .rfind(|event| event.at < limit)
                     .map(|e| e.at)
             };
-            self.runs.iter().filter_map(|(_, run)| of(run)).max()
+            self.runs.iter().filter_map(|(_, run)| last_in(run)).max()
         };
         let Some(newest) = last_before(Micros::MAX).filter(|newest| *newest > 0) else {
             return IntentOutcome::Said("This is the start of the run.".to_owned());
         };
-        // Just after a jump, the trace may have only the events of one moment.
+        // Just after a jump, the trace may have only the events of one moment. Then go back by one microsecond.
         self.scrub(last_before(newest).unwrap_or(newest - 1));
         IntentOutcome::Done
     }

@@ -49,6 +49,7 @@ impl Playback {
         let now = self.now();
         // `Return` switches to another branch, which is a future of the run that the user has left earlier.
         let is_return = matches!(intent, Intent::Return(_));
+        // These intents discard the user's changes, and so all branches.
         let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson | Intent::Answer(_));
         let outcome = self.carry_out(intent);
 
@@ -63,6 +64,7 @@ impl Playback {
                 self.branches.clear();
             }
         } else if self.guesses.len() == before.guesses.len() {
+            // Neither the plans nor the answers have changed, so there is nothing to undo.
             return outcome;
         }
         self.keep_version(before);
@@ -105,6 +107,7 @@ impl Playback {
             return IntentOutcome::Said(format!("There is nothing to {verb}."));
         };
         let said = format!("{done}: {}.", version.change);
+        // The current state goes on the opposite stack, so that this step can be reversed.
         let current = Version {
             is_of_control: version.is_of_control,
             ..self.version(version.change)
@@ -138,6 +141,7 @@ impl Playback {
     pub(super) fn load(&mut self, plans: &Sides<Plan>) {
         const PLAYED: &str = "invariant plan-was-played-before";
         self.runs.left.play(plans.left.clone()).expect(PLAYED);
+        // An existing right run is reused, because `play` keeps its keyframes from before the plans diverge.
         let kept = self.runs.right.take();
         self.runs.right = plans.right.clone().map(|plan| match kept {
             Some(mut right) => {

@@ -101,6 +101,7 @@ impl Fetch {
                     )
                 })
             });
+        // The first and the last batch may reach beyond the fetched range.
         records.filter(move |(offset, ..)| offsets.contains(offset))
     }
 }

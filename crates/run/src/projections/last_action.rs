@@ -87,13 +87,14 @@ impl LastAction {
                 ..
             } if Some(partition.topic) == focus.topic_id() => {
                 since.sent += 1;
-                // The subject is a record's key before any salting.
+                // Count the records about the action's key, with and without salt. The subject is the unsalted key.
                 if Some(subject) == self.key && key == self.key {
                     *since.plain.or_default(partition.index) += 1;
                 } else if Some(subject) == self.key && key.is_some() {
                     *since.salted.or_default(partition.index) += 1;
                 }
             }
+            // Note the first partition that gets past the failing record that blocked it before the action.
             Fact::RecordProcessed { partition, offset, .. } if since.unblocked.is_none() => {
                 let blocked_at = self.before.blocked.get(&partition.index);
                 if blocked_at.is_some_and(|at| offset >= *at) && Some(partition.topic) == focus.topic_id() {
@@ -107,6 +108,7 @@ impl LastAction {
                 ..
             } => {
                 since.pill = Some((subject, sequence));
+                // A redrive has sent this poison pill back, and it has failed again.
                 since.fails_again |= since.first_redriven == since.pill;
             }
             Fact::RecordSkipped { subject, sequence, .. } => {
@@ -154,8 +156,9 @@ impl BeforeAction {
 
         let is_behind = |index| {
             let id = focus.topic_id().map(|topic| topic.partition_at(index));
+            // A lag has a trend only while the group does not keep up.
             let has_trend = id.is_some_and(|id| projections.watch.lag_trend(id, focus.group).is_some());
-            // During an outage the lag drains because nothing arrives, whatever the action is.
+            // An outage does not count: the lag then drains because nothing arrives, whatever the action is.
             has_trend
                 && focus
                     .view()
@@ -198,6 +201,7 @@ pub fn overloads_owner(focus: Focus, partition: u16, per_s: f64) -> bool {
         WorkerOrder::None => application.workers,
         WorkerOrder::Key | WorkerOrder::Partition => 1,
     };
+    // Each thread can do a million microseconds of work in a second.
     per_s * app.processing_us() as f64 > 1e6 * f64::from(threads)
 }
 
@@ -253,10 +257,12 @@ impl Run {
         self.projections.last_action = Some(last);
     }
 
+    /// Starts the record of a user's action, with the state before it. Its commands are added as they are executed.
     fn begin_action(&self, action: &Action) -> LastAction {
         let focus = self.focus();
+        let (_addressee, command) = action.command.split();
         // The headline is about one key: the first one that the action salts, or else the workload's first key.
-        let key = match action.command.split().1 {
+        let key = match command {
             Command::Key(KeyRule::Salt { only, .. }) if !only.is_empty() => focus.dictionary().find_key(&only[0]),
             _ => focus.keys().first().copied(),
         };
@@ -279,15 +285,17 @@ impl Run {
             return false;
         }
         let focus = self.focus();
-        match command.split().1 {
-            // This also ends a burst, which the setting does not show.
+        let (_addressee, command) = command.split();
+        match command {
+            // A rate also ends any burst, so even the same rate changes a topic with bursts.
             Command::Rate(per_second) => *per_second == focus.rate() && focus.topic().workload.rate.bursts.is_empty(),
-            // Restarting a removed consumer changes the count without the setting.
+            // Compare with the count, not the setting: restarting a removed consumer changes only the count.
             Command::Consumers(consumers) => *consumers == focus.desired_consumers(),
             Command::Group { group, consumers } => {
                 group == focus.group().name() && *consumers == focus.desired_consumers()
             }
             command => {
+                // Find the setting that the command changes, and the value that it sets.
                 let mut values = Setting::all().filter_map(|setting| Some((setting, setting.value_of(command)?)));
                 values
                     .next()

@@ -26,7 +26,8 @@ pub(crate) struct LastingConditions {
 }
 
 impl LastingConditions {
-    /// Returns the kind and the label of a timeline mark if the event starts a new condition.
+    /// Returns the kind and the label of a timeline mark if the event starts a lasting condition, such as throttling. A
+    /// condition causes many events, but gets only one mark.
     pub(crate) fn begins(&mut self, event: &Event) -> Option<(MarkKind, String)> {
         let (condition, lasts_us, mark) = match event.fact {
             Fact::BatchAcknowledged { .. } => {
@@ -56,7 +57,7 @@ impl LastingConditions {
             }
             _ => return None,
         };
-        // Each event extends its condition. It starts a new one only if the last has expired.
+        // Each event extends its condition by `lasts_us` and a quiet period. A new one starts only after that.
         let before = self.until[condition as usize].replace(event.at + lasts_us + QUIET_US);
         before.is_none_or(|until| event.at > until).then_some(mark)
     }

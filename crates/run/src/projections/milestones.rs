@@ -58,6 +58,7 @@ pub fn mark_of(event: &Event, labels: &Labels, yours: bool) -> Option<Mark> {
             if !concerns_topic(&fact, labels.topic) {
                 return None;
             }
+            // The label is a template, whose placeholders are the event's node and the fact's fields.
             let label = fill(label, labels, &mut |name| match name {
                 "node" => Some(FieldValue::Node(event.node)),
                 _ => fact.field(name),

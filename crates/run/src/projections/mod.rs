@@ -209,7 +209,7 @@ impl Projections {
             }
             // Whether the event is about the shown topic, its clients or groups, or the cluster as a whole.
             let is_concerned = focus.concerns(event);
-            // A step names its actions in full, so they may be for another topic.
+            // A step can show an action for another topic, so actions always count.
             if is_concerned || matches!(event.fact, Fact::Commanded(_)) {
                 for clip in clips.iter().filter(is_in_clip) {
                     self.captions.absorb(event, focus, topic, *clip);
@@ -280,7 +280,7 @@ impl Projections {
     #[inline(never)]
     fn absorb_of_shown(&mut self, event: &Event, focus: Focus, group: Option<KeyId>) {
         let topic = self.topic;
-        // Other groups process the same records for themselves.
+        // Skip the consumers of other groups, which process the same records.
         if !matches!(event.node, NodeId::Consumer(_)) || focus.is_of_group(event) {
             let is_out_of_order = self.reading.absorb(event);
             self.traffic.absorb(event, focus, topic, is_out_of_order);

@@ -46,6 +46,7 @@ impl OtherBrokerHistories {
         Some(&self.0[index_of(product)?])
     }
 
+    /// Adds an event of RabbitMQ, SQS or Pulsar to that broker's history, whose lists `keep` only the newest entries.
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event) {
         let NodeId::System(system) = event.node else { return };
@@ -58,13 +59,14 @@ impl OtherBrokerHistories {
                 consumer,
             } => {
                 let id = (subject, sequence);
-                let index = usize::from(consumer).saturating_sub(1);
+                // Consumers are numbered from 1.
+                let consumer_index = usize::from(consumer).saturating_sub(1);
                 let at_us = event.at;
                 keep(
                     &mut history.processed,
                     ProcessedMessage {
                         id,
-                        consumer_index: index,
+                        consumer_index,
                         at_us,
                     },
                 );

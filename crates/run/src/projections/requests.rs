@@ -82,6 +82,7 @@ impl ServiceRequests {
         match event.fact {
             Fact::RequestTaken { subject, sequence } => self.add((subject, sequence), event.at),
             Fact::RowCommitted { subject, sequence } => self.change((subject, sequence), |own| own.has_row = true),
+            // The service was killed between the request's two writes, to the database and to Kafka.
             Fact::KilledBetween { subject, sequence } => self.change((subject, sequence), |own| own.was_killed = true),
             Fact::ChangeCaptured { subject, sequence } => {
                 self.change((subject, sequence), |own| own.captures += 1);
@@ -114,6 +115,7 @@ impl ServiceRequests {
                 self.is_refused = true;
                 self.judged_us = Some(event.at);
             }
+            // The refusal was of the schema that the service had before.
             Fact::Commanded(CommandFact::Deploy(_)) => self.is_refused = false,
             Fact::SchemaRequested { id } => self.asked = Some((event.at, id)),
             _ => {}

@@ -51,8 +51,11 @@ impl RoundTrips {
         self.replicated_us.get(&(partition, follower)).copied()
     }
 
+    /// Records the network delays that the user adds and, for the shown `topic`, when followers append and how long
+    /// writes wait for their acknowledgement.
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event, focus: Focus, topic: Option<TopicId>) {
+        // This is only for the picture *Regions*, whose regions are racks.
         if focus.setup().racks.is_empty() {
             return;
         }

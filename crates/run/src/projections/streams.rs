@@ -69,6 +69,8 @@ impl StreamActivity {
         self.groups.get(group.0).into_iter().flat_map(|last| &last.late)
     }
 
+    /// Records what a stream application does with a record. Each processed record is stored as `Taken`. A later event
+    /// may then settle it as dropped, or as joined or not.
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event, world: &World) {
         let (id, outcome) = match event.fact {

@@ -32,14 +32,14 @@ impl Run {
         if limits.records_per_s == 0 && limits.bytes_per_s == 0 {
             return None;
         }
-        let hottest = self
+        let max_load_permille = self
             .focus()
             .view()
             .brokers
             .iter()
             .filter_map(|broker| broker.heat_permille)
             .max();
-        if hottest? < BROKER_LIMIT_PERMILLE {
+        if max_load_permille? < BROKER_LIMIT_PERMILLE {
             return None;
         }
         let mut of_topics = self.world().topics().filter_map(Bottleneck::from_focus);

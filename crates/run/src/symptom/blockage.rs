@@ -37,6 +37,7 @@ impl Run {
         // The first record of a blocked consumer also accounts for the rest of that consumer's backlog.
         for (number, app) in focus.own_apps().filter(|(_, app)| blocks_all_partitions(app)) {
             let is_of_app = |blockage: &Blockage| blockage.record.node.number() == number;
+            // Each blockage counts its failing record, and the records behind it.
             let counted: u64 = blockages
                 .iter()
                 .filter(|blockage| is_of_app(blockage))

@@ -18,18 +18,18 @@ pub(super) fn find(observed: &Observed, waiting: u64, list: &mut Vec<Symptom>) {
     list.extend(view.brokers.iter().filter_map(|broker| of_disk(observed, broker)));
     of_controllers(observed, list);
     of_network(observed, list);
-    let those = |is_so: fn(&PartitionView) -> bool| -> Vec<u16> {
-        view.partitions.iter().filter(|p| is_so(p)).map(|p| p.index).collect()
+    let partitions_where = |matches: fn(&PartitionView) -> bool| -> Vec<u16> {
+        view.partitions.iter().filter(|p| matches(p)).map(|p| p.index).collect()
     };
-    let offline = those(|partition| partition.offline);
+    let offline = partitions_where(|partition| partition.offline);
     if !offline.is_empty() {
         let sentence = partitions_with(&offline, "has no leader", "have no leader");
         list.push(Symptom::new(SymptomKind::NoLeader, Severity::Fault, &sentence).in_partitions(offline));
     }
-    let behind = those(|partition| partition.under_replicated);
-    if !behind.is_empty() {
-        let sentence = partitions_with(&behind, "is under-replicated", "are under-replicated");
-        list.push(Symptom::new(SymptomKind::UnderReplicated, Severity::Warning, &sentence).in_partitions(behind));
+    let lagging = partitions_where(|partition| partition.under_replicated);
+    if !lagging.is_empty() {
+        let sentence = partitions_with(&lagging, "is under-replicated", "are under-replicated");
+        list.push(Symptom::new(SymptomKind::UnderReplicated, Severity::Warning, &sentence).in_partitions(lagging));
     }
     list.extend(lost_records(observed));
 }
@@ -73,16 +73,17 @@ fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Symptom> {
     Some(symptom.in_group().with_size(waiting))
 }
 
+/// Returns the symptom of a broker that is down, cut off, restarting or fenced.
 fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
     let is_registered = || observed.focus.authoritative_image().brokers.contains_key(&broker.id);
-    // The first start is at time 0.
+    // The first start is at time 0, so any later one is a restart.
     let is_restarting = broker.is_starting && broker.process_since_us > 0;
     let (kind, severity, state) = match process_symptom(broker.process) {
         // A broker that was shut down cleanly (a warning, not a fault) is no symptom once it has left the cluster.
         Some((Severity::Warning, _)) if broker.process == ProcessState::Removed || !is_registered() => return None,
         Some((severity, state)) => (SymptomKind::BrokerDown, severity, state),
         None if is_cut_off(observed.view, broker.id) => (SymptomKind::BrokerCutOff, Severity::Fault, "is cut off"),
-        // Every broker starts out fenced.
+        // Every broker starts out fenced, which is no symptom until it has served once.
         None if !observed.watch().has_served(broker.id) => return None,
         None if is_restarting => (SymptomKind::BrokerFenced, Severity::Warning, "is starting"),
         None if !broker.unfenced => (SymptomKind::BrokerFenced, Severity::Warning, "is fenced"),
@@ -102,6 +103,7 @@ fn of_disk(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
     Some(Symptom::new(SymptomKind::DiskLimited, severity, &sentence).at_nodes([node]))
 }
 
+/// Adds a symptom if no controller is active, and one for each dedicated controller that is down.
 fn of_controllers(observed: &Observed, list: &mut Vec<Symptom>) {
     let controllers = &observed.view.controllers;
     let running = controllers.iter().filter(|one| one.process == ProcessState::Running);
@@ -126,18 +128,20 @@ fn of_controllers(observed: &Observed, list: &mut Vec<Symptom>) {
     }
 }
 
+/// Adds a symptom for network cuts that isolate only clients or controllers, and one for a slow network.
 fn of_network(observed: &Observed, list: &mut Vec<Symptom>) {
     let view = observed.view;
+    // The side of a cut that has fewer brokers counts as the isolated one.
     let sides = view.cuts.iter().map(|cut| smaller_side(view, cut));
     // A broker that is cut off has a symptom of its own.
     let has_no_broker = |side: &NodeSet| !view.brokers.iter().any(|broker| side.contains(broker.id.into()));
     if let Some(side) = sides.filter(has_no_broker).reduce(NodeSet::union) {
-        let apart: Vec<NodeId> = nodes(view).filter(|node| side.contains(*node)).collect();
-        let sentence = match apart[..] {
+        let isolated: Vec<NodeId> = nodes(view).filter(|node| side.contains(*node)).collect();
+        let sentence = match isolated[..] {
             [only] => format!("the network is cut at {}", observed.name(only)),
             _ => "the network is cut".to_owned(),
         };
-        list.push(Symptom::new(SymptomKind::NetworkCut, Severity::Fault, &sentence).at_nodes(apart));
+        list.push(Symptom::new(SymptomKind::NetworkCut, Severity::Fault, &sentence).at_nodes(isolated));
     }
     if let Some(impaired) = observed.watch().impaired() {
         let symptom = Symptom::new(SymptomKind::NetworkSlow, Severity::Warning, "the network is slow");
@@ -145,6 +149,7 @@ fn of_network(observed: &Observed, list: &mut Vec<Symptom>) {
     }
 }
 
+/// Returns a symptom if acknowledged records are lost. It is a fault just after the last failure, and later a warning.
 fn lost_records(observed: &Observed) -> Option<Symptom> {
     // Computing the ledger means reading the logs. Skip it if nothing has failed, since then nothing is lost.
     let failed_us = observed.watch().last_failure_us()?;
@@ -160,7 +165,7 @@ fn lost_records(observed: &Observed) -> Option<Symptom> {
     };
     let verb = if lost == 1 { "is" } else { "are" };
     let mut sentence = format!("{} {verb} lost", counted(lost, "acknowledged record"));
-    // Without the setting, a beginner would take the loss for Kafka's default.
+    // Name a weak `acks` setting, or a beginner would think that Kafka loses records by default.
     if let acks @ (Acks::None | Acks::Leader) = observed.focus.acks() {
         sentence = format!("with acks={}, {sentence}", acks.as_str());
     }

@@ -18,6 +18,7 @@ const RECONCILE_US: Micros = 16_000_000;
 /// The smallest lag that counts as growing. After a truncation, the trend can be that of records that are gone.
 const MIN_GROWING_LAG: u64 = 5;
 
+/// Adds the symptoms of the shown group and its consumers to `list`.
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let view = observed.view;
     let group = observed.focus.group();
@@ -106,6 +107,8 @@ fn is_forming(observed: &Observed) -> bool {
     view.group.protocol == "consumer" && view.now_us < RECONCILE_US && history.is_some_and(GroupHistory::is_rebalancing)
 }
 
+/// Returns a symptom if partitions have been without a consumer for longer than a handover takes. It becomes a fault
+/// once they have waited for longer than a normal rebalance.
 fn no_owner(observed: &Observed) -> Option<Symptom> {
     let view = observed.view;
     let topic = observed.focus.topic_id()?;
@@ -169,6 +172,7 @@ fn is_still_read(view: &ClusterView, index: u16) -> bool {
     })
 }
 
+/// Adds a symptom for each partition with a lasting lag, which says whether the lag grows, stays or drains.
 fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
     let Some(topic) = observed.focus.topic_id() else { return };
     let view = observed.view;
@@ -183,6 +187,7 @@ fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
         let owner = of_group.owner.map(NodeId::Consumer);
         let trend = watch.lag_trend(topic.partition_at(index), observed.focus.group);
         let (kind, severity, verb) = match trend {
+            // Likewise, a tiny lag that seems to grow may have the trend of truncated records.
             Some(LagTrend::Grows) if records < MIN_GROWING_LAG => continue,
             None => continue,
             Some(LagTrend::Grows) => (SymptomKind::LagGrows, Severity::Fault, "falls behind"),

@@ -38,9 +38,11 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
         // A partition of a retry topic is not marked in the picture of the topic.
         let index = (Some(partition.topic) == focus.topic_id()).then_some(partition.index);
         let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
+        // The size includes the blocking record.
         list.push(symptom.in_partitions(index).at_nodes([node]).with_size(behind + 1));
     };
 
+    // Failed records that cannot be forwarded to a retry topic or the DLQ.
     for (node, write) in focus.failed_retry_writes() {
         let what = match write.to {
             Destination::DeadLetters => "a dead letter",
@@ -54,14 +56,12 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
         let role = focus
             .consumer_app(node.number())
             .map_or(ConsumerRole::Main, ConsumerApp::role);
-        report(
-            write.partition,
-            node,
-            sentence,
-            backlog(focus, view, role, write.partition).saturating_sub(1),
-        );
+        // The backlog includes the failed record itself.
+        let behind = backlog(focus, view, role, write.partition).saturating_sub(1);
+        report(write.partition, node, sentence, behind);
     }
 
+    // Records that keep failing in their consumer. A short failure is not reported.
     for blockage in &observed.blockages {
         let name = &blockage.partition_name;
         let sentence = match blockage.scope {
@@ -80,9 +80,10 @@ fn blocked_partitions(observed: &Observed, list: &mut Vec<Symptom>) {
     }
 }
 
+/// Adds a symptom for each retry topic whose records are past their due time. It is a fault if no one reads the topic.
 fn overdue_retries(observed: &Observed, list: &mut Vec<Symptom>) {
     for overdue in observed.focus.retry_logs().overdue() {
-        // While a partition has no leader, only the positions of the consumers tell whether the topic is read.
+        // `has_consumers` can miss the consumer of a partition without a leader, so `is_read` asks the consumers, too.
         let (severity, problem) = if overdue.has_consumers || is_read(observed, &overdue.topic) {
             (Severity::Warning, "retries are overdue")
         } else {

@@ -123,6 +123,7 @@ impl Symptoms {
             focus,
             view,
             projections: run.projections(),
+            // Failing records are tracked only for the topic and group that are shown.
             blockages: if is_shown { run.blockages(view) } else { Vec::new() },
         };
         let mut list = Vec::new();

@@ -46,6 +46,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     let mut slowest_us = 0;
 
     for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
+        // A clean change of leader also makes a partition unavailable, but only briefly.
         let outlasts_handover =
             |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.focus);
         let is_unavailable = partition.unavailable_since_us.is_some_and(outlasts_handover);
@@ -69,12 +70,14 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
             slowest_us = took_us.max(slowest_us);
         }
 
-        // A leader that has not heard of its successor still acknowledges writes.
+        // A leader that has not heard of its successor still acknowledges writes, so the partition may be writable.
+        // Only recent acknowledgements count, and not those that were due anyway when the outage began.
         let has_acks = |since_us: Micros| {
             let recently_us = (since_us + usual_ack_us).max(view.now_us.saturating_sub(RECENT_ACK_US));
             per_producer.iter().any(|sends| sends.acknowledged_us() > recently_us)
         };
         let is_unavailable = is_unavailable && !partition.unavailable_since_us.is_some_and(has_acks);
+        // An offline partition has a symptom of its own.
         if (is_unavailable || writes_to_old_leader) && !partition.offline {
             unwritable.push(partition.index);
         }
@@ -110,6 +113,7 @@ fn has_working_producer(lanes: &[Unacknowledged], usual_us: Micros) -> bool {
     stuck_us.is_some_and(|stuck_us| lanes.iter().any(|lane| lane.acknowledged_us() > stuck_us + usual_us))
 }
 
+/// Returns what the stuck records of `partition` wait for: a certain broker, a leader, or more in-sync replicas.
 fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
     // A leader that is cut off or paused does not learn of its successor, and neither do the producers that get their
     // metadata from it.

@@ -28,6 +28,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     // Every new group starts at the end of the log by default, so what `auto.offset.reset` skips is no symptom.
     let never_read = observed.focus.never_read_by_share_groups();
     let missed = never_read.records - never_read.skipped_by_reset;
+    // Add the records that the groups have read, but have given up after a failure.
     let skipped = observed.focus.skipped_by_share_groups() + missed;
     if skipped > 0 {
         let sentence = format!("{subject} skipped {}", counted(skipped, "record"));

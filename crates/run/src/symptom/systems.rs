@@ -21,6 +21,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         let sentence = "the remote store refuses calls";
         list.push(Symptom::new(SymptomKind::StoreFails, Severity::Warning, sentence));
     }
+    // West is the remote region, if the run has two.
     if let Some(west) = focus.region(Region::West)
         && !west.brokers().any(|broker| west.is_running(broker.id().into()))
     {

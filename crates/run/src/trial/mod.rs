@@ -37,7 +37,7 @@ impl Trial {
         Self::play_plan(&self.script.plan()?, &self.moments_us)
     }
 
-    /// Plays any plan as [`Trial::play`] plays a script.
+    /// Plays `plan`, and returns a reading of the run at each of `moments_us`, as [`Trial::play`] does for a script.
     ///
     /// # Errors
     /// The first setting or action that the simulator refuses.
@@ -46,7 +46,8 @@ impl Trial {
         let mut readings = Vec::new();
         for &moment in moments_us {
             let mut outages = WriteOutages::new(world.now());
-            // The time before the first reading is preparation, so its outages do not count.
+            // Sample the write outages on the way to `moment`. The time before the first reading is preparation, so its
+            // outages do not count.
             while !readings.is_empty() && world.now() + SAMPLE_US < moment {
                 world.run_until(world.now() + SAMPLE_US);
                 outages.note(&world.first().view());

@@ -54,6 +54,7 @@ impl PlacedTopic {
         script.set(Setting::PROCESS_ROLES, "controller");
         script.set(Setting::OFFSETS_TOPIC_NUM_PARTITIONS, 1);
         script.set(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR, self.brokers.len().min(3));
+        // This is the cluster's default. The topic gets its own value below.
         script.set(Setting::MIN_INSYNC_REPLICAS, 1);
 
         let name = &self.name_in_run();

@@ -43,6 +43,8 @@ pub enum WriteAvailability {
 }
 
 impl Reading {
+    /// Reads the metrics and the partitions of the first topic. `outages` has the write outages that were sampled since
+    /// the previous reading.
     pub(super) fn from_world(world: &World, mut outages: WriteOutages) -> Self {
         let focus = world.first();
         let ids = &world.setup().broker_ids;
@@ -63,6 +65,7 @@ impl Reading {
                 elr: shown_ids(&partition.elr),
                 writes: match leader {
                     None => WriteAvailability::Offline,
+                    // A write with `acks=all` needs enough replicas in the ISR, and waits for every one of them.
                     Some(_) if partition.under_min_isr || !partition.isr.iter().all(is_up) => {
                         WriteAvailability::Refused
                     }

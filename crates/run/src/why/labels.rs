@@ -38,6 +38,7 @@ fn nodes(set: NodeSet, labels: &Labels) -> String {
         _ => labels.node(of),
     };
     let mut parts = set.parts();
+    // Brokers come first.
     sort_by_key(&mut parts, |of| !matches!(of, NodeId::Broker(_)));
     let named: Vec<String> = parts.into_iter().map(name).collect();
     match named.len() {

@@ -68,8 +68,9 @@ impl Why {
     #[must_use]
     pub fn new(chain: &[Event], labels: &Labels, is_yours: impl Fn(&Event) -> bool) -> Self {
         let end = match chain.last() {
-            // The oldest event has a cause, but the trace no longer holds it.
+            // The oldest event has a cause (0 means none), but the trace no longer holds it.
             Some(last) if last.cause != 0 => ChainEnd::Forgotten,
+            // The chain begins with a command, or else with an event that has no cause, such as a timer.
             Some(last) if matches!(last.fact, Fact::Commanded(_)) => ChainEnd::Done,
             _ => ChainEnd::Itself,
         };
@@ -94,7 +95,8 @@ impl Why {
             links.extend(chain[next..next + pattern].iter().map(to_link));
             if repeated > 0 {
                 let folded = &chain[next + pattern..next + pattern + repeated];
-                links.push(fold(folded, true));
+                let is_repetition = true;
+                links.push(fold(folded, is_repetition));
             }
             next += pattern + repeated;
         }

@@ -49,6 +49,7 @@ impl PermissionStatus {
             }
         };
         let required = world.setup().required_acls().into_iter();
+        // Prefer an ACL that the user does not hold yet (`false` sorts first).
         let missing_first = required
             .filter(|acl| acl.principal == wanted.principal && helps(acl))
             .map(|acl| Self::new(acl, world))
@@ -62,22 +63,24 @@ impl PermissionStatus {
     pub fn behind(chain: &mut Vec<Event>, world: &World) -> Option<Self> {
         let trace = world.trace();
         let first = *chain.first()?;
-        let refused = |event: &Event| match event.fact {
+        let refusal_of = |event: &Event| match event.fact {
             Fact::Denied { client, permission } => Some((client, permission)),
             Fact::NotAuthorized { permission, .. } => Some((event.node, permission)),
             _ => None,
         };
 
-        // A client remembers a refusal, and fails later records without a new request.
+        // A client remembers a refusal, and fails later records without a new request. The chain then lacks the
+        // refusal, so use the client's most recent one.
         let has_failed = matches!(first.fact, Fact::RecordsFailed { error, .. } if error.is_auth_error());
-        if has_failed && chain.iter().find_map(refused).is_none() {
-            let is_own = |event: &&Event| refused(event).is_some_and(|(client, _)| client == first.node);
+        if has_failed && chain.iter().find_map(refusal_of).is_none() {
+            let is_own = |event: &&Event| refusal_of(event).is_some_and(|(client, _)| client == first.node);
             *chain = vec![first, *trace.before(first.id).rev().find(is_own)?];
         }
 
-        let (_, denied) = chain.iter().find_map(refused)?;
+        let (_, denied) = chain.iter().find_map(refusal_of)?;
+        // Prefer the broker's denial to the client's report of it.
         let of_broker = chain.iter().position(|event| matches!(event.fact, Fact::Denied { .. }));
-        let index = of_broker.or_else(|| chain.iter().position(|event| refused(event).is_some()))?;
+        let index = of_broker.or_else(|| chain.iter().position(|event| refusal_of(event).is_some()))?;
         let needed = Self::for_denied(denied, world);
 
         let change = trace.before(chain[index].id).rev().find_map(|event| match event.fact {
@@ -89,9 +92,11 @@ impl PermissionStatus {
             _ => None,
         });
         // Follow the last ACL change only if it took the permission away, by adding a Deny or removing an Allow.
-        if let Some((taken, true)) = change {
+        if let Some((change_id, takes_away)) = change
+            && takes_away
+        {
             chain.truncate(index + 1);
-            chain.extend(trace.chain(taken));
+            chain.extend(trace.chain(change_id));
         }
         Some(needed)
     }

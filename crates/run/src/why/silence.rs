@@ -10,12 +10,15 @@ use partitura_engine::trace::{Event, Fact, FenceWhy, Trace};
 #[must_use]
 pub fn chain(trace: &Trace, event: &Event) -> Vec<Event> {
     let mut chain = trace.chain(event.id);
+    // The trace may have dropped the event itself.
     if chain.is_empty() {
         chain.push(*event);
     }
+    // Find the first event that a node's silence has caused, and replace the rest of the chain with the causes of that
+    // silence. A fault that is in the chain already needs no such detour.
     for index in 0..chain.len() {
-        let heard_last = chain.get(index + 1);
-        let fault = silent(&chain[index], heard_last)
+        let direct_cause = chain.get(index + 1);
+        let fault = silent_nodes(&chain[index], direct_cause)
             .into_iter()
             .find_map(|node| what_broke(trace, &chain[index], node));
         if let Some(fault) = fault
@@ -29,9 +32,9 @@ pub fn chain(trace: &Trace, event: &Event) -> Vec<Event> {
     chain
 }
 
-/// The nodes whose silence caused the event. `heard_last` is the event's direct cause. For a request that has timed
-/// out, that is its sending, which names the node.
-fn silent(event: &Event, heard_last: Option<&Event>) -> Vec<NodeId> {
+/// The nodes whose silence caused the event. For a request that has timed out, `direct_cause` is its sending, which
+/// names the node.
+fn silent_nodes(event: &Event, direct_cause: Option<&Event>) -> Vec<NodeId> {
     match event.fact {
         Fact::BrokerFenced {
             broker,
@@ -51,7 +54,7 @@ fn silent(event: &Event, heard_last: Option<&Event>) -> Vec<NodeId> {
         | Fact::RecordsFailed {
             error: ErrorCode::RequestTimedOut | ErrorCode::NetworkException,
             ..
-        } => match heard_last.map(|event| event.fact) {
+        } => match direct_cause.map(|event| event.fact) {
             Some(Fact::Sent(sent)) => vec![sent.to],
             _ => Vec::new(),
         },
@@ -80,6 +83,7 @@ fn what_broke<'t>(trace: &'t Trace, event: &Event, node: NodeId) -> Option<&'t E
                 is_running = true;
             }
             // A restarted consumer joins as a new member. The session of the old one still expires because of the crash.
+            // So a start ends the fault only if it came before the event's direct cause.
             Fact::ConsumerStarted if other.node == node && other.id <= event.cause => is_running = true,
             Fact::Commanded(command) if command.slowed_broker().map(NodeId::from) == Some(node) && !is_disk_fast => {
                 return Some(other);

@@ -84,6 +84,7 @@ impl Link {
             origin.clone_from(before);
         }
 
+        // `given` has the changes that become part of the scenario.
         let mut given = self.clone();
         // The actions that only the right run of a comparison has: `None` without a comparison, and `Some(None)` if the
         // right run does not have all actions of the left one.
@@ -101,7 +102,8 @@ impl Link {
         if !changes.is_empty() {
             origin.scenario = Rc::new(given.plan(origin.scenario).scripted()?);
             if origin.is_changed() {
-                // A title ends a set of changes, so a reader applies the earlier ones before these.
+                // The link is a handout already. In a link, a title ends a set of changes, so an empty one makes the
+                // parser apply the earlier changes before these.
                 origin.given.push_str(";title=");
             }
             origin.given.push_str(&changes);

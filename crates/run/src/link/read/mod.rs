@@ -332,8 +332,8 @@ impl LinkReader {
     /// possible with them.
     fn change(&mut self, scenario: Rc<Scenario>) {
         self.link.seed = self.seed.unwrap_or(scenario.setup.seed);
-        let (settings, problems) =
-            agree::compatible_settings(&Vec::new(), std::mem::take(&mut self.chosen), &scenario, self.link.seed);
+        let chosen = std::mem::take(&mut self.chosen);
+        let (settings, problems) = agree::compatible_settings(&Vec::new(), chosen, &scenario, self.link.seed);
         self.link.settings = settings;
         for problem in problems {
             self.report(problem);
@@ -342,6 +342,7 @@ impl LinkReader {
         let plan = self.link.plan(scenario);
         let setup = plan.setup().expect("invariant link-can-be-played: its settings agree");
         let wanted = std::mem::take(&mut self.wanted);
+        // The shown topic must be in the setup, or be created by one of the link's actions.
         let is_created = |name: &str| {
             wanted
                 .iter()
@@ -349,9 +350,10 @@ impl LinkReader {
         };
         let is_unknown = |name: &mut String| setup.find_topic(name).is_none() && !is_created(name);
         if let Some(topic) = self.link.selection.topic.take_if(is_unknown) {
+            let (shown, _) = self.link.selection.find(&setup);
             self.report(LinkProblem::whole(format!(
                 "there is no topic “{topic}”; “{}” is shown",
-                setup.topics[self.link.selection.find(&setup).0].name
+                setup.topics[shown].name
             )));
         }
         self.link.actions = self.possible(wanted, &setup);
@@ -371,7 +373,8 @@ impl LinkReader {
         actions
     }
 
-    /// Completes the right run after the left one is known.
+    /// Completes the right run of a comparison, once the left one is known. Reports and leaves out the settings and
+    /// actions that are impossible in it.
     fn finish_right(&mut self, right: Right, scenario: Rc<Scenario>) {
         let seed = right.seed.unwrap_or(self.link.seed);
         let (settings, problems) = agree::compatible_settings(&self.link.settings, right.chosen, &scenario, seed);
@@ -388,6 +391,7 @@ impl LinkReader {
         let plan = self.link.right_plan(scenario).map(|plan| plan.setup());
         let Some(Ok(setup)) = plan else { return };
         let own_actions = self.possible(right.wanted, &setup);
+        // The right run also does the actions of the left one, unless the link has `vs.actions=own`.
         let mut left_actions = if right.is_own {
             Vec::new()
         } else {
@@ -461,7 +465,7 @@ fn choose(chosen: &mut Vec<LinkSetting>, name: &str, value: &str, part: Part) ->
     Ok(())
 }
 
-/// Parses an action with its time and its origin, and adds it to `wanted`.
+/// Parses an action, and adds it to `wanted`. `at` is `TIME`, or `TIME:ORIGIN` if it did not come from a menu.
 fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, part: Part) -> Result<(), String> {
     if wanted.len() == Plan::MAX_ACTIONS {
         return Err(format!(

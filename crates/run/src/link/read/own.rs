@@ -44,7 +44,9 @@ impl LinkReader {
         Ok(())
     }
 
-    /// Reads a title or a task. The changes in front of it belong to the handout, and those behind it to its reader.
+    /// Reads a `title` or `task` part, which makes the link a teacher's handout. The changes before this part become
+    /// the handout's scenario, and those after it are the student's. A text that is too long is cut, used, and
+    /// reported.
     pub(super) fn task(&mut self, name: &str, value: &str) -> Result<(), String> {
         self.tasks += 1;
         if self.tasks > MAX_TASKS {

@@ -27,8 +27,8 @@ impl Playback {
         let now = self.now();
         let changes = run.changes_for(control, input)?;
         let is_full = run.plan().actions.len() >= MAX_ACTIONS;
-        // With a start, the use replays the unchanged lesson up to that time. Without one, it adds to the current run.
-        // A full plan starts afresh, to keep its link short.
+        // With `start_us`, the unchanged lesson is replayed up to that time, and changed there. Without it, the change
+        // is added to the current run. A full plan starts afresh, too, to keep its link short.
         let start_us = control.from_us.or(is_full.then(|| now.min(step.until_us())));
         let used = ControlUse {
             at_us: start_us.unwrap_or(now),
@@ -38,6 +38,7 @@ impl Playback {
             },
         };
 
+        // If the running world can take all changes, they are executed now.
         let commands: Option<Vec<Command>> = changes.iter().map(|change| run.live_command(change)).collect();
         if start_us.is_none()
             && let Some(commands) = commands
@@ -55,6 +56,7 @@ impl Playback {
             return Ok(());
         }
 
+        // Otherwise a second run is played in the background, and replaces this one once it has caught up.
         let mut plan = if start_us.is_some() {
             Plan::new(scenario.clone())
         } else {
@@ -89,6 +91,8 @@ impl Playback {
 }
 
 impl Run {
+    /// Returns the changes that an input to a lesson's control makes in the current state of the run. Fails if the
+    /// input does not fit the kind of control, or if a change is impossible now.
     fn changes_for(&self, control: &Control, input: &ControlInput) -> Result<Vec<ControlChange>, String> {
         let effects = match (input, &control.kind) {
             (ControlInput::Value(index), _) if *index < control.values().len() => &control.values()[*index].effects,
@@ -117,6 +121,8 @@ impl Run {
         }
     }
 
+    /// Adds a control's change to the plan of a replay: as an action at `at_us` if a running world can take it, and
+    /// else as a setting from the start.
     pub(super) fn add_change(&self, plan: &mut Plan, change: &ControlChange, at_us: Micros) -> Result<(), String> {
         match (self.live_command(change), change) {
             (Some(command), _) => {
@@ -130,7 +136,8 @@ impl Run {
             }
             (None, ControlChange::Setting(setting, value)) => plan.set(self.scoped_if_plain(setting), value),
             (None, ControlChange::Action(command)) => {
-                // Kafka cannot remove partitions, so the replay starts with the lower count, and adds none later.
+                // The only such action asks for no more partitions than there are. Kafka cannot remove any, so the
+                // replay starts with that count, and adds none later.
                 let Command::AddPartitions(count) = command else {
                     return Ok(());
                 };

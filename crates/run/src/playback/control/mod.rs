@@ -136,6 +136,7 @@ impl Playback {
         self
     }
 
+    /// Handles an input to the open step's control, such as a slider's value, and records it for undo.
     pub(super) fn operate(&mut self, input: ControlInput) -> IntentOutcome {
         if self.control().is_none() {
             return IntentOutcome::Refused("This step has no control now.".to_owned());
@@ -148,7 +149,7 @@ impl Playback {
 
         self.control.waiting = None;
         let continues_drag = is_value(&input) && self.control.has_changed_within(ControlState::GESTURE_US);
-        // A whole drag is undone at once, so only its first value keeps a version.
+        // A whole drag is undone at once, so only its first value takes a snapshot for undo.
         let before = if continues_drag { None } else { self.control_version() };
         if let Err(problem) = self.apply_control(&input) {
             return IntentOutcome::Refused(problem);

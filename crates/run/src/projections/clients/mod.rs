@@ -43,6 +43,8 @@ impl ClientActivity {
         (now < at_us + Transfers::KEPT_US).then_some(latency_us)
     }
 
+    /// Records what an event says about the clients: a transfer of records, a record's latency, or a step of a
+    /// transaction.
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event, world: &World) {
         match (event.node, event.fact) {
@@ -55,6 +57,7 @@ impl ClientActivity {
             (NodeId::Consumer(number), Fact::RecordProcessed { latency_us, .. }) => {
                 *grown(&mut self.latencies_us, number.into()) = Some((event.at, latency_us));
             }
+            // A transactional producer gets a history with its first producer id. Other producers have none.
             (NodeId::Producer(number), Fact::ProducerIdAssigned { .. })
                 if world.producer(number).is_some_and(|own| own.transaction().is_some()) =>
             {

@@ -61,6 +61,7 @@ impl TransactionHistory {
             Fact::ProducerIdAssigned { producer_id, .. } => {
                 return keep(&mut self.taken, EpochAssignment { at_us, producer_id });
             }
+            // After an exception, records open no transaction until a call has succeeded again.
             Fact::RecordSent { .. } if open.is_none() && !self.has_failed => {
                 return keep(
                     &mut self.spans,

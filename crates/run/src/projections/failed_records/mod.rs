@@ -230,7 +230,7 @@ impl FailedRecords {
         }
     }
 
-    /// Notes that the application is done with the record at `offset`. Returns the record whose block has ended, if any.
+    /// Notes that the application is done with the record at `offset`. Returns the record that no longer blocks.
     fn moves_past(
         &mut self,
         partition: PartitionId,
@@ -238,11 +238,12 @@ impl FailedRecords {
         event: &Event,
         reader: Reader,
     ) -> Option<BlockingRecord> {
-        // A former owner that is paused has not noticed that it has lost the record.
+        // Drop the entries that other consumers have for this record: a paused former owner has not noticed its loss.
         self.blocking
             .retain(|record| record.node == event.node || (record.partition, record.offset) != (partition, offset));
 
-        // Workers finish later records while an earlier one still fails.
+        // A single thread that finishes a later record has left the failing one behind. Workers have not: they finish
+        // later records while an earlier one still fails.
         let is_passed =
             |record: &BlockingRecord| record.offset == offset || (record.offset < offset && !reader.has_workers());
         let index = self

@@ -141,7 +141,7 @@ impl RegionTraffic {
                 ..
             } => {
                 let party = Party::writing(event.node, partition.topic, world);
-                // Keep the time of the first `send()` since the leader's last append.
+                // Track since when the partition has records that are sent but not stored. An append resets this.
                 self.unstored_mut(partition).get_or_insert(event.at);
                 self.flow_mut(party, partition).add(event.at, (subject, sequence));
                 Some(((subject, sequence), Hop::Sent(party, partition)))

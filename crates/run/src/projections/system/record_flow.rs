@@ -51,6 +51,8 @@ impl RecordFlow {
         is_new
     }
 
+    /// Counts a record, and keeps it as a sample if it is the first one of its time slot. There is one list of samples
+    /// for each slot length, the shortest first. A slot lasts 2^`bits` microseconds.
     #[inline]
     pub(super) fn add(&mut self, at_us: Micros, record: RecordId) {
         self.meter.add(at_us);

@@ -29,7 +29,9 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     /// The minimum window length while there are few records, because a single record or burst does not define a rate.
     const MIN_SPAN_US: Micros = 1_000_000;
 
-    /// Counts a record. Returns the factor by which the weight of the earlier records was scaled, which is usually 1.
+    /// Counts a record in the window over which the rate is measured. The window shrinks after a pause, and when it
+    /// gets too long. Returns the factor by which that has scaled the weight of the earlier records, which is usually
+    /// 1.
     #[inline]
     pub(in crate::projections) fn add(&mut self, at_us: Micros) -> f32 {
         let span = at_us - self.since_us.min(at_us);

@@ -70,6 +70,7 @@ impl Traffic {
     #[inline(never)]
     pub(super) fn absorb(&mut self, event: &Event, focus: Focus, topic: Option<TopicId>, is_late: bool) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == topic;
+        // The number of the retry topic that the event's consumer reads, if it reads one.
         let tier = || match focus.consumer_app(event.node.number())?.role() {
             ConsumerRole::Retry(tier) => Some(tier),
             ConsumerRole::Main | ConsumerRole::DeadLetter => None,
@@ -134,7 +135,8 @@ impl Traffic {
             } if is_shown(partition) => {
                 // The event has no latency, and a share group's record never counts as late.
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, 0);
-                record.outcome = HandlingOutcome::new(delivery_count > 1, false);
+                let is_again = delivery_count > 1;
+                record.outcome = HandlingOutcome::new(is_again, false);
                 self.handled(event, Handler::Node(event.node), record);
             }
             Fact::RecordSkipped {

@@ -72,7 +72,8 @@ impl NamedRecords {
         }
     }
 
-    /// Looks for named records in the batch that a leader has appended.
+    /// Records the offsets and values of the named records in a batch that a leader has appended. A record is named if
+    /// the lesson highlights it, or if it has a text value.
     pub(super) fn stored(&mut self, event: &Event, partition: PartitionId, base_offset: Offset, focus: Focus) {
         let NodeId::Broker(broker) = event.node else { return };
         let replica = focus.replica_at(BrokerId(broker), partition);

@@ -198,14 +198,17 @@ impl SubjectRoutes {
         }
     }
 
-    /// Adds a route and returns its index. If the key has moved from another partition, the route inherits the old
-    /// weight.
+    /// Adds the route `to` a partition with a key, and returns its index. If the key has moved from another partition,
+    /// the new route replaces the old one, and inherits its weight: its share of the recent records.
     #[cold]
     fn begin(&mut self, to: (u16, RouteKey)) -> usize {
-        // `to` is a partition and a key. A single key moves only if partitions were added after its route began, which
-        // `is_old` says.
-        let is_one_key = matches!(to.1, RouteKey::Own | RouteKey::Part(_));
-        let moved = |route: &CountedRoute| is_one_key && route.is_old && route.to.1 == to.1;
+        let (_, key) = to;
+        // A single key moves only if partitions were added after its route began, which `is_old` says.
+        let is_one_key = matches!(key, RouteKey::Own | RouteKey::Part(_));
+        let moved = |route: &CountedRoute| {
+            let (_, route_key) = route.to;
+            is_one_key && route.is_old && route_key == key
+        };
         let before = self.routes.iter().position(moved);
         let weight = before.map_or(0.0, |index| self.routes.remove(index).weight);
         let index = self.routes.partition_point(|route| route.to < to);
@@ -232,11 +235,13 @@ impl SubjectRoutes {
             route.weight *= 1.0 - HANDED_OVER;
         }
         self.routes[index].weight += taken;
-        // With one key for each subject, or with none, the first record shows that the old keys are out of use.
-        let key = self.routes[index].to.1;
-        let is_only = matches!(key, RouteKey::Own | RouteKey::None);
+        // Drop the stale routes that are over, and take the rest of their weight. An unsalted key or no key at all
+        // replaces the old keys at once. With several keys for a subject, old ones may still be in use, so they fade.
+        let (_, key) = self.routes[index].to;
+        let is_only_key = matches!(key, RouteKey::Own | RouteKey::None);
         let is_over = |route: &CountedRoute| {
-            let is_replaced = is_only && route.to.1 != key;
+            let (_, route_key) = route.to;
+            let is_replaced = is_only_key && route_key != key;
             route.is_stale && (is_replaced || route.weight < Routes::MIN_WEIGHT)
         };
         self.routes[index].weight += self.routes.iter().filter(|r| is_over(r)).map(|r| r.weight).sum::<f32>();

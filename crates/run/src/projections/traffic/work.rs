@@ -205,7 +205,8 @@ impl ConsumerActivity {
     /// Records that a consumer's position was set to `offset`, and counts the records that it jumps over.
     pub(super) fn move_to(&mut self, partition: u16, offset: Offset) {
         let work = grown(&mut self.partitions, partition.into());
-        // The group is going to read what it has skipped from `offset` on. What retention has deleted stays skipped.
+        // `jumps` has the ranges that were skipped earlier. The group will now read those from `offset` on, so they no
+        // longer count. Those before it, such as what retention has deleted, stay skipped.
         for (own, jump) in &mut self.jumps {
             if *own == partition && offset < jump.end {
                 let end = offset.max(jump.start);
@@ -219,6 +220,7 @@ impl ConsumerActivity {
             // The group reads the partition again from the start.
             work.skipped = 0;
         } else if let Some(position) = work.position {
+            // `reached` is the offset after the highest one that the group has ever finished.
             let first_unread = position.max(work.reached);
             if first_unread < offset {
                 work.last_skipped = Some(first_unread);

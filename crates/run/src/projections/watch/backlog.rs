@@ -88,7 +88,8 @@ impl Backlog {
 
     /// Records the current position of the consumer that reads the partition.
     pub(super) fn read(&mut self, consumer: u8, position: Offset, high_watermark: Offset) {
-        // A new owner starts at the committed offset. That step back says nothing about the trend.
+        // A new owner starts at the committed offset, and repeats some records. They are added to all earlier samples,
+        // so that this step back does not look like a growing lag.
         if consumer != self.consumer {
             let repeated = self.position.saturating_sub(position);
             self.samples
@@ -98,6 +99,7 @@ impl Backlog {
         }
         self.consumer = consumer;
         self.position = position;
+        // A group that has caught up has no trend.
         if position >= high_watermark {
             self.trend = None;
         }
@@ -117,7 +119,8 @@ impl Backlog {
         change.grown_lately += records.cast_signed() - last_records.cast_signed();
     }
 
-    /// Updates the trend after a sample. `change` is the total over all backlogs of the same consumer.
+    /// Decides after a sample whether the backlog grows, stays or drains. It has no trend while the group keeps up.
+    /// `change` is the total over all backlogs of the same consumer.
     pub(super) fn judge(&mut self, change: BacklogChange, application: &ApplicationConfig, now_us: Micros) {
         // Each sample has the high watermark and the number of unprocessed records, newest first.
         let Some([(high_watermark, records), (last_end, last_records), .., (old_end, _)]) = self.samples else {
@@ -133,7 +136,9 @@ impl Backlog {
             Some(_) => (MIN_RECORDS / 2, last_end.midpoint(high_watermark)),
         };
         let per_s = high_watermark.saturating_sub(old_end) * 1_000_000 / (Self::SAMPLE_US * (SAMPLES as u64 - 1));
-        if records < min_records.max(application.usual_batch_backlog(per_s)) || self.position >= recent_end {
+        // The group keeps up if its backlog is small, or has only records that arrived since the last sample.
+        let is_small = records < min_records.max(application.usual_batch_backlog(per_s));
+        if is_small || self.position >= recent_end {
             self.kept_up_us = now_us;
             self.is_starting = false;
             self.trend = None;
@@ -142,7 +147,7 @@ impl Backlog {
 
         // Records arrive unevenly, so a change of up to 4 % of the arrivals is only noise.
         let noise = (change.arrived / 25).max(1).cast_signed();
-        // A partition that gets no records, or whose turn it is for a long time, does not fall behind with the others.
+        // A rise of the consumer's total counts only if this partition's own backlog has risen lately, too.
         let rises = change.grown > noise && now_us < self.own_rose_us + HOLD_US;
         let falls = change.grown < -noise;
         if rises {
@@ -166,9 +171,9 @@ impl Backlog {
         let may_change = match self.trend {
             Some((before, since_us)) => trend != before && now_us >= since_us + HOLD_US,
             None => {
-                let is_large = self.position < old_end && !self.is_starting;
+                let is_old = self.position < old_end && !self.is_starting;
                 let has_lasted = now_us >= self.kept_up_us + LASTS_US + self.usual_us;
-                has_lasted && (trend == LagTrend::Grows || is_large)
+                has_lasted && (trend == LagTrend::Grows || is_old)
             }
         };
         if may_change {

@@ -65,7 +65,8 @@ struct PartitionWatch {
 }
 
 impl SymptomWatch {
-    /// Processes the next event of the run.
+    /// Updates what the detection of symptoms needs to know about the past: backlogs, throttling, refusals and
+    /// failures.
     #[inline(never)]
     pub(crate) fn absorb(&mut self, event: &Event, world: &World) {
         if event.at >= self.sample_us {
@@ -96,8 +97,8 @@ impl SymptomWatch {
             Fact::BrokerUnfenced { broker } => self.served.add(broker.into()),
             Fact::QuorumChanged { role, .. } => self.has_had_controller |= role == QuorumRole::Leader,
             Fact::Commanded(CommandFact::Impair { from, to, .. }) => {
-                // A side that stands for all nodes would hide the ones that were named, so it counts only if there are
-                // none.
+                // Collect the nodes whose links are impaired. A side that stands for all nodes would hide the named
+                // ones, so it counts only if no node has been named.
                 let named = [from, to].into_iter().filter(|side| *side != NodeSet::ALL);
                 self.impaired = named.chain(self.impaired).reduce(NodeSet::union).or(Some(NodeSet::ALL));
             }
@@ -122,6 +123,7 @@ impl SymptomWatch {
             Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused => {
                 let is_new = self.down.insert(event.node);
                 if is_new && self.down.len() == usize::from(world.setup().brokers) {
+                    // Make room for the new outage.
                     self.outages.drain(..self.outages.len().saturating_sub(MAX_OUTAGES - 1));
                     self.outages.push(event.at..Micros::MAX);
                 }
@@ -168,7 +170,8 @@ impl SymptomWatch {
 
     /// Moves the group's backlog in a partition to the position that the consumer has reached with `event`.
     fn absorb_of_consumer(&mut self, event: &Event, world: &World) {
-        // The position after the event, and the change in the number of finished offsets.
+        // The position after the event, and the change in the number of finished offsets. The change is `None` if the
+        // position is set rather than advanced.
         let (partition, position, finished_change) = match event.fact {
             Fact::PositionSet { partition, offset, .. } => (partition, offset, None),
             // The record has not reached its retry topic or the DLQ. Unless it is resent, it must be finished again.
@@ -208,7 +211,8 @@ impl SymptomWatch {
             if is_former_owner && !matches!(event.fact, Fact::PositionSet { .. }) {
                 return;
             }
-            // Workers pass a record that is stuck, so their last offset says nothing about the backlog.
+            // Workers overtake a record that is stuck, so their last offset says nothing about the backlog. Their
+            // position moves by the number of finished offsets instead.
             let position = match finished_change {
                 Some(change) if application.workers > 1 => backlog
                     .position

@@ -19,24 +19,27 @@ pub struct Refusals {
 }
 
 impl Refusals {
+    /// Notes what `event` says about a client: that it failed to authenticate, was denied a permission, or threw an
+    /// exception to its application. An ACL change discards the exceptions, which describe the earlier ACLs.
     #[cold]
     pub(super) fn absorb(&mut self, event: &Event) {
-        let mut thrown = |exception| _ = self.exceptions.insert(event.node, (*event, exception));
+        let mut note_exception = |exception| _ = self.exceptions.insert(event.node, (*event, exception));
         match event.fact {
             Fact::ClientRefused { client, .. } => _ = self.authentication_failed_us.insert(client, event.at),
             Fact::Denied { client, permission } => _ = self.denied.insert(client, permission),
             Fact::AclChanged { .. } => self.exceptions.clear(),
-            Fact::AuthenticationFailed { exception } => thrown(exception),
-            Fact::SendTimedOut => thrown("TimeoutException: not present in metadata"),
+            Fact::AuthenticationFailed { exception } => note_exception(exception),
+            Fact::SendTimedOut => note_exception("TimeoutException: not present in metadata"),
             Fact::RecordsFailed {
                 error: ErrorCode::RequestTimedOut,
                 ..
-            } => thrown("TimeoutException: Expiring records"),
+            } => note_exception("TimeoutException: Expiring records"),
+            // A consumer reports a failed authentication by its error code, and not by the name of the exception.
             Fact::CallThrew { exception, .. } if exception == ErrorCode::SaslAuthenticationFailed.name() => {
-                thrown(AuthenticationFailure::Password.exception());
+                note_exception(AuthenticationFailure::Password.exception());
             }
             Fact::NotAuthorized { error, permission, .. } => {
-                thrown(match error {
+                note_exception(match error {
                     ErrorCode::GroupAuthorizationFailed => "GroupAuthorizationException",
                     ErrorCode::TopicAuthorizationFailed => "TopicAuthorizationException",
                     ErrorCode::TransactionalIdAuthorizationFailed => "TransactionalIdAuthorizationException",

@@ -22,7 +22,7 @@ pub(crate) struct Sends {
 impl Sends {
     /// Records when `send()` last blocked, and adds failed records to the current streak of errors.
     pub(super) fn absorb(&mut self, event: &Event) {
-        let records = match event.fact {
+        let failed_records = match event.fact {
             Fact::RecordSent { .. } => {
                 self.has_sent = true;
                 return;
@@ -41,7 +41,8 @@ impl Sends {
             | Fact::AuthenticationFailed { .. } => 1,
             _ => return,
         };
-        self.failed = Some((event.at, self.failed(event.at).unwrap_or(0) + records));
+        let failed_in_streak = self.failed(event.at).unwrap_or(0);
+        self.failed = Some((event.at, failed_in_streak + failed_records));
     }
 
     /// Returns whether `send()` keeps blocking. `blocks` is whether a call is blocked right now.

@@ -83,16 +83,17 @@ impl Unacknowledged {
         let is_slow = exceeds(SLOW_US, self.slow_acks > 0);
         // A buffer that drains after an outage is acknowledged all at once, and must not count as a series of slow
         // writes.
-        let is_another = self.slow_acks == 0 || now_us >= self.last_ack_us + BUCKET_US;
+        let is_separate_write = self.slow_acks == 0 || now_us >= self.last_ack_us + BUCKET_US;
         if !is_slow {
             self.slow_acks = 0;
-        } else if is_another {
+        } else if is_separate_write {
             self.slow_acks = self.slow_acks.saturating_add(1);
         }
         self.last_ack_us = now_us;
         self.last_latency_us = took_us;
 
         self.remove(records);
+        // The flag lowers the threshold for the records that still wait. It must not affect those that are sent later.
         if self.records == 0 {
             self.was_stuck = false;
         }

@@ -69,6 +69,7 @@ impl Bottleneck {
     /// up.
     pub fn from_focus(focus: Focus) -> Option<Self> {
         let view = write_rates::view_with_all_writers(focus);
+        // Brokers at their limit take precedence over any cause in the consumers.
         let Finding {
             cause,
             sentence,
@@ -94,6 +95,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
     let unreplicated: u64 = leaders.map(|log| log.log_end.saturating_sub(log.high_watermark)).sum();
     let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
     let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
+    // Records pile up in the leaders or in the producers. The larger pile counts.
     let waiting = unreplicated.max(unsent);
     // Less than half a second's worth of records does not count as a backlog.
     if waiting < MIN_RECORDS.max(arriving / 2) {
@@ -131,7 +133,7 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     let owners = members
         .iter()
         .filter(|one| one.owned.iter().any(|own| own.partition == index));
-    // A paused or hung consumer still believes that it owns its partitions.
+    // A paused or hung consumer still believes that it owns its partitions, so prefer an owner that works.
     let owner = owners.max_by_key(|one| one.process == ProcessState::Running && !one.stalled);
     let Some((consumer, app)) = owner.and_then(|one| Some((*one, focus.consumer_app(one.node.number())?))) else {
         return Some(Finding::new(
@@ -207,10 +209,11 @@ impl LaggingConsumer<'_> {
 
         let owned = self.consumer.owned.iter();
         let rows = owned.filter_map(|own| self.view.partitions.get(usize::from(own.partition)));
-        let done: f64 = rows.map(|row| f64::from(row.out_per_s)).sum();
+        let processed_per_s: f64 = rows.map(|row| f64::from(row.out_per_s)).sum();
         // A busy consumer can also leave a partition untouched for seconds, while it works on another one. So it counts
         // as idle only below half of its capacity.
-        let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(|capacity| done < capacity / 2.0);
+        let is_below_half = |capacity: f64| processed_per_s < capacity / 2.0;
+        let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(is_below_half);
         let is_blocked = is_idle && self.retries_in_place();
         is_blocked.then(|| Finding::new(BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
     }

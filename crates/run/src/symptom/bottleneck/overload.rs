@@ -41,10 +41,11 @@ impl ConsumerLoad<'_> {
     #[must_use]
     pub fn overload(&self) -> Option<Finding> {
         let order = self.focus.group().application.worker_order;
-        // If the workers keep any order, one key gets only one of them. All rates are in records per second, and
-        // `of_consumer` and `of_partition` are the incoming ones.
-        let key_capacity = self.capacity_unless(order != WorkerOrder::None);
+        // All rates are in records per second. `of_consumer` and `of_partition` are the incoming ones.
+        // If the workers keep any order, the records of one key can use only one worker.
+        let key_capacity = self.usable_capacity(order != WorkerOrder::None);
         let total = self.total_capacity();
+        // The consumer would keep up even if all its records had the same key.
         if self.of_consumer <= key_capacity {
             return None;
         }
@@ -66,7 +67,7 @@ impl ConsumerLoad<'_> {
         }
 
         // The partition brings more than a consumer can handle from a single partition.
-        if self.of_partition > self.of_one_partition() {
+        if self.of_partition > self.capacity_per_partition() {
             return Some(Finding::new(BottleneckCause::TooFewPartitions, self.about_partition()));
         }
 
@@ -93,7 +94,7 @@ impl ConsumerLoad<'_> {
         let partitions = self.partitions();
         let load = self.group_load();
         let is_near_average = self.of_consumer <= 1.25 * self.total_capacity() * load;
-        if self.consumers > partitions && self.of_group > self.of_one_partition() * partitions as f64 {
+        if self.consumers > partitions && self.of_group > self.capacity_per_partition() * partitions as f64 {
             Some(self.about_partition())
         } else {
             (load > 1.5 || (load > 1.0 && is_near_average)).then(|| self.about_group())
@@ -107,7 +108,7 @@ impl ConsumerLoad<'_> {
 
     /// Returns the capacity of one worker if ordering confines the records to it, or else of all workers, in records
     /// per second.
-    fn capacity_unless(&self, is_in_order: bool) -> f64 {
+    fn usable_capacity(&self, is_in_order: bool) -> f64 {
         if is_in_order {
             self.capacity
         } else {
@@ -116,8 +117,8 @@ impl ConsumerLoad<'_> {
     }
 
     /// Returns a consumer's capacity for a single partition, in records per second.
-    fn of_one_partition(&self) -> f64 {
-        self.capacity_unless(self.focus.group().application.worker_order == WorkerOrder::Partition)
+    fn capacity_per_partition(&self) -> f64 {
+        self.usable_capacity(self.focus.group().application.worker_order == WorkerOrder::Partition)
     }
 
     /// Returns the group's incoming rate divided by the capacity of all its consumers.
@@ -129,10 +130,10 @@ impl ConsumerLoad<'_> {
         self.focus.partition_count().into()
     }
 
+    /// Returns a clause that compares the partition's incoming rate with what one consumer can handle.
     fn about_partition(&self) -> String {
         let rate = per_second(self.of_partition);
-        // `of_partition` is the incoming rate, and `of_one_partition` what a consumer can handle from one partition.
-        let handles = per_second(self.of_one_partition());
+        let handles = per_second(self.capacity_per_partition());
         let index = self.partition;
         let partitions = self.partitions();
         let consumers = self.consumers;
@@ -157,19 +158,20 @@ impl ConsumerLoad<'_> {
     /// over the whole run would hide a key that has just become hot.
     fn hottest_key(&self) -> Option<(KeyId, f64)> {
         let end = self.focus.leader_of(self.partition)?.log().end();
-        // The sample covers the last two seconds, or more if they have few records.
+        // The sample covers the last two seconds, or more if they have few records. `of_partition` is the partition's
+        // incoming rate. A long range is thinned out to roughly `SAMPLES` offsets.
         let records = (2 * self.of_partition as u64).max(SAMPLES / 4).min(end);
         let offsets = (end - records..end).step_by((records / SAMPLES).max(1) as usize);
         let mut counts = ShortMap::<KeyId, u32>::new();
-        let mut all = 0_u32;
+        let mut sampled = 0_u32;
         for record in offsets.filter_map(|offset| self.focus.record_at(self.partition, offset)) {
-            all += 1;
+            sampled += 1;
             if let Some(key) = record.key {
                 *counts.or_default(key) += 1;
             }
         }
         let (key, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
-        Some((key, f64::from(count) / f64::from(all) * self.of_partition))
+        Some((key, f64::from(count) / f64::from(sampled) * self.of_partition))
     }
 }
 

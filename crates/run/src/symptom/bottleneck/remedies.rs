@@ -70,6 +70,7 @@ fn spread(focus: Focus) -> Option<Remedy> {
     // Enough consumers for the load of the whole group, with headroom, and a partition for each.
     let count = factor(heats(focus).sum()).max(focus.partition_count().into());
     let sizes = [Setting::PARTITIONS, Setting::CONSUMERS].map(|setting| (setting, count.to_string()));
+    // Records without a key have nothing to salt.
     if *focus.key_rule() == KeyRule::None {
         return Some(Remedy::new(RemedyKind::MorePartitions, sizes.into()));
     }

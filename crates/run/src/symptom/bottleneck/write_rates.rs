@@ -16,11 +16,12 @@ pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
     if setup.writers_of(focus.topic).next().is_none() && setup.systems.service_topic != focus.topic().name {
         return view;
     }
+    // The view measures only the topic's own producers, but the leader's log has the records of every writer.
     for row in &mut view.partitions {
-        let logged = focus
+        let appended_per_s = focus
             .leader_of(row.index)
             .map(|leader| per_second(leader.log(), view.now_us));
-        row.in_per_s = row.in_per_s.max(logged.unwrap_or(0));
+        row.in_per_s = row.in_per_s.max(appended_per_s.unwrap_or(0));
     }
     for consumer in &mut view.consumers {
         let rows = consumer
@@ -40,6 +41,8 @@ pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
 
 /// Returns the log's write rate over the last `WINDOW_US`, in offsets per second.
 fn per_second(log: &Log, now: Micros) -> u32 {
+    // An offset is as old as the first record of its batch. A batch without records has no send time, so the next one
+    // decides.
     let is_recent = |offset| {
         let entry = log.entries_from(offset).find(|entry| !entry.batch.records().is_empty());
         entry.is_none_or(|entry| entry.batch.sent_us(0) + WINDOW_US > now)
