@@ -53,6 +53,7 @@ impl ArrowKey {
             } else {
                 ahead
             };
+            // A candidate must lie more than a pixel ahead, which rules out `from` and those that are level with it.
             (ahead > 1.0).then_some((ahead_cost + ASIDE_COST * aside.abs(), index))
         };
         let nearest = candidates

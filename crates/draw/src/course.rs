@@ -27,7 +27,7 @@ impl Course {
         let mut line_start = first;
         for (index, window) in points.windows(3).enumerate() {
             let [before, corner, after] = [window[0], window[1], window[2]];
-            // A line between two corners is shared by both turns.
+            // The turn must fit on both lines. It leaves half of the next line for the next turn, if there is one.
             let is_last_corner = index + 3 == points.len();
             let share = if is_last_corner { 1.0 } else { 0.5 };
             let radius = radius

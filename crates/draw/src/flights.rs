@@ -52,7 +52,8 @@ pub struct Flights {
 }
 
 impl Flights {
-    /// Moves on to the next drawing, which is `width` pixels wide, and has these `tiles`.
+    /// Updates the flights for the next drawing, which is `width` pixels wide and has these `tiles`. A flight is the
+    /// progress of one tile along its route. Those under way move on as `motion` says, and new tiles set off.
     pub fn follow(&mut self, width: f64, tiles: &[Tile], motion: TileMotion) {
         let mut before = take(&mut self.all);
         let is_run_moving = matches!(motion, TileMotion::Travel(ms) if ms > 0.0);
@@ -65,6 +66,7 @@ impl Flights {
         for (tile, travel) in tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?))) {
             let position = before.iter().position(|flight| flight.tile.id == tile.id);
             let flight = match position.map(|position| before.swap_remove(position)) {
+                // The tile of a followed record has a schedule, which says where it is.
                 before if let Some(schedule) = travel.schedule => Flight::scheduled(before, tile, travel, schedule),
                 Some(flight) => flight.continued(tile, travel, width, is_run_moving),
                 None => {
@@ -73,18 +75,19 @@ impl Flights {
                     if !is_run_moving {
                         flight.finish();
                     }
-                    // `is_new` makes the animation start at the origin of the route. While the run stands still, a long
-                    // way would be too fast for the one step that the picture has to come to rest.
-                    flight.is_new &= is_run_moving || flight.route().length() <= MAX_INSTANT_SHARE * width;
-                    // Nor does a tile start there if it simply appears, or if it set off long ago.
-                    flight.is_new &= motion != TileMotion::Appear && travel.age_ms < SHORTEST_MS;
+                    // With `is_new`, the tile is animated from the origin of its route. Otherwise it fades in. While
+                    // the run stands still, the whole way takes one blend, which is too fast for a long one.
+                    let is_too_fast = !is_run_moving && flight.route().length() > MAX_INSTANT_SHARE * width;
+                    let has_just_set_off = motion != TileMotion::Appear && travel.age_ms < SHORTEST_MS;
+                    flight.is_new = has_just_set_off && !is_too_fast;
                     flight
                 }
             };
             self.all.push(flight);
         }
 
-        // A tile that the drawing no longer has flies on to its end. One with a schedule has no speed, and vanishes.
+        // What is left in `before` is no longer in the drawing. A tile that is under way, and so has a distance, flies
+        // on to its end. One with a schedule has no speed, and vanishes.
         before.retain(|flight| flight.distance.is_some() && flight.speed > 0.0);
         before.iter_mut().for_each(|flight| flight.is_leaving = true);
         self.all.append(&mut before);
@@ -101,8 +104,8 @@ impl Flights {
             .any(|flight| flight.tile.id == id && flight.distance.is_some())
     }
 
-    /// Draws the tiles where they are now, in a picture of that `size`. Returns what lies behind a step's labels, and then the
-    /// names and followed records in front of them.
+    /// Draws the tiles where they are now, in a picture of that `size`. Returns two layers: the tiles that pass behind
+    /// the labels of a lesson step, and then the names and followed records that pass in front of them.
     pub fn shapes(&self, size: (f64, f64)) -> [Vec<Shape>; 2] {
         let mut behind = Vec::new();
         let mut in_front = Vec::new();
@@ -114,7 +117,7 @@ impl Flights {
                 route,
             };
             let mut tile = flight.tile.moved_to(transit.route.at(transit.distance), size);
-            // A record gets its offset, and can be read, only once it has arrived.
+            // A tile has a distance while it is under way. It gets its offset, and can be read, only on arrival.
             if flight.distance.is_some() {
                 tile.offset = None;
                 if tile.look == RecordLook::Read {
@@ -159,7 +162,8 @@ impl Flight {
         flight
     }
 
-    /// Puts a tile where its schedule says. Its earlier legs stay a part of its way, so that it is one movement.
+    /// Puts the tile of a followed record where its schedule says. `before` is its flight in the previous drawing. A
+    /// leg is one part of the record's way, and the earlier legs stay in the route, so that it is one movement.
     fn scheduled(before: Option<Self>, tile: &Tile, travel: &Travel, schedule: Schedule) -> Self {
         let is_new = before.is_none();
         let mut waypoints = Vec::new();
@@ -170,6 +174,7 @@ impl Flight {
                 // The same leg is added again below, with the points that it has in this drawing.
                 waypoints.truncate(waypoints.len().saturating_sub(last_travel.route.len()));
             } else {
+                // A new leg begins, so the old destination becomes a point on the way.
                 waypoints.push(before.tile.rect.centre());
             }
         }
@@ -187,6 +192,7 @@ impl Flight {
         };
         let length = flight.route().length();
         flight.distance = (schedule.progress < 1.0).then_some(leg_start + schedule.progress * (length - leg_start));
+        // `is_new` animates a tile from the origin of its route, which does not suit one that has already arrived.
         flight.is_new &= flight.distance.is_some();
         flight
     }
@@ -199,10 +205,11 @@ impl Flight {
         self.is_leaving = false;
         self.is_new = false;
 
-        // `passed` counts the points of a route, so the route has grown only if there are more now.
-        let passed = last_tile.travel.as_ref().map_or(0, Travel::passed);
-        if travel.passed() <= passed {
-            // The layout may have changed since the tile set off.
+        // `passed()` counts the points of a route, so the route has grown only if there are more now.
+        let passed_before = last_tile.travel.as_ref().map_or(0, Travel::passed);
+        if travel.passed() <= passed_before {
+            // The layout may have changed since the tile set off, so refresh the points. They are matched from the end,
+            // because `waypoints` can have more points than the route.
             let from_end = self.waypoints.iter_mut().rev().zip(travel.route.iter().rev());
             from_end.for_each(|(point, updated)| *point = *updated);
             return self;
@@ -210,7 +217,7 @@ impl Flight {
 
         // The old destination becomes a point on the way.
         self.waypoints.push(last_tile.rect.centre());
-        self.waypoints.extend(&travel.route[passed..]);
+        self.waypoints.extend(&travel.route[passed_before..]);
         self.set_off(distance, width);
         if !is_run_moving {
             self.finish();

@@ -125,6 +125,7 @@ impl PathData {
         // In units of the radii, the ellipse is a circle.
         let (dx, dy) = ((to.x - from.x) / radius_x, (to.y - from.y) / radius_y);
         let half_chord = (dx * dx + dy * dy).sqrt() / 2.0;
+        // There is no arc if the two ends coincide, or a radius is zero.
         if !half_chord.is_normal() {
             return self.line_to(to.x, to.y);
         }
@@ -133,6 +134,8 @@ impl PathData {
         let sign = if sweep == Sweep::Clockwise { 1.0 } else { -1.0 };
         let half_angle = half_chord.min(1.0).asin();
         let scale = half_chord.max(1.0);
+        // Seen from the centre, the middle of the arc is a quarter turn before the direction of the chord. The arc
+        // starts half its angle earlier.
         let mut arc = EllipseArc {
             centre: Point::default(),
             radius_x: scale * radius_x,
@@ -169,7 +172,7 @@ impl PathData {
                 Segment::Line(to) => write('L', &[to.x, to.y]),
                 Segment::Quadratic([control, to]) => write('Q', &[control.x, control.y, to.x, to.y]),
                 Segment::Cubic([first, second, to]) => write('C', &[first.x, first.y, second.x, second.y, to.x, to.y]),
-                // Two halves, because an arc cannot end where it begins.
+                // Two halves, because an SVG arc cannot end where it begins, as a full circle does.
                 Segment::Arc(arc) => {
                     for to in [arc.at(0.5), arc.at(1.0)] {
                         let is_clockwise = f64::from(arc.sweep > 0.0);

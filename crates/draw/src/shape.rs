@@ -140,7 +140,8 @@ impl Shape {
     }
 }
 
-/// Returns the visible shapes among `shapes`, with each group replaced by its own.
+/// Returns the visible shapes among `shapes`, with each group replaced by the shapes in it. The shapes of a strip are
+/// clipped to its visible part.
 pub fn ungrouped<'s>(shapes: impl IntoIterator<Item = &'s Shape>) -> Vec<Shape> {
     fn add(all: &mut Vec<Shape>, shape: &Shape, clip: Option<Rect>) {
         match (shape, clip) {

@@ -73,7 +73,8 @@ impl Strip {
     pub fn new(rect: Rect, pitch: Pitch, offsets: Range<u64>) -> Self {
         let records = offsets.end.saturating_sub(offsets.start);
         let has_more = !pitch.fits(records);
-        // A long log fills the room and ends at the free slot on the right. A short one starts at the left.
+        // `pitch.room` is the width available for records, and `pitch.record` that of one record. A long log fills that
+        // width, and leaves one `cell` free on the right for the next record. A short one starts at the left.
         let (left, length) = if has_more {
             (rect.right() - pitch.cell - pitch.room, pitch.room)
         } else {

@@ -30,8 +30,9 @@ impl StaticPicture {
 
 /// A complete SVG file with these pictures side by side.
 pub fn svg_file(pictures: &[StaticPicture], theme: Theme) -> String {
-    let width = px(pictures.iter().map(|picture| picture.size.0).sum());
-    let height = px(pictures.iter().map(|picture| picture.size.1).fold(0.0, f64::max));
+    let sizes = || pictures.iter().map(|picture| picture.size);
+    let width = px(sizes().map(|(width, _)| width).sum());
+    let height = px(sizes().map(|(_, height)| height).fold(0.0, f64::max));
     let descriptions: Vec<&str> = pictures.iter().map(|picture| &*picture.description).collect();
     let font = escaped(theme.value("--sans"));
     let paper = theme.value(Ink::Paper.token());
@@ -45,7 +46,8 @@ pub fn svg_file(pictures: &[StaticPicture], theme: Theme) -> String {
     for picture in pictures {
         let elements = svg_elements(&picture.shapes, Some(theme));
         let _ = writeln!(svg, "<g transform=\"translate({})\">{elements}</g>", px(left));
-        left += picture.size.0;
+        let (picture_width, _) = picture.size;
+        left += picture_width;
     }
     svg + "</svg>\n"
 }
@@ -66,9 +68,10 @@ struct Writer {
 }
 
 impl Writer {
+    /// Appends the SVG element for `shape`. A group writes nothing: the caller has already replaced it by its shapes.
     fn shape(&mut self, shape: &Shape) {
         match shape {
-            Shape::Painted(Outline::Path(d), _) if d.is_empty() => {}
+            Shape::Painted(Outline::Path(path), _) if path.is_empty() => {}
             Shape::Painted(outline, paint) => self.outline(outline, paint),
             Shape::Text(label) => {
                 self.svg += "<text";
@@ -85,6 +88,7 @@ impl Writer {
         }
     }
 
+    /// Appends the SVG element for `outline`, filled and stroked with `paint`.
     fn outline(&mut self, outline: &Outline, paint: &Paint) {
         match outline {
             Outline::Rect(rect, corner) => {

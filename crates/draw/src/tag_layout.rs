@@ -94,9 +94,11 @@ impl TagLayout {
         let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
         let width = label.width() + 8.0;
 
-        // A name that travels passes over other texts anyway. To change sides, it would have to cover its tile.
+        // The callout of a moving tile passes over other texts anyway, so it does not look for free space. It stays
+        // centred above or below the tile, because it would cover the tile while it changed sides.
         let schedule = tile.travel.as_ref().and_then(|travel| travel.schedule);
-        let frame = if schedule.is_some_and(|schedule| !schedule.has_ended) {
+        let is_moving = schedule.is_some_and(|schedule| !schedule.has_ended);
+        let frame = if is_moving {
             let above = Point::new(-width / 2.0, -near.h / 2.0 - self.height());
             // Stay on the side that the name had in the last layout.
             let before = self.before.iter().find(|(other, _)| *other == label.text);
@@ -114,6 +116,7 @@ impl TagLayout {
                 self.height(),
             )
         } else {
+            // A stem is the line from the callout to its tile.
             let has_stem = true;
             self.find(&label.text, near, width, has_stem)
         };
@@ -154,6 +157,9 @@ impl TagLayout {
     /// Finds and reserves the free position for a frame that is closest to the top edge of `near`, or else to its
     /// bottom edge. If none is free, the frame covers other text. `has_stem` says that a line leads to `near`.
     fn find(&mut self, text: &str, near: Rect, width: f64, has_stem: bool) -> Rect {
+        const MAX_ROWS: i32 = 16;
+        const MAX_ROWS_ON_TARGET: i32 = 6;
+        const MAX_SIDEWAYS: i32 = 4;
         let bounds = self.bounds;
         // Returns the cost and the frame of a position that is `rows` steps away from `near`, and `sideways` steps off
         // centre. Negative rows lie on the target. A cost counts like a distance in pixels.
@@ -176,14 +182,17 @@ impl TagLayout {
             )
         };
 
-        // A label without a line may overlap its target, in case the target fills the bounds.
-        let first_row = if has_stem { 0 } else { -6 };
-        let grid = (first_row..16).flat_map(|rows| {
-            (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| candidate(rows, sideways, is_below)))
+        // The candidates form a grid above and below the target. A label without a line may also overlap its target, in
+        // case the target fills the bounds.
+        let first_row = if has_stem { 0 } else { -MAX_ROWS_ON_TARGET };
+        let grid = (first_row..MAX_ROWS).flat_map(|rows| {
+            (-MAX_SIDEWAYS..=MAX_SIDEWAYS)
+                .flat_map(move |sideways| [false, true].map(|is_below| candidate(rows, sideways, is_below)))
         });
         let mut candidates: Vec<(f64, Rect)> = grid
             .filter(|(_, frame)| frame.y >= bounds.y && frame.bottom() <= bounds.bottom())
             .collect();
+        // A label with a line may also stand left of its target.
         let beside = Rect::new(
             near.x - width - 2.0,
             near.centre().y - self.height() / 2.0,
@@ -208,8 +217,8 @@ impl TagLayout {
 
         let is_clear_of =
             |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
-        // `taken` frames must stay clear, whereas `avoided` and `spared` areas may be covered. That has a fixed cost,
-        // because a position far from the target is even less clear.
+        // `taken` frames must stay clear. `avoided` areas and `spared` (less important) texts may be covered at a fixed
+        // cost, because a position far from the target is even harder to read.
         let cost = |(cost, frame): &(f64, Rect)| {
             let covered = [(&self.avoided, AVOIDED_COST), (&self.spared, SPARED_COST)].into_iter();
             cost + covered
@@ -221,6 +230,8 @@ impl TagLayout {
             let free = candidates.iter().filter(|(_, frame)| is_clear_of(&self.taken, frame));
             free.min_by(|a, b| cost(a).total_cmp(&cost(b))).map(|(_, frame)| *frame)
         };
+        // Take the cheapest free candidate, or else the closest free position anywhere in the picture. If nothing is
+        // free, take the cheapest candidate anyway.
         let (_, right_above) = candidate(0, 0, false);
         let frame = best(&candidates)
             .or_else(|| best(&self.anywhere(near, width)))

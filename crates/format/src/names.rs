@@ -15,7 +15,9 @@ pub fn shortened_among(name: &str, others: &[&str], max_chars: usize) -> String 
         return name.to_owned();
     }
     let last = letters.len() - 1;
+    // For each other name, the index of the first character that differs from it.
     let differences: Vec<usize> = differences(name, others).map(|index| index.min(last)).collect();
+    // The usual cut keeps them all. The last of its `max_chars` characters is the `…`.
     if differences.iter().all(|index| index + 1 < max_chars) {
         return shortened(name, max_chars);
     }
@@ -23,6 +25,7 @@ pub fn shortened_among(name: &str, others: &[&str], max_chars: usize) -> String 
     let mut is_kept = vec![false; letters.len()];
     // While nothing is kept, the result is a single `…`.
     let mut length = 1;
+    // Keeps the character at `index`, unless the result would get too long.
     let mut keep = |index: usize| {
         // Each run of dropped characters becomes one `…`. Keeping a character splits, shortens or removes such a run.
         let is_gap = |beside: usize| usize::from(is_kept.get(beside) == Some(&false));

@@ -32,7 +32,8 @@ pub struct Repaint<'f> {
 }
 
 impl Backdrop {
-    /// Splits the frame of the display time `at_us`, and remembers its backdrop.
+    /// Splits the frame of the display time `at_us` into a backdrop, which has the shapes that stand still, and a
+    /// foreground. Remembers the backdrop, because the painter keeps it as an image until it changes.
     pub fn split<'f>(&mut self, frame: &'f [FrameShape], at_us: u64) -> Repaint<'f> {
         // Each addition makes the painter paint the backdrop again, so new shapes join it only now and then.
         let may_grow = at_us >= self.grown_us + GROWS_EVERY_US;
@@ -44,11 +45,13 @@ impl Backdrop {
         let mut foreground = Vec::new();
         let mut foreground_bounds: Vec<Rect> = Vec::new();
         for item in frame {
+            // A shape without bounds paints nothing.
             let Some(bounds) = item.clip.or_else(|| bounds(&item.shape)) else {
                 continue;
             };
-            // The backdrop is painted first, so it cannot take a shape that lies in front of one of the foreground.
+            // `self.ids` has the shapes that are in the backdrop already.
             let is_candidate = item.is_still && (may_grow || self.ids.binary_search(&item.id).is_ok());
+            // The backdrop is painted first, so it cannot take a shape that lies in front of one of the foreground.
             if is_candidate && !foreground_bounds.iter().any(|other| other.overlaps(&bounds)) {
                 backdrop.push(item);
             } else {

@@ -84,7 +84,8 @@ impl Animation {
     pub fn add(&mut self, at_us: u64, width: f64, layers: &[Layer], transition: Transition) {
         let at_us = at_us.max(self.times_us.last().copied().unwrap_or(0));
 
-        // An old drawing has no weight left once the next one has fully blended in.
+        // A frame is a blend of the recent drawings. An old one has no weight left once the next has fully blended in,
+        // even in a frame that is `MAX_EARLY_US` before `at_us`. So each is judged by the time of the next (`skip(1)`).
         let is_replaced = |next_us: &u64| next_us + Self::BLEND_US + MAX_EARLY_US <= at_us;
         let replaced_count = self
             .times_us
@@ -110,6 +111,7 @@ impl Animation {
         self.times_us.push(at_us);
         self.tracks.iter_mut().for_each(|track| track.note_change(at_us));
         self.strips.iter_mut().for_each(|strip| strip.note_change(at_us));
+        // `has_changed` does not compare with a drawing that was just dropped, so that case counts as a change.
         if has_changed || is_last_unseen {
             self.changed_us = at_us;
         }

@@ -14,7 +14,8 @@ pub(super) enum Dimension {
     Other,
 }
 
-/// Calls `visit` with each number of `shape`. The first two are the x and the y of a point on it.
+/// Calls `visit` with each number of `shape` that an animation can blend, always in the same order. The first two are
+/// the x and the y of a point on it. A group has no numbers of its own.
 pub(super) fn for_each_number(shape: &mut Shape, visit: &mut dyn FnMut(Dimension, &mut f64)) {
     type Visit<'v> = &'v mut dyn FnMut(Dimension, &mut f64);
     fn point(point: &mut Point, visit: Visit) {
@@ -28,6 +29,7 @@ pub(super) fn for_each_number(shape: &mut Shape, visit: &mut dyn FnMut(Dimension
         visit(Dimension::Height, &mut rect.h);
         visit(Dimension::Other, corner);
     }
+    /// Visits the numbers of one segment of a path. `corner` is the corner radius of a box.
     fn segment(segment: &mut Segment, visit: Visit) {
         match segment {
             Segment::Move(to) | Segment::Line(to) => point(to, visit),
@@ -67,8 +69,9 @@ pub(super) fn for_each_number(shape: &mut Shape, visit: &mut dyn FnMut(Dimension
     }
 }
 
-/// Returns a value that two shapes share if their numbers correspond. Two texts must have the same words, so that a count
-/// stays one shape while it changes.
+/// Returns a hash of all that cannot be blended in a shape. Two shapes with the same hash have corresponding numbers,
+/// so one can morph into the other. Of a text only the letters count, so that a label stays one shape while a number in
+/// it changes.
 pub(super) fn structure(shape: &Shape) -> u64 {
     match shape {
         Shape::Painted(outline, paint) => {

@@ -61,6 +61,8 @@ impl<'a> Pairing<'a> {
     /// A track is one shape over time. The tracks are rebuilt in the new painting order, with the vanished ones among
     /// them.
     pub(super) fn add(mut self, layers: &[Layer]) -> bool {
+        // Collect the new shapes in `self.new`. Each strip counts as missing from this drawing until `collect` finds
+        // it.
         self.animation
             .strips
             .iter_mut()
@@ -81,12 +83,13 @@ impl<'a> Pairing<'a> {
         let mut is_continued = vec![false; old.len()];
         partners.iter().flatten().for_each(|index| is_continued[*index] = true);
 
-        // A shape that is gone fades out behind the first one that was in front of it.
+        // Merge the old tracks into the new order, from back to front. A vanished shape fades out behind the first one
+        // that was in front of it. `extend(track, shape)` appends a track, which has vanished if the shape is `None`.
+        // An entry of `old` becomes `None` once it is appended, and `next_old` is the first that is left.
         let mut old = Vec::from_iter(old.into_iter().map(Some));
-        // `extend` appends a track, and `None` as its new shape marks it as vanished. `old` keeps the tracks that are
-        // not appended yet, and `next_old` is the first of them.
         let mut next_old = 0;
         for (new, partner) in take(&mut self.new).into_iter().zip(partners) {
+            // First come the vanished tracks that are furthest back.
             while let Some(false) = is_continued.get(next_old) {
                 self.extend(old[next_old].take(), None);
                 next_old += 1;
@@ -100,10 +103,12 @@ impl<'a> Pairing<'a> {
                 (first_vanished..partner).for_each(|index| self.extend(old[index].take(), None));
             }
             self.extend(partner.and_then(|index| old[index].take()), Some(new));
+            // Skip the tracks that are appended already.
             while old.get(next_old).is_some_and(Option::is_none) {
                 next_old += 1;
             }
         }
+        // All that are left have vanished.
         old.into_iter().for_each(|track| self.extend(track, None));
         self.has_changed
     }
@@ -129,7 +134,8 @@ impl<'a> Pairing<'a> {
         self.animation.count
     }
 
-    /// Adds `shapes` to the new tracks, and descends into their groups.
+    /// Adds `shapes` to the new tracks, and descends into their groups. `outer` says where they lie. Its `path` is a
+    /// hash of the ids of the layer and the groups around them, and only shapes with the same path can be paired.
     fn collect<'d>(&mut self, shapes: &'d [Shape], outer: Context<'d>) {
         for shape in shapes {
             let Shape::Group(group) = shape else {
@@ -147,6 +153,7 @@ impl<'a> Pairing<'a> {
                 Placement::Band => context.is_band = true,
                 Placement::Strip(scale) => {
                     let id = self.add_strip(context.path, *scale);
+                    // A strip that has jumped has a new id, so its shapes cross-fade instead of moving.
                     context.path = combined(context.path, id);
                     context.strip = Some(id);
                 }
@@ -155,7 +162,8 @@ impl<'a> Pairing<'a> {
         }
     }
 
-    /// Adds a track for a shape that is not a group, unless it paints nothing.
+    /// Adds a track for a shape that is not a group, unless it paints nothing. The track's `class` is a hash of the
+    /// groups around the shape and of its structure. It can only continue an earlier track of the same class.
     fn collect_one(&mut self, mut shape: Shape, context: Context) {
         let mut numbers = Vec::new();
         for_each_number(&mut shape, &mut |_, number| numbers.push(*number));
@@ -168,9 +176,11 @@ impl<'a> Pairing<'a> {
             return;
         }
 
-        // A band is never blended, and gains boxes as its log grows. So only its colour identifies it.
+        // A band is one path with a box for each of many records. It gains boxes as its log grows, and is never
+        // blended. So only its colour identifies it.
         let structure = if context.is_band {
-            id_of(shape.inks()[0].map(Ink::token))
+            let [fill, _stroke] = shape.inks();
+            id_of(fill.map(Ink::token))
         } else {
             structure(&shape)
         };
@@ -191,34 +201,37 @@ impl<'a> Pairing<'a> {
         });
     }
 
-    /// Adds the scale of a strip, and returns the id of its track. A strip that has jumped gets a new one. A scale puts
-    /// an offset at `x = origin + offset * pitch`, and `class` identifies the strip between drawings.
+    /// Adds the scale of a strip (the picture of a log), and returns the id of its track. A strip that has scrolled or
+    /// zoomed too far to animate gets a new track. A scale puts an offset at `x = origin + offset * pitch`, and shows
+    /// the part within `clip`. `class` identifies the strip between drawings.
     fn add_strip(&mut self, class: u64, scale: Scale) -> u64 {
         let continues = |strip: &&mut StripTrack| {
             // The strip must be in the previous drawing, and still unclaimed in this one.
             let [.., Some(before), None] = strip.scales[..] else {
                 return false;
             };
-            // A zoom moves the old records a long way, so it is the newest one that counts.
+            // Measure the scroll at the right edge, where the newest record is. A zoom moves the old ones a long way.
             let end_offset = (scale.clip.right() - scale.origin) / scale.pitch;
             let end_offset_before = (before.clip.right() - before.origin) / before.pitch;
             // A short log grows to the right instead of scrolling.
             let growth = (scale.clip.w - before.clip.w).max(0.0);
             let scrolled = (end_offset - end_offset_before) * scale.pitch - growth;
+            // The limit is a share of the width or a few cells, whichever is more, with one pixel of tolerance.
             let max_scroll = (MAX_SCROLL_SHARE * scale.clip.w).max(MAX_SCROLL_CELLS * scale.pitch) + 1.0;
             strip.class == class && scrolled.abs() <= max_scroll && SMOOTH_ZOOM.contains(&(scale.pitch / before.pitch))
         };
         if self.transition == Transition::Step
             && let Some(strip) = self.animation.strips.iter_mut().find(continues)
         {
-            // The last entry is the placeholder for this drawing.
-            self.has_changed |= strip.scales[strip.scales.len() - 2] != Some(scale);
+            // Replace the placeholder for this drawing. The entry before it is that of the previous drawing.
             strip.scales.pop();
+            self.has_changed |= strip.scales.last() != Some(&Some(scale));
             strip.scales.push(Some(scale));
             return strip.id;
         }
 
         let id = self.next_id();
+        // A new track is missing from all earlier drawings.
         let mut scales = vec![None; self.animation.times_us.len()];
         scales.push(Some(scale));
         self.animation.strips.push(StripTrack {
@@ -230,17 +243,18 @@ impl<'a> Pairing<'a> {
         id
     }
 
-    /// Returns the index in `old` of the track that each new shape continues.
+    /// Returns, for each new shape, the index in `old` of the track that it continues. With `None`, the shape fades in.
     fn partners(&self, old: &[Track]) -> Vec<Option<usize>> {
         let mut partners = vec![None; self.new.len()];
         if self.transition == Transition::OtherView {
             return partners;
         }
 
-        // Only tracks of one class can pair. The old ones are numbered first, and the stable sort keeps them first.
+        // Only tracks of one class (the same groups and structure) can pair. The old ones are numbered first, and the
+        // stable sort keeps them first. So each class splits into its `earlier` tracks and its `later` ones.
         let mut by_class = Vec::from_iter(old.iter().chain(&self.new).map(|track| track.class).zip(0..));
         sort_by_key(&mut by_class, |(class, _)| *class);
-        for class in by_class.chunk_by(|a, b| a.0 == b.0) {
+        for class in by_class.chunk_by(|(a, _), (b, _)| a == b) {
             let (earlier, later) = class.split_at(class.partition_point(|(_, index)| *index < old.len()));
             let mut earlier = Vec::from_iter(
                 earlier
@@ -250,6 +264,7 @@ impl<'a> Pairing<'a> {
             let later = later.iter().map(|(_, index)| index - old.len());
             let mut later = Vec::from_iter(later.filter_map(|index| Candidate::new(index, &self.new[index])));
 
+            // Pairs each new shape with the first old one that fits, and removes both from the candidates.
             let mut pair_if = |is_pair: &dyn Fn(&Candidate, &Candidate) -> bool| {
                 later.retain(|new| {
                     let found = earlier

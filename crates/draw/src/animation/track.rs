@@ -70,7 +70,8 @@ impl StripTrack {
         }
     }
 
-    /// Returns the mean scale. A cell is then where it would be on average, also if some of the drawings lack it.
+    /// Returns the strip's scale in a frame: the mean of its scales in the recent drawings, which have these `weights`.
+    /// Drawings that lack the strip do not count.
     pub(super) fn blended(&self, weights: &[f64]) -> Scale {
         let mean = |number: fn(&Scale) -> f64| {
             let drawn = self.scales.iter().zip(weights);
@@ -140,14 +141,15 @@ impl Track {
         self.versions.iter().flatten().next_back()
     }
 
-    /// Returns the shape in the frame of `at_us`, which has these `weights`; `None` if it is invisible. `strip` has the
-    /// frame's scale.
+    /// Returns the shape in the frame of `at_us`, or `None` if it is invisible. It is the mean of its versions in the
+    /// recent drawings, which have these `weights`. `strip` is the strip that it lies in, with its scale in this frame.
     pub(super) fn blended(
         &self,
         at_us: u64,
         weights: &[f64],
         strip: Option<(&StripTrack, Scale)>,
     ) -> Option<FrameShape> {
+        // If neither the shape nor its strip has changed for a while, there is nothing to blend.
         let changed_us = strip.map_or(0, |(strip, _)| strip.changed_us).max(self.changed_us);
         if at_us >= changed_us + STILL_US {
             // A shape that the last drawing lacks has faded out by now.
@@ -163,6 +165,7 @@ impl Track {
             });
         }
 
+        // A share is a version of the shape that has weight in this frame.
         let share = |(index, &weight): (usize, &f64)| {
             let version = self.versions[index].as_ref()?;
             let scale = strip.and_then(|(strip, _)| strip.scales[index].as_ref());
@@ -172,7 +175,8 @@ impl Track {
         // The total weight of the drawings that have the shape. It is below 1 while the shape fades in or out.
         let presence: f64 = shares.iter().map(|share| share.weight).sum();
         if self.is_band {
-            // The versions of a band differ in their number of boxes, so only the newest is used.
+            // A band is one path with a box for each of many records. Its versions differ in their number of boxes, so
+            // only the newest is used.
             shares.drain(..shares.len().saturating_sub(1));
         }
         let total: f64 = shares.iter().map(|share| share.weight).sum();
@@ -190,6 +194,7 @@ impl Track {
         }
 
         let scale = strip.map(|(_, scale)| scale);
+        // `shift` keeps a travelling shape on its route. The main version is reused unless something differs from it.
         let shift = self.shift(weights, &shares).unwrap_or_default();
         let mut shape = main.version.shape.clone();
         let is_same = |share: &Share| Rc::ptr_eq(share.version, main.version) && share.scale == main.scale;
@@ -238,6 +243,7 @@ impl Track {
             .flatten()
             .find_map(|version| version.transit.as_ref())?;
 
+        // Compute the mean distance along the route, and the weight of the drawings in which the shape is under way.
         // The drawings that lack the shape count, too, so that it starts and stops as smoothly as all else.
         // They assume its nearest known distance, or an end of the route if it appeared or vanished near that end.
         let appears_at_start = first.is_departing || first.distance < NEAR_END * first.route.length();
@@ -259,7 +265,8 @@ impl Track {
             }
         }
 
-        // A shape that has arrived moves with the layout, and not along its route.
+        // A shape that has arrived moves with the layout, and not along its route. So the shift fades out, but the gain
+        // keeps it at full strength until little weight is under way.
         let strength = (SHIFT_GAIN * weight_under_way).min(1.0);
         let mut shift = Point::default();
         for share in shares {

@@ -83,7 +83,7 @@ impl ConsumerSymbol {
             Some(arc(width, left))
         } else if self.status == ConsumerStatus::Works {
             match self.busy {
-                // The round end of an empty arc would be a dot.
+                // Below half a percent there is no arc, because its round end would show as a dot.
                 Some(busy) => (busy >= 0.005).then(|| arc(width, busy)),
                 // Without a utilisation to show, the ring is a thin full circle.
                 None => Some(arc(1.5, 1.0)),
@@ -105,6 +105,8 @@ impl ConsumerSymbol {
         let has_space_for_both = radius >= MIN_RADIUS_FOR_PERSON;
         let number = |at: Point, size: f64| Some(text_at(at.x, at.y, size, self.number?.to_string()).strong().middle());
 
+        // A crashed consumer gets a cross, and a closed one a stop sign. In a small ring, the number replaces the
+        // person.
         let mut shapes = match self.status {
             ConsumerStatus::Crashed => vec![
                 ink.stroke((0.2 * radius).max(1.5))
@@ -147,15 +149,15 @@ impl ConsumerSymbol {
     }
 }
 
-/// Draws a head and shoulders that reach about `radius` from `centre`.
+/// Draws a head and shoulders that reach about `radius` from `centre`. The proportions are tuned by eye.
 pub(super) fn person(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let bottom = centre.y + 0.9 * radius;
-    let half = 0.85 * radius;
+    let half_width = 0.85 * radius;
     let mut shoulders = PathData::default();
-    shoulders.move_to(centre.x - half, bottom).arc_to(
-        (half, 0.82 * radius),
+    shoulders.move_to(centre.x - half_width, bottom).arc_to(
+        (half_width, 0.82 * radius),
         Sweep::Clockwise,
-        Point::new(centre.x + half, bottom),
+        Point::new(centre.x + half_width, bottom),
     );
     let head = Point::new(centre.x, centre.y - 0.52 * radius);
     [

@@ -50,6 +50,7 @@ impl ConsumerCard {
 
     /// Returns the centre and the radius of the symbol on a card that fills `rect`.
     pub fn dial(&self, rect: Rect) -> (Point, f64) {
+        // An upright card is narrow and high, and has its text below the symbol.
         let lines_below = if self.has_three_lines(rect) {
             2.0
         } else if self.is_upright(rect) {
@@ -98,13 +99,15 @@ impl ConsumerCard {
         shapes
     }
 
-    /// Lays out the name and the note, each in its longest variant that fits. One that does not fit at all is `None`.
+    /// Lays out the name and the note on the consumer's state, each in its longest variant that fits. One that does not
+    /// fit at all is `None`.
     fn labels(&self, rect: Rect) -> [Option<Label>; 2] {
-        let (dial, radius) = self.dial(rect);
+        let (symbol_centre, radius) = self.dial(rect);
         // Text beside the symbol starts right of its ring, whose stroke reaches 13 % beyond the radius.
-        let left = dial.x + 1.13 * radius + (0.04 * rect.w).max(2.0);
+        let left = symbol_centre.x + 1.13 * radius + (0.04 * rect.w).max(2.0);
         let width = rect.right() - PADDING - left;
         let ink = self.symbol.ink();
+        // Only a note on a problem is bold and has the colour of the symbol.
         let is_fine = matches!(ink, Ink::Ok | Ink::Faint);
 
         // `name` and `note` return the longest variant that fits into `width`, placed beside the symbol at height `y`.
@@ -128,6 +131,7 @@ impl ConsumerCard {
             })
         };
 
+        // An upright card is narrow and high, and has its text below the symbol.
         if self.is_upright(rect) {
             let y = rect.bottom() - 0.8 * self.font;
             // `at` takes the baseline, which lies 0.36 of the font size below the middle of the text.
@@ -141,12 +145,13 @@ impl ConsumerCard {
                 return [name(y, rect.w).map(centred), None];
             }
             // The note stands beside the symbol and the name below it. They swap if the note only fits below.
-            return match (note(dial.y, width), note(y, rect.w)) {
-                (None, Some(below)) => [name(dial.y, width), Some(centred(below))],
+            return match (note(symbol_centre.y, width), note(y, rect.w)) {
+                (None, Some(below)) => [name(symbol_centre.y, width), Some(centred(below))],
                 (beside, _) => [beside, name(y, rect.w).map(centred)],
             };
         }
 
+        // On any other card the text is beside the symbol, with the note below the name if two lines fit.
         let y = rect.centre().y;
         if rect.h >= TWO_LINES_EMS * self.font
             && let Some(below) = note(y + 0.65 * self.font, width)
@@ -156,14 +161,14 @@ impl ConsumerCard {
 
         // On one line, the name shrinks to the number before the note is left out.
         let digits = self.symbol.number.map_or(0, |number| number.to_string().len());
-        // The number gives way to a figure, because `1` close to `19 %` reads as `119 %`.
+        // No space is kept for the number beside a note that starts with a digit: `1` and `19 %` would read as `119 %`.
         let is_figure = |note: &String| note.starts_with(|first: char| first.is_ascii_digit());
         let (number_width, gap) = if self.notes.iter().any(is_figure) {
             (0.0, self.font)
         } else {
             (0.8 * self.font * digits as f64, 1.0)
         };
-        // A role only ever gets a line of its own.
+        // Without notes, `note` would return the consumer's role, which is shown only on a line of its own.
         let note = if self.notes.is_empty() {
             None
         } else {

@@ -17,13 +17,14 @@ pub enum CrownState {
 
 /// Draws a leader's crown that is `width` pixels wide, in the style for `state`.
 pub fn crown(centre: Point, width: f64, state: CrownState) -> Shape {
+    const TILT_RADIANS: f64 = -0.42;
     let pen = (0.08 * width).max(1.1);
     match state {
         CrownState::Active => Ink::Crown
             .fill()
             .edged(Ink::Crown, pen)
             .path(crown_outline(centre, width)),
-        CrownState::Unresponsive => Ink::Bad.stroke(pen).path(tilted(centre, width, -0.42)),
+        CrownState::Unresponsive => Ink::Bad.stroke(pen).path(tilted(centre, width, TILT_RADIANS)),
         CrownState::Former => Ink::Crown
             .stroke(0.6 * pen)
             .faded(0.7)

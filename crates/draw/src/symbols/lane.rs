@@ -16,7 +16,7 @@ pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
 }
 
 /// Draws the background of a log that fills `rect` up to the free `slot` for its next record, and that slot. The right
-/// side stays open, because a log is never full. `symptom` tints it.
+/// side stays open, because a log is never full. `symptom` is the colour of a problem with the log, and tints it.
 pub fn open_lane(rect: Rect, slot: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     const MARGIN: f64 = 2.0;
     const ONWARD_OPACITY: f64 = 0.55;
@@ -35,6 +35,7 @@ pub fn open_lane(rect: Rect, slot: Rect, symptom: Option<Ink>) -> Vec<Shape> {
         Some(ink) => ink.fill().faded(0.14).path(outline.clone()),
         None => Ink::Cell.fill().path(outline.clone()),
     }];
+    // A thin lane gets only its background, without the edge and the slot.
     if rect.h < MIN_HEIGHT_FOR_EDGE {
         return shapes;
     }

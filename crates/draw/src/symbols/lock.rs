@@ -2,8 +2,10 @@
 
 use crate::{Ink, Paint, PathData, Point, Shape, Sweep, around};
 
-/// Draws a padlock that is `size` pixels high. `foot` is the middle of its bottom edge.
+/// Draws a padlock that is `size` pixels high: its shackle, its body and its keyhole. `foot` is the middle of its
+/// bottom edge.
 pub fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
+    // The proportions are tuned by eye.
     let body = around(Point::new(foot.x, foot.y - 0.3 * size), 0.8 * size, 0.6 * size);
     let radius = 0.23 * size;
     let mut shackle = PathData::lines(&[(foot.x - radius, body.y), (foot.x - radius, body.y - 0.12 * size)]);

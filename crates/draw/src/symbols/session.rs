@@ -33,13 +33,14 @@ pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, count
     } else {
         Ink::Bad
     };
+    // The proportions are tuned by eye.
     let mut shapes = ring(centre, 0.87 * radius, left, ink).to_vec();
     let pen = (0.07 * radius).max(1.2);
     let width = 0.8 * radius;
     let text = |size: f64, text: &str| text_at(centre.x, centre.y, size.max(MIN_FONT), text).strong().middle();
     shapes.push(match (state, countdown) {
         (SessionState::Alive, _) => heart(centre, width),
-        (SessionState::Expiring, Some(left)) => Ink::Bad.text(text(0.44 * radius, left)),
+        (SessionState::Expiring, Some(countdown)) => Ink::Bad.text(text(0.44 * radius, countdown)),
         (SessionState::Expiring, None) => {
             let mut broken = heart_outline(centre, width);
             // A zigzag down the middle, relative to the centre, in units of the width of the heart.
@@ -48,6 +49,7 @@ pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, count
             Ink::Bad.stroke(pen).path(broken)
         }
         (SessionState::Over, _) => Ink::Bad.stroke(2.0 * pen).path(PathData::cross(centre, 0.34 * radius)),
+        // No node is tracking the timeout.
         (SessionState::Unwatched, _) => Ink::Soft.text(text(radius, "?")),
     });
     shapes

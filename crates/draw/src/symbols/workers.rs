@@ -62,6 +62,7 @@ impl Workers {
         let mut shapes = Vec::new();
         let mut idle_lines = PathData::default();
         let mut busy_lines = PathData::default();
+        // `pitch` is the height of a row. If it is high enough, a person stands left of the slot for each record.
         if self.pitch >= Self::MIN_PERSON {
             for worker in 0..self.count {
                 let slot_centre = self.slot(worker).centre();
@@ -87,6 +88,7 @@ impl Workers {
             .into_iter()
             .filter(|(_, path)| !path.is_empty());
         shapes.extend(lines.map(|(ink, path)| ink.stroke(1.2).path(path)));
+        // An idle worker has no record to fill its slot, so the slot is drawn empty.
         let idle = (0..self.count).filter(|worker| !is_busy(*worker));
         shapes.push(super::empty_slots(idle.map(|worker| self.slot(worker)), Ink::Edge));
         shapes

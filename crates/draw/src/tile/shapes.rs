@@ -39,19 +39,23 @@ impl Tile {
     fn lines(&self) -> [Option<Line>; 2] {
         let Rect { w, h, .. } = self.rect;
         let y = self.rect.centre().y;
+        // Returns a line in a font of at most `size` that fits the tile, or `None` if that is below `min_font`.
         let line = |text: String, size: f64, y: f64| {
-            // Shrink the margin before the letters get too small. `em` is a letter's width at font size 1.
+            // The margin is 7 pixels, but shrinks to 1 before the letters get too small. `em` is a letter's width at
+            // font size 1.
             let fitting_size = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
             let size = size.min(fitting_size(7.0).max(self.min_font)).min(fitting_size(1.0));
             (size >= self.min_font && !text.is_empty() && h >= size + 2.0).then_some(Line { text, size, y })
         };
         let letters = self.mark.letters.clone();
-        // The font grows with the tile, and more slowly once it has reached 14 pixels.
-        let size = (0.46 * h).clamp(self.min_font, (0.3 * h).clamp(14.0, 22.0).max(self.min_font));
+        // The font is 46 % of the tile's height up to 14 pixels. In higher tiles it is 30 %, up to 22 pixels.
+        let max_size = (0.3 * h).clamp(14.0, 22.0).max(self.min_font);
+        let size = (0.46 * h).clamp(self.min_font, max_size);
         match self.offset_text() {
             None => [line(letters, size, y), None],
             Some(offset) if letters.is_empty() || !self.has_two_lines() => [None, line(offset, size, y)],
             Some(offset) => {
+                // The letters stand above a smaller offset. The proportions are tuned by eye.
                 let half_gap = (0.22 * h).min(0.7 * size).max(0.5 * self.min_font);
                 [
                     line(letters, size.min(0.42 * h).max(self.min_font), y - half_gap),
@@ -96,6 +100,7 @@ impl Tile {
             shapes.push(Ink::Paper.fill().rect(rect.inset(-1.0), corner + 1.0));
         }
 
+        // The body has the colour of the record's key. A small tile has no badge, so its fill shows the state instead.
         let (paint, text_ink) = match self.look {
             RecordLook::Typed => (Ink::Paper.fill().edged(Ink::Focus, 2.0), Ink::Focus),
             // A hollow tile would read as a record that was dropped.
@@ -113,6 +118,7 @@ impl Tile {
         };
         shapes.push(paint.record(rect));
 
+        // A void record or a tombstone is struck through. A lost one shows a cross instead of its text.
         let slash = || PathData::lines(&[(rect.x + 2.0, rect.bottom() - 2.0), (rect.right() - 2.0, rect.y + 2.0)]);
         match self.look {
             RecordLook::Void => shapes.push(Ink::Soft.stroke(1.5).path(slash())),
@@ -140,6 +146,7 @@ impl Tile {
     /// Draws an icon for the record's state at the tile's corner, because colour alone is not clear enough.
     fn badge(&self, shapes: &mut Vec<Shape>) {
         let radius = if self.rect.h < 22.0 { 5.0 } else { 7.0 };
+        // The badge is a disc on the top right corner. Its sizes are tuned by eye.
         let centre = Point::new(self.rect.right() - 2.0, self.rect.y);
         let disc = |ink: Ink| ink.fill().edged(Ink::Paper, 1.0).circle(centre, radius);
         let symbol = |path| Ink::Paper.stroke(1.6).path(path);
